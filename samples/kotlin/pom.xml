@@ -14,6 +14,7 @@
   <name>Casty Sample: Kotlin</name>
 
   <properties>
+    <casty.version>${project.version}</casty.version>
     <kotlin.version>2.4.21</kotlin.version>
     <kotlin.compiler.jvmTarget>21</kotlin.compiler.jvmTarget>
     <!-- A daemon would outlive the build and keep using the Java version that started it. -->
@@ -41,6 +42,7 @@
       </dependencies>
       <build>
         <plugins>
+          <!-- region plugins -->
           <plugin>
             <groupId>org.jetbrains.kotlin</groupId>
             <artifactId>kotlin-maven-plugin</artifactId>
@@ -50,7 +52,7 @@
                 <annotationProcessorPath>
                   <groupId>dev.casty</groupId>
                   <artifactId>casty-processor</artifactId>
-                  <version>${project.version}</version>
+                  <version>${casty.version}</version>
                 </annotationProcessorPath>
               </annotationProcessorPaths>
               <!-- Keeps generated types, such as CartRef and CartContext, in the stubs. -->
@@ -109,6 +111,7 @@
               <proc>none</proc>
             </configuration>
           </plugin>
+          <!-- endregion plugins -->
         </plugins>
       </build>
     </profile>

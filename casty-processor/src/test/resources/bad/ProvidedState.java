@@ -1,6 +1,7 @@
 // expect: CASTY-0211 | Settings changed | changed would be persisted, but it holds an injected dependency | rename it to settings
 // expect: CASTY-0211 | int limit | limit would be persisted
 // expect: CASTY-0211 | Runnable tool | tool would be persisted | make it final
+// expect: CASTY-0211 | Clock other | other would be persisted | use clock instead
 package bad;
 
 import dev.casty.annotation.Actor;
@@ -29,6 +30,24 @@ final class ProvidedState {
         this.limit = limit;
         this.tool = tool;
         cached = tool;
+    }
+
+    @On
+    void work(Work msg) {}
+}
+
+@Actor
+@Durable
+final class ProvidedTwice {
+    record Work() {}
+
+    record Clock() {}
+
+    final Clock clock;
+    Clock other;
+
+    ProvidedTwice(@Provided Clock clock) {
+        this.clock = clock;
     }
 
     @On

@@ -93,22 +93,22 @@ final class ShopContext extends GeneratedContext<ShopRef> {
 
     public void remind(String name, Duration delay, Shop.Print message) throws
             MessageHasNoCodecException {
-        throw noCodecOf(message);
+        throw new MessageHasNoCodecException("Print is not serializable, so it can't be a reminder's message: OutputStream has no encoding (Print -> Print.to -> OutputStream)");
     }
 
     public void remind(String name, Instant time, Shop.Print message) throws
             MessageHasNoCodecException {
-        throw noCodecOf(message);
+        throw new MessageHasNoCodecException("Print is not serializable, so it can't be a reminder's message: OutputStream has no encoding (Print -> Print.to -> OutputStream)");
     }
 
     public void remindEvery(String name, Duration interval, Shop.Print message) throws
             MessageHasNoCodecException {
-        throw noCodecOf(message);
+        throw new MessageHasNoCodecException("Print is not serializable, so it can't be a reminder's message: OutputStream has no encoding (Print -> Print.to -> OutputStream)");
     }
 
     public void remindEvery(String name, Instant first, Duration interval, Shop.Print message)
             throws MessageHasNoCodecException {
-        throw noCodecOf(message);
+        throw new MessageHasNoCodecException("Print is not serializable, so it can't be a reminder's message: OutputStream has no encoding (Print -> Print.to -> OutputStream)");
     }
 
     public void receiveTimeout(Duration timeout, Shop.Print message) {

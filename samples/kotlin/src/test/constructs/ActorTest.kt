@@ -60,6 +60,23 @@ internal class Teller(@JvmField var bank: BankRef) {
     }
 }
 
+data class Collect(val item: String)
+
+@Actor
+@Durable
+class Collector {
+    @On
+    fun collect(order: Collect, ctx: CollectorContext): Int {
+        ctx.become(Collecting(mutableListOf(order.item)))
+        return 1
+    }
+
+    class Collecting(@JvmField val items: MutableList<String>) : Behavior {
+        @On
+        fun collect(order: Collect): Int = items.apply { add(order.item) }.size
+    }
+}
+
 /** Kotlin actors can use refs, contexts and behaviors with the documented build. */
 class ActorTest {
     private val journal = MemoryJournal()
@@ -82,6 +99,13 @@ class ActorTest {
         start().use { teller(it).ask(Close) }
 
         assertEquals("closed: holiday", start().use { teller(it).ask(Withdraw(1)) })
+    }
+
+    @Test
+    fun `a change to a mutable val of a behavior survives a restart`() {
+        start().use { system -> repeat(2) { system.actor("c", CollectorRef.spec()).ask(Collect("cup")) } }
+
+        assertEquals(3, start().use { it.actor("c", CollectorRef.spec()).ask(Collect("cup")) })
     }
 
     @Test

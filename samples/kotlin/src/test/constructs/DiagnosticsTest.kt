@@ -1,13 +1,9 @@
 package casty.samples.kotlin.constructs
 
-import dev.casty.processor.CastyProcessor
 import java.io.File
 import java.nio.file.Path
 import java.util.Locale
 import javax.tools.Diagnostic
-import javax.tools.DiagnosticCollector
-import javax.tools.JavaFileObject
-import javax.tools.ToolProvider
 import org.junit.jupiter.api.Assertions.assertEquals
 import org.junit.jupiter.api.Test
 import org.junit.jupiter.api.io.TempDir
@@ -21,24 +17,9 @@ class DiagnosticsTest {
 
     private fun expected(kind: String) = comments.filter { it.startsWith("// $kind ") }.map { it.removePrefix("// $kind ") }.sorted()
 
-    private fun process(output: Path): List<Diagnostic<*>> {
-        val stubs = listOf("diagnostics", "error")
-            .flatMap { File("target/kaptStubs/test/$it").walk() }
-            .filter { it.extension == "java" }
-        val compiler = ToolProvider.getSystemJavaCompiler()
-        val diagnostics = DiagnosticCollector<JavaFileObject>()
-        compiler.getStandardFileManager(null, Locale.ROOT, Charsets.UTF_8).use { files ->
-            val options = listOf("-proc:only", "-d", "$output")
-            compiler.getTask(null, files, diagnostics, options, null, files.getJavaFileObjectsFromFiles(stubs))
-                .apply { setProcessors(listOf(CastyProcessor())) }
-                .call()
-        }
-        return diagnostics.diagnostics.filter { it.getMessage(Locale.ROOT).startsWith("[CASTY-") }
-    }
-
     @Test
     fun `each unsupported construct is reported in Kotlin terms, and nothing else is`(@TempDir output: Path) {
-        val diagnostics = process(output)
+        val diagnostics = processStubs("diagnostics", output).filter { it.getMessage(Locale.ROOT).startsWith("[CASTY-") }
 
         fun reported(kind: Diagnostic.Kind) =
             diagnostics.filter { it.kind == kind }.map { it.getMessage(Locale.ROOT).lines().first() }.sorted()

@@ -122,6 +122,44 @@ class MigratedShelf {
     }
 }
 
+data class CouponItem(val article: String, val coupon: String = "WELCOME")
+
+@Actor
+@Durable
+@StableName("shelf")
+@SuppressWarnings("CASTY-0209")
+class CouponShelf {
+    @JvmField var item: CouponItem? = null
+
+    @On
+    fun show(query: Show): CouponItem? = item
+}
+
+data class Label(val text: String?)
+
+@Actor
+@Durable
+@StableName("sign")
+@SuppressWarnings("CASTY-0209")
+class OldSign {
+    @JvmField var text: String? = "new"
+
+    @On
+    fun label(label: Label) {
+        text = label.text
+    }
+}
+
+@Actor
+@Durable
+@StableName("sign")
+class NewSign {
+    @JvmField var text: String = "new"
+
+    @On
+    fun show(query: Show): String = text
+}
+
 /** A data class reads what an earlier version of it wrote. */
 class EvolutionTest {
     private val journal = MemoryJournal()
@@ -151,6 +189,22 @@ class EvolutionTest {
 
         assertEquals(Wide("cup", texts = wide.texts, count = 3), wide)
         assertEquals(listOf("a"), wide.texts.toList())
+    }
+
+    @Test
+    fun `a stored null is not replaced by a default value, and the failure says so`() {
+        val failure = assertThrows<AskException> { start().use { it.actor("a", CouponShelfRef.spec()).ask(Show) } }
+
+        assertTrue("CouponItem.coupon is not nullable, but the stored value is null" in failure.stackTraceToString())
+    }
+
+    @Test
+    fun `an actor refuses a stored null for a property that is not nullable`() {
+        start().use { it.actor("b", OldSignRef.spec()).ask(Label(null)) }
+
+        val failure = assertThrows<AskException> { start().use { it.actor("b", NewSignRef.spec()).ask(Show) } }
+
+        assertTrue("text of sign can't be read back: it is not nullable" in failure.stackTraceToString(), failure.stackTraceToString())
     }
 
     @Test

@@ -77,7 +77,8 @@ class DurableDriver {
         context.remind("clear", delay, new Shop.Clear());
 
         assertThatThrownBy(() -> context.remind("print", delay, new Shop.Print(OutputStream.nullOutputStream())))
-                .isInstanceOf(MessageHasNoCodecException.class);
+                .isInstanceOf(MessageHasNoCodecException.class)
+                .hasMessageContainingAll("OutputStream has no encoding", "Print.");
         assertThat(runtime.calls()).containsExactly(call("remind", "clear", delay, Duration.ZERO, new Shop.Clear()));
     }
 }

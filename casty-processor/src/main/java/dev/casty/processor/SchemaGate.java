@@ -1,6 +1,7 @@
 package dev.casty.processor;
 
 import dev.casty.processor.evolution.Evolution;
+import dev.casty.processor.evolution.NullMarks;
 import dev.casty.processor.evolution.SchemaRules;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.read.ModuleFolder;
@@ -136,7 +137,9 @@ final class SchemaGate {
         }
         var findings = SchemaRules.check(evolution, named.isPresent());
         if (!findings.incompatibilities().isEmpty()) {
-            return findings.incompatibilities();
+            return isUpdating || baseline.isStrict()
+                    ? findings.incompatibilitiesAndRisks()
+                    : findings.incompatibilities();
         }
         if (!findings.risks().isEmpty()) {
             if (isUpdating || baseline.isStrict()) {
@@ -148,11 +151,20 @@ final class SchemaGate {
                             "the next update of " + file.name() + " will fail with " + each.code() + ": "
                                     + each.summary()));
         }
+        var nullMarks = new NullMarks(evolution);
         if (!isUpdating) {
+            if (findings.omissions().isEmpty() && !nullMarks.unrecorded().isEmpty()) {
+                addRemark(
+                        Kind.NOTE,
+                        file.name()
+                                + " does not list all nullable Kotlin properties, so making them non-null would go"
+                                + " unnoticed. Compile once with -A"
+                                + UPDATE + "=true");
+            }
             return findings.omissions();
         }
         if (!now.facts().isEmpty()) {
-            updates.add(file, ActorFacts.subject(actor), ActorFacts.version(actor), now);
+            updates.add(file, ActorFacts.subject(actor), ActorFacts.version(actor), nullMarks.marked());
         }
         return List.of();
     }

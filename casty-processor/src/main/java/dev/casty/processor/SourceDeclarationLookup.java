@@ -2,6 +2,7 @@ package dev.casty.processor;
 
 import dev.casty.processor.evolution.DeclarationLookup;
 import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.model.type.Nullability;
 import dev.casty.processor.read.MemberPositions;
 import dev.casty.processor.read.SchemaDeclarations;
 import dev.casty.processor.read.element.Compilation;
@@ -44,6 +45,11 @@ final class SourceDeclarationLookup implements DeclarationLookup {
     @Override
     public boolean mayRejectMissing(String type, String part) {
         return declarations.mayRejectMissing(type, Fact.unescaped(part));
+    }
+
+    @Override
+    public Nullability nullability(String type, String part) {
+        return declarations.nullability(type, Fact.unescaped(part));
     }
 
     @Override

@@ -71,6 +71,19 @@ class SchemaMigrationTest {
     }
 
     @Test
+    void theHelpForAComponentThatAMigrationOmitsNamesItsOldType() {
+        assertRefused(SECOND.replace(", int count", ""), "to read the values in split, add count to OldLine");
+    }
+
+    @Test
+    void aChangedTypeAndALossAreReportedTogether() {
+        assertThat(module.update(FIRST.replace(", int count", "").replace("int fee", "String fee")))
+                .satisfiesExactlyInAnyOrder(
+                        error -> assertThat(error).contains("[CASTY-0221] fee of Cart"),
+                        error -> assertThat(error).contains("[CASTY-0225] the stored values of count"));
+    }
+
+    @Test
     void fieldsThatNoMigrationTakesFollowTheOrdinaryRules() {
         assertRefused(SECOND.replace("int fee;", "String fee;"), "[CASTY-0221] fee of Cart");
         assertRefused(SECOND.replace("int fee;", ""), "[CASTY-0225] the stored values of fee");

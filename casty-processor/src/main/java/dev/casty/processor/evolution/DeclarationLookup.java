@@ -1,6 +1,7 @@
 package dev.casty.processor.evolution;
 
 import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.model.type.Nullability;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,9 @@ public interface DeclarationLookup {
 
     /** Returns whether a type's constructor may throw if it is given null or zero for a part. */
     boolean mayRejectMissing(String type, String part);
+
+    /** Returns what a type declares about null for one of its parts. */
+    Nullability nullability(String type, String part);
 
     /** Returns the classes of the actors with a stable name, among the sources and around the related types. */
     List<String> actorsNamed(String subject, Collection<String> related);

@@ -1,6 +1,10 @@
 package dev.casty.processor.evolution;
 
+import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.model.declaration.TypeNames;
+import dev.casty.processor.model.type.KotlinType.Argument;
+import dev.casty.processor.model.type.KotlinType.Property;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.NameList;
 import dev.casty.processor.report.Violation;
@@ -36,7 +40,12 @@ record FieldChanges(Evolution evolution, String written, String read, Verb verb)
                 .toList();
     }
 
-    Optional<Violation> checkLosses() {
+    /**
+     * Reports the stored values that would be lost.
+     *
+     * @param migration the name of the migration that takes this type; empty if the actor reads it
+     */
+    Optional<Violation> checkLosses(String migration) {
         var lost = lost();
         if (lost.isEmpty()) {
             return Optional.empty();
@@ -59,7 +68,10 @@ record FieldChanges(Evolution evolution, String written, String read, Verb verb)
             violation = violation.help(renameAdvice(each).stream().toArray(String[]::new));
         }
         return Optional.of(violation.help(
-                "to convert stored state, add a @Migrate method to " + evolution.label() + ";",
+                migration.isEmpty()
+                        ? "to convert stored state, add a @Migrate method to " + evolution.label() + ";"
+                        : "to read the values in " + migration + ", add " + NameList.format(names) + " to " + label()
+                                + ", or to a copy of it that only the migration uses;",
                 "to discard the values, " + howToAcknowledge(DROPPED, names)));
     }
 
@@ -80,9 +92,14 @@ record FieldChanges(Evolution evolution, String written, String read, Verb verb)
                 .filter(each -> ContainerKind.of(SchemaType.parse(each.type())) != ContainerKind.OPTIONAL)
                 .filter(each -> !isAcknowledged(DEFAULTED, each.name()))
                 .filter(each -> !wasCheckedInSource(each))
+                .filter(each ->
+                        kotlinProperty(each).filter(FieldChanges::hasOwnValue).isEmpty())
                 .filter(each -> evolution.declarations().mayRejectMissing(read, each.name()))
                 .toList();
         var names = names(missing);
+        if (!missing.isEmpty() && isKotlin(missing.get(0))) {
+            return Optional.of(withoutKotlinDefault(missing.get(0), NameList.format(names)));
+        }
         return missing.stream()
                 .findFirst()
                 .map(first -> Violation.of(
@@ -97,13 +114,54 @@ record FieldChanges(Evolution evolution, String written, String read, Verb verb)
                                 "or use an Optional or a @Nullable type"));
     }
 
+    private Violation withoutKotlinDefault(Fact first, String names) {
+        boolean isData = kotlinProperty(first).isPresent();
+        return Violation.of(
+                        Code.MISSING_DEFAULT,
+                        evolution.origin(first),
+                        "existing data has no " + names + ", so " + label() + " needs "
+                                + (isData ? "a default value or a nullable type" : "a nullable type") + " for it")
+                .because("otherwise the data can't be read and the actor doesn't start")
+                .help(
+                        isData
+                                ? "declare a default value in the primary constructor, or make the type nullable"
+                                : "make the type nullable; a behavior is restored without its default values");
+    }
+
+    private boolean isKotlin(Fact part) {
+        return kotlinProperty(part).isPresent()
+                || evolution.declarations().nullability(read, part.name()).rejectsNull();
+    }
+
+    /** Returns the property behind a part, if the type is read as a Kotlin data class rather than as a behavior. */
+    Optional<Property> kotlinProperty(Fact part) {
+        var types = evolution.actor().types();
+        var name = SchemaType.parse(read).name();
+        if (evolution.current().parts(evolution.subject(), Verb.BECOMES).stream()
+                .anyMatch(each -> each.type().equals(name))) {
+            return Optional.empty();
+        }
+        return types.kotlin().keySet().stream()
+                .filter(each -> TypeNames.erased(each) instanceof ClassName type
+                        && type.reflectionName().equals(name))
+                .flatMap(each -> types.dataClass(each).stream())
+                .flatMap(each -> each.properties().stream())
+                .filter(each -> Fact.escaped(each.component().stableName()).equals(part.name()))
+                .findFirst();
+    }
+
+    /** A property in the class body keeps its initial value. */
+    private static boolean hasOwnValue(Property property) {
+        return property.hasDefault() || !(property.restore() instanceof Argument);
+    }
+
     /**
      * A class file doesn't show whether a constructor is explicit. An incremental build must not reject a component
      * that the full build accepted and recorded.
      */
     private boolean wasCheckedInSource(Fact component) {
         return evolution.declarations().find(read, "").isEmpty()
-                && evolution.recorded().facts().contains(component);
+                && NullMarks.unmarked(evolution.recorded()).facts().contains(component);
     }
 
     private boolean isAcknowledged(String annotation, String name) {

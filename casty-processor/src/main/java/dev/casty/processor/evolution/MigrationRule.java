@@ -85,7 +85,7 @@ final class MigrationRule {
                         : !each.isNothing() && (inputs.contains(each.name()) || outputs.contains(each.name())))
                 .toList();
         var rest = step.recorded().without(affected);
-        var types = new TypeComparison(step);
+        var types = new TypeComparison(step, migration.method().name());
         new StateRule(step, types).compareInputs(affected, migration);
         types.finish(incompatibilities, risks);
         var overwritten = step.with(new Schema(affected), step.current(), step.file());

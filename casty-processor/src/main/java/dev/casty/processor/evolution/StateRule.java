@@ -1,8 +1,10 @@
 package dev.casty.processor.evolution;
 
+import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Migration;
 import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.schema.Fact;
@@ -33,7 +35,9 @@ final class StateRule {
             return Stream.of(formChanged(durable, others.get(0)));
         }
         fields.forEach(each -> compareField(durable, each));
-        new FieldChanges(evolution, subject, subject, Verb.KEEPS).checkLosses().ifPresent(types::addRisk);
+        new FieldChanges(evolution, subject, subject, Verb.KEEPS)
+                .checkLosses("")
+                .ifPresent(types::addRisk);
         saved.forEach(each -> evolution
                 .current()
                 .parts(subject, Verb.SAVES)
@@ -80,17 +84,24 @@ final class StateRule {
         for (var each : stored) {
             var what = (each.name().isEmpty() ? "the state" : each.name()) + " in the parameter of " + method.name();
             compare(each, what, method.origin(), TypeComparison.Use.STORED);
+            if (TypeNames.erased(migration.parameterType()) instanceof ClassName holder) {
+                types.compareNulls(each, holder.reflectionName(), what, method.origin());
+            }
         }
     }
 
     private void compareField(Durable durable, Fact known) {
         durable.persisted().stream()
                 .filter(each -> Fact.escaped(each.stableName()).equals(known.name()))
-                .forEach(field -> compare(
-                        known,
-                        known.name() + " of " + evolution.label(),
-                        field.origin(),
-                        field.isFinal() ? TypeComparison.Use.REFILLED : TypeComparison.Use.STORED));
+                .forEach(field -> {
+                    var what = known.name() + " of " + evolution.label();
+                    compare(
+                            known,
+                            what,
+                            field.origin(),
+                            field.isFinal() ? TypeComparison.Use.REFILLED : TypeComparison.Use.STORED);
+                    types.compareNulls(known, evolution.className(), what, field.origin());
+                });
     }
 
     private void compare(Fact known, String what, Origin origin, TypeComparison.Use use) {

@@ -18,6 +18,10 @@ import java.util.Set;
 /** Checks recursively that values stored with an old type can be read as the current type. */
 final class TypeComparison {
     private final Evolution evolution;
+
+    /** The name of the migration that reads the values; empty if the actor does. */
+    private final String migration;
+
     private final List<Violation> found = new ArrayList<>();
     private final List<Violation> risks = new ArrayList<>();
     private final Set<Pair> seen = new HashSet<>();
@@ -44,7 +48,12 @@ final class TypeComparison {
     private record Pair(String written, String read, Use use) {}
 
     TypeComparison(Evolution evolution) {
+        this(evolution, "");
+    }
+
+    TypeComparison(Evolution evolution, String migration) {
         this.evolution = evolution;
+        this.migration = migration;
     }
 
     /**
@@ -66,6 +75,11 @@ final class TypeComparison {
                         ? Optional.of("stored values may be null, which " + to.label() + " cannot hold")
                         : incompatibility(from, to, use))
                 .ifPresent(reason -> reject(line, from, to, what, origin, reason));
+    }
+
+    /** Checks that a part of the class {@code holder} accepts the nulls that may have been stored for it. */
+    void compareNulls(Fact written, String holder, String what, Origin origin) {
+        new NullMarks(evolution).check(written, holder, what, origin).ifPresent(found::add);
     }
 
     /** Records that the stored type can't be read as the current type. */
@@ -209,13 +223,14 @@ final class TypeComparison {
             }
         }
         var components = new FieldChanges(evolution, pair.written(), pair.read(), Verb.HAS);
-        components.checkLosses().or(components::checkDefaults).ifPresent(risks::add);
+        components.checkLosses(migration).or(components::checkDefaults).ifPresent(risks::add);
         for (var written : evolution.recorded().of(pair.written())) {
             for (var read : evolution.current().part(pair.read(), written.verb(), written.name())) {
                 if (!read.type().isEmpty()) {
                     var what = written.name() + " of "
                             + SchemaType.parse(pair.read()).label();
                     compare(written, read.type(), what, evolution.origin(read), pair.use());
+                    compareNulls(written, pair.read(), what, evolution.origin(read));
                 }
             }
         }

@@ -37,7 +37,7 @@ final class UpToDateRule {
                     : Stream.of(unknown(
                             evolution.label(), predecessors.advice().stream().toList()));
         }
-        var missing = evolution.current().missingIn(evolution.recorded());
+        var missing = evolution.current().missingIn(NullMarks.unmarked(evolution.recorded()));
         var version =
                 missing.stream().filter(each -> each.verb() == Verb.VERSION).findFirst();
         if (version.isPresent()) {
@@ -78,7 +78,9 @@ final class UpToDateRule {
         for (var each : missing) {
             if (each.verb() == changes.verb() && !each.isNothing()) {
                 changes.renameAdvice(each).ifPresent(help::add);
-                withoutDefault(each, label).ifPresent(help::add);
+                withoutDefault(each, label)
+                        .filter(any -> changes.kotlinProperty(each).isEmpty())
+                        .ifPresent(help::add);
             }
         }
         var lost = changes.lost().stream()

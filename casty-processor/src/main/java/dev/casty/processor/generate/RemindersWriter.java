@@ -35,12 +35,17 @@ final class RemindersWriter {
     }
 
     void add(TypeName message, Modifier[] modifiers, TypeSpec.Builder context) {
-        boolean isSerializable = serializability.isSerializable(message);
+        var label = serializability.formatter().label(message);
+        var problem = serializability.problems(label, message).stream()
+                .findFirst()
+                .map(each -> label + " is not serializable, so it can't be a reminder's message: " + each.reason()
+                        + " (" + each.path() + ")")
+                .orElse("");
         Stream.of(
-                        method("remind", "remindOnce", List.of(NAME, DELAY), message, isSerializable),
-                        method("remind", "remindOnce", List.of(NAME, TIME), message, isSerializable),
-                        method("remindEvery", "remindAgain", List.of(NAME, INTERVAL), message, isSerializable),
-                        method("remindEvery", "remindAgain", List.of(NAME, FIRST, INTERVAL), message, isSerializable))
+                        method("remind", "remindOnce", List.of(NAME, DELAY), message, problem),
+                        method("remind", "remindOnce", List.of(NAME, TIME), message, problem),
+                        method("remindEvery", "remindAgain", List.of(NAME, INTERVAL), message, problem),
+                        method("remindEvery", "remindAgain", List.of(NAME, FIRST, INTERVAL), message, problem))
                 .forEach(each -> context.addMethod(each.addModifiers(modifiers).build()));
     }
 
@@ -49,13 +54,14 @@ final class RemindersWriter {
     // }
     //
     // public void remind(String name, Duration delay, CartMessage.Print message) throws MessageHasNoCodecException {
-    //     throw noCodecOf(message);
+    //     throw new MessageHasNoCodecException("CartMessage.Print is not serializable, ...");
     // }
     private static MethodSpec.Builder method(
-            String name, String called, List<ParameterSpec> parameters, TypeName message, boolean isSerializable) {
+            String name, String called, List<ParameterSpec> parameters, TypeName message, String problem) {
         var method = MethodSpec.methodBuilder(name).addParameters(parameters).addParameter(message, "message");
-        if (!isSerializable) {
-            return method.addException(RuntimeTypes.MESSAGE_HAS_NO_CODEC).addStatement("throw noCodecOf(message)");
+        if (!problem.isEmpty()) {
+            return method.addException(RuntimeTypes.MESSAGE_HAS_NO_CODEC)
+                    .addStatement("throw new $T($S)", RuntimeTypes.MESSAGE_HAS_NO_CODEC, problem);
         }
         var arguments = parameters.stream().map(ParameterSpec::name).collect(Collectors.joining(", "));
         return method.addStatement("$L($L, message)", called, arguments);

@@ -154,6 +154,7 @@ public sealed interface Durability {
      * @param fromConstructor whether it is final and matches the name and type of a parameter of a non-private
      *     constructor (of every such constructor, if it is a collection). Such a field is not persisted
      * @param isDeclaredState whether the user declared it to be state although it has the type of a provided value
+     * @param rejectsNull whether it is a Kotlin property whose type is not nullable
      * @param origin the field, or the actor if the field is inherited from a class file
      */
     record Field(
@@ -168,6 +169,7 @@ public sealed interface Durability {
             boolean fromConstructor,
             boolean isDeclaredState,
             boolean isQueryable,
+            boolean rejectsNull,
             Origin origin) {
         /** Returns whether the field is persisted, assuming that the actor has no {@code @SaveState} method. */
         public boolean isPersisted() {

@@ -32,6 +32,10 @@ public record KotlinProblem(Kind kind, String subject, String detail, Origin ori
         DELEGATION,
         /** An object or enum class has a {@code var}; the detail is the annotation that exempts it. */
         SHARED_STATE,
+        /** A constructor {@code val} of a durable actor can be modified in place, for the reason in the detail. */
+        MUTABLE_CONFIGURATION,
+        /** A {@code @Provided} parameter has a default value. */
+        PROVIDED_DEFAULT,
         /** A signature contains a type that kapt replaced by {@code NonExistentClass}. */
         UNRESOLVED_TYPE,
         /** The result type of a handler or hook is inferred from a generated type, so kapt declares it as Object. */

@@ -1,6 +1,7 @@
 package dev.casty.processor.read;
 
 import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.TypeName;
 import dev.casty.processor.model.Durability;
 import dev.casty.processor.model.Durability.BehaviorState;
 import dev.casty.processor.model.Durability.Durable;
@@ -8,12 +9,14 @@ import dev.casty.processor.model.Durability.Exclude;
 import dev.casty.processor.model.Durability.Field;
 import dev.casty.processor.model.Durability.Transient;
 import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.declaration.Visibility;
 import dev.casty.processor.model.type.JdkTypes;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.KnownTypes;
+import dev.casty.processor.read.element.KotlinClass;
 import dev.casty.processor.read.element.Members;
 import dev.casty.processor.read.element.StableNames;
 import dev.casty.processor.read.element.TypeHierarchy;
@@ -24,6 +27,7 @@ import dev.casty.processor.read.type.TypeUse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.ExecutableElement;
@@ -140,9 +144,10 @@ final class DurabilityReader {
                 isFinal,
                 field.getModifiers().contains(Modifier.TRANSIENT),
                 excluded.contains(name),
-                isFinal && holder.equals(actor) && isConstructorParameter(name, use),
+                isFinal && holder.equals(actor) && isConstructorParameter(field, use),
                 Annotations.suppresses(field, PROVIDED_STATE),
                 Annotations.has(field, KnownTypes.QUERYABLE),
+                KotlinClass.nullability(field).rejectsNull(),
                 types.origin(field));
         if (read.isPersisted()) {
             table.add(type, field);
@@ -155,19 +160,27 @@ final class DurabilityReader {
      * them must. For other types one is enough, because the final field can't be restored anyway and the other
      * constructors, such as one kept for an earlier version, assign it too.
      */
-    private boolean isConstructorParameter(String name, TypeUse type) {
+    private boolean isConstructorParameter(VariableElement field, TypeUse type) {
         var constructors = ElementFilter.constructorsIn(actor.getEnclosedElements()).stream()
                 .filter(each -> Declarations.visibility(each) != Visibility.PRIVATE)
                 .toList();
         long matching = constructors.stream()
-                .filter(each -> hasParameter(each, name, type))
+                .filter(each -> hasParameter(each, field, type))
                 .count();
         return matching > 0 && (matching == constructors.size() || !JdkTypes.isCollection(type.name()));
     }
 
-    private boolean hasParameter(ExecutableElement constructor, String name, TypeUse type) {
+    /**
+     * Kotlin gives a parameter wildcards that its field lacks, as in {@code List<? extends Rule>}. They are ignored
+     * unless the field is a collection that recovery can refill, because journals may contain its state.
+     */
+    private boolean hasParameter(ExecutableElement constructor, VariableElement field, TypeUse type) {
+        boolean ignoresArguments = KotlinClass.isKotlin(actor)
+                && (Declarations.visibility(field) == Visibility.PRIVATE || !JdkTypes.isCollection(type.name()));
+        UnaryOperator<TypeName> compared = ignoresArguments ? TypeNames::erased : UnaryOperator.identity();
         return constructor.getParameters().stream()
-                .anyMatch(each -> each.getSimpleName().contentEquals(name)
-                        && types.read(each.asType(), each).name().equals(type.name()));
+                .anyMatch(each -> each.getSimpleName().contentEquals(field.getSimpleName())
+                        && compared.apply(types.read(each.asType(), each).name())
+                                .equals(compared.apply(type.name())));
     }
 }

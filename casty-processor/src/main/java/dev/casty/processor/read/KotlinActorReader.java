@@ -12,6 +12,7 @@ import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.KotlinClass;
+import dev.casty.processor.read.element.Suppressions;
 import dev.casty.processor.read.element.TypeHierarchy;
 import dev.casty.processor.read.metadata.ClassMetadata;
 import dev.casty.processor.read.metadata.ClassMetadata.Function;
@@ -21,6 +22,7 @@ import dev.casty.processor.read.type.TypeReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.lang.model.SourceVersion;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
@@ -29,6 +31,7 @@ import javax.lang.model.util.ElementFilter;
 
 /** Compares the stubs of a Kotlin actor and its behaviors with their metadata, to find what the other readers miss. */
 final class KotlinActorReader {
+    private static final String NOT_PERSISTED = "CASTY-0212";
     private static final String NOT_SERIALIZED = "CASTY-0231";
     private static final String UNUSABLE = "CASTY-0421";
 
@@ -89,6 +92,9 @@ final class KotlinActorReader {
                 if (hasState) {
                     readState(kotlin, isActor);
                 }
+                if (hasState && isActor) {
+                    readConfiguration(type, kotlin);
+                }
             });
         }
     }
@@ -106,6 +112,7 @@ final class KotlinActorReader {
                 .filter(each -> Declarations.visibility(each) != Visibility.PRIVATE)
                 .toList();
         usable.forEach(each -> readSignature(type, each, "constructor"));
+        readProvidedDefaults(actor);
         if (usable.isEmpty()) {
             actor.metadata().constructors().stream()
                     .flatMap(each -> each.parameters().stream())
@@ -114,6 +121,36 @@ final class KotlinActorReader {
                     .ifPresent(each ->
                             add(Kind.VALUE_CONSTRUCTOR, type, "", each.type().className(), type));
         }
+    }
+
+    /** kapt maps the position of a field to the Kotlin source, but not that of a generated constructor. */
+    private void readProvidedDefaults(KotlinClass actor) {
+        var type = actor.element();
+        for (var constructor : actor.metadata().constructors()) {
+            for (var each : constructor.parameters()) {
+                if (each.hasDefault()
+                        && !constructor.isPrivate()
+                        && parameters(type, each.name()).anyMatch(KotlinActorReader::isProvided)
+                        && !Suppressions.covers(type, UNUSABLE)) {
+                    var field = actor.metadata().properties().stream()
+                            .filter(property -> property.name().equals(each.name()))
+                            .flatMap(property -> actor.field(property).stream())
+                            .map(Element.class::cast)
+                            .findFirst();
+                    add(Kind.PROVIDED_DEFAULT, type, each.name(), "", field.orElse(type));
+                }
+            }
+        }
+    }
+
+    private static Stream<? extends Element> parameters(TypeElement type, String name) {
+        return ElementFilter.constructorsIn(type.getEnclosedElements()).stream()
+                .flatMap(each -> each.getParameters().stream())
+                .filter(each -> each.getSimpleName().contentEquals(name));
+    }
+
+    private static boolean isProvided(Element parameter) {
+        return Annotations.has(parameter, KnownTypes.PROVIDED);
     }
 
     private void readFunctions(KotlinClass kotlin) {
@@ -207,6 +244,31 @@ final class KotlinActorReader {
                         field.get());
             }
         }
+    }
+
+    /** Finds the properties of an actor or its superclass that can change, but that count as configuration. */
+    private void readConfiguration(TypeElement actor, KotlinClass holder) {
+        for (var each : holder.stored()) {
+            var place = holder.field(each).map(Element.class::cast).orElse(holder.element());
+            boolean isExempt = isExcluded(each)
+                    || Suppressions.covers(actor, NOT_PERSISTED)
+                    || Suppressions.covers(place, NOT_PERSISTED)
+                    || parameters(actor, each.name())
+                            .anyMatch(it -> isProvided(it) || Suppressions.covers(it, NOT_PERSISTED));
+            if (!isExempt && isConfiguration(holder, each)) {
+                KotlinMutability.reason(compilation, each.type())
+                        .ifPresent(reason -> add(Kind.MUTABLE_CONFIGURATION, actor, each.name(), reason, place));
+            }
+        }
+    }
+
+    private boolean isConfiguration(KotlinClass holder, Property property) {
+        if (holder.field(property).isEmpty()) {
+            return belongsToConstructor(holder, property);
+        }
+        return durability instanceof Durable durable
+                && durable.fields().stream()
+                        .anyMatch(each -> each.fromConstructor() && each.name().equals(property.field()));
     }
 
     private boolean isExcluded(Property property) {

@@ -1,6 +1,7 @@
 package dev.casty.processor.read;
 
 import com.palantir.javapoet.ClassName;
+import dev.casty.processor.model.type.Nullability;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.KnownTypes;
@@ -12,8 +13,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.ElementFilter;
 import javax.lang.model.util.Elements.Origin;
@@ -52,6 +55,20 @@ public final class SchemaDeclarations {
                 .anyMatch(declared -> ElementFilter.fieldsIn(declared.getEnclosedElements()).stream()
                         .filter(field -> StableNames.of(field).equals(component))
                         .anyMatch(field -> !Annotations.isNullable(field) && mayCheck(declared, field)));
+    }
+
+    /** Returns what a Kotlin class declares about null for the property with a stable name, declared or inherited. */
+    public Nullability nullability(String type, String property) {
+        return members.type(type).stream()
+                .flatMap(each ->
+                        StreamSupport.stream(TypeHierarchy.of(each).classes().spliterator(), false))
+                .flatMap(each -> ElementFilter.fieldsIn(each.getEnclosedElements()).stream())
+                .filter(each -> !each.getModifiers().contains(Modifier.STATIC)
+                        && !each.getModifiers().contains(Modifier.TRANSIENT)
+                        && StableNames.of(each).equals(property))
+                .findFirst()
+                .map(KotlinClass::nullability)
+                .orElse(Nullability.UNKNOWN);
     }
 
     private boolean mayCheck(TypeElement type, Element field) {

@@ -32,7 +32,7 @@ final class DiagnosticFormatter {
         violation.details().forEach(line -> lines.add(INDENT + line));
         addHelp(violation, lines);
         var code = violation.code();
-        lines.add(INDENT + "docs: " + code.page() + ", or java -jar casty-processor.jar --explain " + code);
+        lines.add(INDENT + "docs: " + code.page() + ", or " + ExplainCommand.of(code));
         return ascii(String.join("\n", lines));
     }
 

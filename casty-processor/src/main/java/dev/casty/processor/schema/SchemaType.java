@@ -6,14 +6,16 @@ import java.util.stream.Stream;
 
 /**
  * A parsed type from a schema file, such as {@code int[]}, {@code Map<String,shop.Cart$Line>} or {@code ref}. JDK types
- * use their simple names. A custom codec follows an {@code @}.
+ * use their simple names. A custom codec follows an {@code @}, and a nullable Kotlin type ends with {@code ?}.
  *
- * @param text the whole type, without spaces
+ * @param text the whole type, without spaces and question marks
  * @param name the type without its arguments; {@code []} for an array
  * @param arguments the type arguments, or the element type of an array
+ * @param isNullable whether it is marked as nullable. An unmarked type may have null values too
  */
-public record SchemaType(String text, String name, List<SchemaType> arguments) {
+public record SchemaType(String text, String name, List<SchemaType> arguments, boolean isNullable) {
     public static final String ARRAY = "[]";
+    public static final String NULLABLE = "?";
 
     /** The reply type of a message that is only acknowledged. */
     public static final String NO_VALUE = "void";
@@ -23,15 +25,20 @@ public record SchemaType(String text, String name, List<SchemaType> arguments) {
     }
 
     /** Parses a type. Malformed text becomes a type that is equal to no valid one. */
-    public static SchemaType parse(String text) {
+    public static SchemaType parse(String marked) {
+        boolean isNullable = marked.endsWith(NULLABLE);
+        var text = isNullable ? marked.substring(0, marked.length() - NULLABLE.length()) : marked;
+        var plain = text.replace(NULLABLE, "");
         if (text.endsWith(ARRAY)) {
-            return new SchemaType(text, ARRAY, List.of(parse(text.substring(0, text.length() - ARRAY.length()))));
+            return new SchemaType(
+                    plain, ARRAY, List.of(parse(text.substring(0, text.length() - ARRAY.length()))), isNullable);
         }
         int open = text.indexOf('<');
         if (open < 0 || !text.endsWith(">")) {
-            return new SchemaType(text, text, List.of());
+            return new SchemaType(plain, plain, List.of(), isNullable);
         }
-        return new SchemaType(text, text.substring(0, open), arguments(text.substring(open + 1, text.length() - 1)));
+        return new SchemaType(
+                plain, text.substring(0, open), arguments(text.substring(open + 1, text.length() - 1)), isNullable);
     }
 
     private static List<SchemaType> arguments(String text) {

@@ -11,6 +11,7 @@ import dev.casty.processor.model.type.KotlinType.Derived;
 import dev.casty.processor.model.type.SerializabilityCheck;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
+import dev.casty.processor.validate.actor.ProvidedParameterRule;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -93,6 +94,18 @@ public final class KotlinWarnings {
                         .help(
                                 "if it is state, move it to a data class;",
                                 "otherwise make it a val, or annotate it with " + problem.detail()));
+            case MUTABLE_CONFIGURATION ->
+                Stream.of(Violation.of(
+                                Code.UNPERSISTED_CHANGE,
+                                problem.origin(),
+                                problem.subject() + " is not persisted, so a restart loses any changes to its contents")
+                        .because(
+                                "a val with the name and type of a constructor parameter is configuration",
+                                problem.detail())
+                        .help(
+                                "if it is state, declare it as @JvmField var;",
+                                "otherwise give it a read-only type, or annotate it with @Transient"));
+            case PROVIDED_DEFAULT -> Stream.of(ProvidedParameterRule.unusedDefault(Code.UNUSABLE_KOTLIN, problem));
             case INFERRED_RESULT ->
                 Stream.of(Violation.of(
                                 Code.UNRESOLVED_BY_KAPT,

@@ -168,10 +168,11 @@ final class DataClassCode {
         if (!property.acceptsNull() && !property.component().type().isPrimitive()) {
             var found = property.hasDefault() ? names.get(property) + " && " : "";
             code.beginControlFlow("if ($L$L == null)", found, variable(property));
-            fail(
-                    code,
-                    label(property.component().name()) + " is not nullable, but the data has no value for it. Make"
-                            + " its type nullable, or give a new property a default value");
+            var problem = mayBeAbsent(property)
+                    ? "the stored value is null. Make its type nullable, or replace the null in a @Migrate method"
+                    : "the data has no value for it, or has null. Make its type nullable. A default value helps only"
+                            + " if the property is new, because it does not replace a stored null";
+            fail(code, label(property.component().name()) + " is not nullable, but " + problem);
         }
     }
 

@@ -53,7 +53,28 @@ final class FieldStateWriter {
             state.addMethod(recorded());
         }
         state.addMethod(each(perField("write", TypeName.VOID).addParameter(RuntimeTypes.PACKER, "out"), this::writeOf));
-        state.addMethod(each(perField("read", TypeName.VOID).addParameter(RuntimeTypes.UNPACKER, "in"), this::readOf));
+        state.addMethod(rejectingNull(
+                each(perField("read", TypeName.VOID).addParameter(RuntimeTypes.UNPACKER, "in"), this::readOf)));
+    }
+
+    // if (field == 0 && actor.name == null) {
+    //     throw new CodecException("it is not nullable, ...");
+    // }
+    private MethodSpec rejectingNull(MethodSpec read) {
+        var method = read.toBuilder();
+        for (int number = 0; number < fields.size(); number++) {
+            var field = fields.get(number);
+            if (field.rejectsNull() && !field.isFinal()) {
+                method.beginControlFlow("if (field == $L && $L == null)", number, fieldAccess(field))
+                        .addStatement(
+                                "throw new $T($S)",
+                                RuntimeTypes.CODEC_EXCEPTION,
+                                "it is not nullable, but the stored value is null. Make its type nullable, or replace"
+                                        + " the null in a @Migrate method")
+                        .endControlFlow();
+            }
+        }
+        return method.build();
     }
 
     private MethodSpec.Builder perField(String name, TypeName returned) {

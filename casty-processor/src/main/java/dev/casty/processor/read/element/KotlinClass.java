@@ -1,9 +1,11 @@
 package dev.casty.processor.read.element;
 
 import com.palantir.javapoet.ClassName;
+import dev.casty.processor.model.type.Nullability;
 import dev.casty.processor.read.metadata.ClassMetadata;
 import dev.casty.processor.read.metadata.ClassMetadata.Kind;
 import dev.casty.processor.read.metadata.ClassMetadata.Property;
+import dev.casty.processor.read.metadata.ClassMetadata.Trait;
 import dev.casty.processor.read.metadata.MetadataDecoder;
 import java.util.List;
 import java.util.Optional;
@@ -127,6 +129,27 @@ public record KotlinClass(TypeElement element, ClassMetadata metadata) {
                 .filter(each -> each.getSimpleName().contentEquals(jvmName)
                         && each.getParameters().size() == parameters)
                 .findFirst();
+    }
+
+    /** Returns the nullability of the property that a field backs; unknown for a Java field and for a primitive. */
+    public static Nullability nullability(Element field) {
+        if (field.asType().getKind().isPrimitive() || !(field.getEnclosingElement() instanceof TypeElement holder)) {
+            return Nullability.UNKNOWN;
+        }
+        return of(holder).stream()
+                .flatMap(each -> each.metadata().properties().stream())
+                .filter(each -> field.getSimpleName().contentEquals(each.field()))
+                .findFirst()
+                .map(each -> nullability(each.type(), each.is(Trait.LATEINIT)))
+                .orElse(Nullability.UNKNOWN);
+    }
+
+    /** A {@code lateinit var} is stored as null until it is set. */
+    private static Nullability nullability(ClassMetadata.Type type, boolean isLateinit) {
+        return new Nullability(
+                type.isNullable() || isLateinit,
+                !type.acceptsNull() && !isLateinit,
+                type.arguments().stream().map(each -> nullability(each, false)).toList());
     }
 
     /** Returns whether one of these annotation names belongs to Casty. */

@@ -35,9 +35,12 @@ public record ClassMetadata(
      * A use of a type.
      *
      * @param className the class; empty for a type parameter
-     * @param acceptsNull whether it may be nullable; kapt does not record that for a class it could not resolve
+     * @param isNullable whether it is declared with {@code ?}
+     * @param acceptsNull whether it may be nullable, as a type parameter, a platform type and a class that kapt could
+     *     not resolve may be
+     * @param arguments its type arguments
      */
-    public record Type(String className, boolean acceptsNull) {}
+    public record Type(String className, boolean isNullable, boolean acceptsNull, List<Type> arguments) {}
 
     public record Constructor(boolean isPrivate, List<Parameter> parameters) {}
 

@@ -146,10 +146,19 @@ public final class LibraryDecoder implements MetadataDecoder {
                 !recordsAnnotations && JvmAttributes.getHasAnnotationsInBytecode(function));
     }
 
-    private static ClassMetadata.Type type(KmType type) {
+    /** A star projection has no type. */
+    private static ClassMetadata.Type type(@Nullable KmType type) {
+        if (type == null) {
+            return new ClassMetadata.Type("kotlin.Any", false, true, List.of());
+        }
         var className = type.getClassifier() instanceof KmClassifier.Class named ? dotted(named.getName()) : "";
+        boolean isResolved = !className.contains(UNRESOLVED);
+        boolean isNullable = isResolved && Attributes.isNullable(type);
         return new ClassMetadata.Type(
-                className, Attributes.isNullable(type) || className.isEmpty() || className.contains(UNRESOLVED));
+                className,
+                isNullable,
+                isNullable || !isResolved || className.isEmpty() || type.getFlexibleTypeUpperBound() != null,
+                type.getArguments().stream().map(each -> type(each.getType())).toList());
     }
 
     private static String name(@Nullable JvmMemberSignature signature) {

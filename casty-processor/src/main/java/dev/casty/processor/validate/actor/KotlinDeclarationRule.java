@@ -63,7 +63,12 @@ public final class KotlinDeclarationRule implements Rule<ActorModel> {
                         problem,
                         "has Kotlin metadata that cannot be read: " + problem.detail(),
                         "use the unmodified casty-processor jar, in a version that supports your Kotlin compiler");
-            case UNKNOWN_ANNOTATIONS, DELEGATION, SHARED_STATE, INFERRED_RESULT -> Stream.empty();
+            case UNKNOWN_ANNOTATIONS,
+                    DELEGATION,
+                    SHARED_STATE,
+                    INFERRED_RESULT,
+                    MUTABLE_CONFIGURATION,
+                    PROVIDED_DEFAULT -> Stream.empty();
         };
     }
 

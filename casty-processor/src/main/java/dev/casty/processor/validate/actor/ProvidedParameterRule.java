@@ -1,6 +1,7 @@
 package dev.casty.processor.validate.actor;
 
 import dev.casty.processor.model.ActorModel;
+import dev.casty.processor.model.KotlinProblem;
 import dev.casty.processor.model.declaration.Constructor;
 import dev.casty.processor.model.declaration.ProvidedParameter;
 import dev.casty.processor.report.Code;
@@ -20,7 +21,28 @@ public final class ProvidedParameterRule implements Rule<ActorModel> {
                         .flatMap(each -> each.providedParameters().stream())
                         .filter(each -> !each.isProvidable())
                         .map(each -> unprovidable(each, actor)),
-                sameSpecs(usable, actor).stream());
+                explained(sameSpecs(usable, actor), actor).stream());
+    }
+
+    /** Kotlin generates overloads for default values, and the user can't change those constructors. */
+    private static List<Violation> explained(List<Violation> clashes, ActorModel actor) {
+        var defaults = actor.kotlinProblems().stream()
+                .filter(each -> each.kind() == KotlinProblem.Kind.PROVIDED_DEFAULT)
+                .map(each -> unusedDefault(Code.SAME_SPEC, each))
+                .toList();
+        return clashes.isEmpty() || defaults.isEmpty() ? clashes : defaults;
+    }
+
+    /** Describes the default value of a {@code @Provided} parameter in Kotlin. */
+    public static Violation unusedDefault(Code code, KotlinProblem problem) {
+        return Violation.of(
+                        code,
+                        problem.origin(),
+                        problem.subject() + " is @Provided, so its default value is not used as a fallback")
+                .because("Casty passes the provided value; an overload that Kotlin generates without it gets none")
+                .help(
+                        "remove the default value;",
+                        "for an optional dependency, make the type nullable and supply the fallback with ?:");
     }
 
     private static Violation unprovidable(ProvidedParameter provision, ActorModel actor) {

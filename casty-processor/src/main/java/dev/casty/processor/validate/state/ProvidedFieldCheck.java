@@ -2,12 +2,14 @@ package dev.casty.processor.validate.state;
 
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.ActorModel;
+import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Durability.Field;
 import dev.casty.processor.model.declaration.ProvidedParameter;
 import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.type.JdkTypes;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,11 +20,15 @@ import java.util.Optional;
  */
 final class ProvidedFieldCheck {
     private final List<ProvidedParameter> provisions;
+    private final List<String> fieldNames;
 
     ProvidedFieldCheck(ActorModel actor) {
         provisions = actor.constructors().stream()
                 .flatMap(each -> each.providedParameters().stream())
                 .toList();
+        fieldNames = actor.durability() instanceof Durable durable
+                ? durable.fields().stream().map(Field::name).toList()
+                : List.of();
     }
 
     /** Returns the error for a persisted field, if any. */
@@ -31,8 +37,10 @@ final class ProvidedFieldCheck {
                 ? Optional.empty()
                 : provisions.stream()
                         .filter(each -> holds(field, each))
-                        .findFirst()
-                        .map(each -> provided(field, each.parameter().name()));
+                        .map(each -> each.parameter().name())
+                        .min(Comparator.comparing((String each) -> !each.equals(field.name()))
+                                .thenComparing(fieldNames::contains))
+                        .map(each -> provided(field, each));
     }
 
     private static boolean holds(Field field, ProvidedParameter provision) {
@@ -47,16 +55,24 @@ final class ProvidedFieldCheck {
                 || JdkTypes.isContainer(type);
     }
 
-    private static Violation provided(Field field, String parameter) {
+    private Violation provided(Field field, String parameter) {
         return Violation.of(
                         Code.PROVIDED_STATE,
                         field.origin(),
                         field.name() + " would be persisted, but it holds an injected dependency")
                 .because("the constructor parameter " + parameter + " is @Provided")
                 .help(
-                        field.name().equals(parameter)
-                                ? "make it final, so that it is set by the constructor and not persisted;"
-                                : "make it final and rename it to " + parameter + ", so that it is not persisted;",
+                        advice(field, parameter),
                         "if it is mutable state of the actor, annotate it with @SuppressWarnings(\"CASTY-0211\")");
+    }
+
+    private String advice(Field field, String parameter) {
+        if (field.name().equals(parameter)) {
+            return "make it final, so that it is set by the constructor and not persisted;";
+        }
+        return fieldNames.contains(parameter)
+                ? "use " + parameter + " instead, or make it final and set it from a new @Provided parameter named "
+                        + field.name() + ";"
+                : "make it final and rename it to " + parameter + ", so that it is not persisted;";
     }
 }
