@@ -94,8 +94,9 @@ public final class SpawnRules {
             throw new IllegalStateException(name + " is @Durable, but the system has no journal: configure one with"
                     + " ActorSystem.builder().journal(FileJournal.at(path)) or, for a cluster node, with"
                     + " ClusterConfig.lan().journal(FileJournal.at(path)), or spawn the actor with"
-                    + " .durable(false). A shared journal only stores actors with a ClusterScope, and their"
-                    + " descendants");
+                    + " .durable(false). In Spring Boot, set casty.journal to a directory, or set"
+                    + " casty.postgres.enabled to true. A shared journal only stores actors with a ClusterScope, and"
+                    + " their descendants");
         }
         if (!named) {
             throw new IllegalArgumentException(name + " is @Durable, and its state is stored under its path: spawn it"

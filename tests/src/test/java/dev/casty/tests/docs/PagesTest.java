@@ -96,7 +96,11 @@ class PagesTest {
                 ? compile(source.text(), "without", parts[0])
                 : compile(source.without(parts[1]), "with", parts[0]);
         assertThat(compiled.succeeded()).as("it compiles").isFalse();
-        var lines = compiled.output().lines().map(String::stripTrailing).toList();
+        var lines = compiled.output()
+                .lines()
+                .map(String::stripTrailing)
+                .map(line -> line.replaceFirst("-jar .* --explain", "-jar casty-processor.jar --explain"))
+                .toList();
         return parts[1].equals("processor") ? firstError(lines) : lines;
     }
 

@@ -8,7 +8,7 @@ import java.util.List;
 
 /**
  * A source file with uniquely named regions, which may be nested. A region runs from {@code // region name} to
- * {@code // endregion name}; YAML uses {@code #} instead of the slashes.
+ * {@code // endregion name}; YAML uses {@code #} instead of the slashes, and XML uses its own comments.
  */
 final class Source {
     /** The root of the checkout, given that tests run in a module's directory. */
@@ -84,7 +84,7 @@ final class Source {
 
     /** Returns the text of a comment line, or an empty string if the line is code. */
     private static String commentText(String line) {
-        var text = line.strip();
+        var text = line.strip().replaceFirst("^<!-- (.*) -->$", "// $1");
         return text.startsWith("// ") || text.startsWith("-- ")
                 ? text.substring(3)
                 : text.startsWith("# ") ? text.substring(2) : "";

@@ -15,6 +15,7 @@ class WithoutJournalTest {
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessageContaining("Diary")
                     .hasMessageContaining("journal(FileJournal.at(path))")
+                    .hasMessageContaining("In Spring Boot, set casty.journal")
                     .hasMessageContaining(".durable(false)");
         }
     }
