@@ -125,7 +125,8 @@ public final class Provisions {
      * @hidden
      */
     public <T> Optional<T> bound(Class<T> type) {
-        return Optional.ofNullable(values.get(new Key(Objects.requireNonNull(type, "type"), ""))).map(type::cast);
+        return Optional.ofNullable(values.get(new Key(Objects.requireNonNull(type, "type"), "")))
+                .map(type::cast);
     }
 
     /**

@@ -122,7 +122,12 @@ class ArchitectureTest {
                         "dev.casty.runtime.time",
                         "dev.casty.runtime.dispatch",
                         "dev.casty.runtime.event",
-                        "dev.casty.runtime.ask", "dev.casty.runtime.behavior", "dev.casty.runtime.send", "dev.casty.runtime.spawn", "dev.casty.runtime.timer", "dev.casty.runtime.supervision")
+                        "dev.casty.runtime.ask",
+                        "dev.casty.runtime.behavior",
+                        "dev.casty.runtime.send",
+                        "dev.casty.runtime.spawn",
+                        "dev.casty.runtime.timer",
+                        "dev.casty.runtime.supervision")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("dev.casty.runtime.cell", "dev.casty.runtime.system")
@@ -190,7 +195,14 @@ class ArchitectureTest {
     void timeAndRandomnessComeOnlyFromThePlatform() {
         noClasses()
                 .that()
-                .resideInAnyPackage("dev.casty.runtime.ask", "dev.casty.runtime.behavior", "dev.casty.runtime.cell", "dev.casty.runtime.event", "dev.casty.runtime.send", "dev.casty.runtime.spawn", "dev.casty.runtime.timer")
+                .resideInAnyPackage(
+                        "dev.casty.runtime.ask",
+                        "dev.casty.runtime.behavior",
+                        "dev.casty.runtime.cell",
+                        "dev.casty.runtime.event",
+                        "dev.casty.runtime.send",
+                        "dev.casty.runtime.spawn",
+                        "dev.casty.runtime.timer")
                 .should()
                 .callMethod(System.class, "nanoTime")
                 .orShould()

@@ -52,18 +52,86 @@ class ArchitectureTest {
             entry("lease", Set.of("authority", "transport", "wire")),
             entry("ownership", Set.of(API, "authority", "lease", "quorum", "transport", "wire")),
             entry("admission", Set.of(API, "authority", "lease", "membership", "ownership", "transport", "wire")),
-            entry("storage", Set.of(API, "authority", "authority.paxos", "lease", "membership", "transport", "view", "wire")),
-            entry("coordination", Set.of(API, "authority", "authority.paxos", "membership", "ownership", "storage", "transport", "wire")),
+            entry(
+                    "storage",
+                    Set.of(API, "authority", "authority.paxos", "lease", "membership", "transport", "view", "wire")),
+            entry(
+                    "coordination",
+                    Set.of(
+                            API,
+                            "authority",
+                            "authority.paxos",
+                            "membership",
+                            "ownership",
+                            "storage",
+                            "transport",
+                            "wire")),
             // Messaging between actors.
-            entry("messaging", Set.of(API, "failure", "link", "membership", "placement", "quorum", "transport", "wire")),
-            entry("routing", Set.of(API, "link", "membership", "messaging", "placement", "quorum", "transport", "wire")),
-            entry("directory", Set.of(API, "link", "membership", "messaging", "placement", "routing", "transport", "view", "wire")),
+            entry(
+                    "messaging",
+                    Set.of(API, "failure", "link", "membership", "placement", "quorum", "transport", "wire")),
+            entry(
+                    "routing",
+                    Set.of(API, "link", "membership", "messaging", "placement", "quorum", "transport", "wire")),
+            entry(
+                    "directory",
+                    Set.of(
+                            API,
+                            "link",
+                            "membership",
+                            "messaging",
+                            "placement",
+                            "routing",
+                            "transport",
+                            "view",
+                            "wire")),
             // Replicated actors.
-            entry("hosting", Set.of(API, "link", "membership", "messaging", "ownership", "quorum", "routing", "storage", "transport", "versions", "wire")),
-            entry("eventual", Set.of(API, "hosting", "link", "membership", "messaging", "quorum", "routing", "storage", "transport", "versions", "view", "wire")),
+            entry(
+                    "hosting",
+                    Set.of(
+                            API,
+                            "link",
+                            "membership",
+                            "messaging",
+                            "ownership",
+                            "quorum",
+                            "routing",
+                            "storage",
+                            "transport",
+                            "versions",
+                            "wire")),
+            entry(
+                    "eventual",
+                    Set.of(
+                            API,
+                            "hosting",
+                            "link",
+                            "membership",
+                            "messaging",
+                            "quorum",
+                            "routing",
+                            "storage",
+                            "transport",
+                            "versions",
+                            "view",
+                            "wire")),
             entry("sharedjournal", Set.of("hosting", "quorum", "routing")),
             entry("wakeup", Set.of("hosting", "ownership", "quorum", "transport")),
-            entry("offline", Set.of("admission", "authority", "authority.paxos", "directory", "eventual", "hosting", "ownership", "quorum", "routing", "storage", "versions", "wire")));
+            entry(
+                    "offline",
+                    Set.of(
+                            "admission",
+                            "authority",
+                            "authority.paxos",
+                            "directory",
+                            "eventual",
+                            "hosting",
+                            "ownership",
+                            "quorum",
+                            "routing",
+                            "storage",
+                            "versions",
+                            "wire")));
 
     /** The only package that may depend on all others. */
     private static final String WIRING = "node";

@@ -85,7 +85,8 @@ final class Entries {
         try {
             map.put(key, value);
         } catch (NullPointerException | ClassCastException e) {
-            throw in.failure("a " + map.getClass().getSimpleName() + " can't hold a key that is " + Sequences.kind(key), e);
+            throw in.failure(
+                    "a " + map.getClass().getSimpleName() + " can't hold a key that is " + Sequences.kind(key), e);
         }
     }
 }

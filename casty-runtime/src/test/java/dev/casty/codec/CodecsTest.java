@@ -401,7 +401,8 @@ class CodecsTest {
         assertUnreadable(Codecs.treeSet(Codecs.INTEGER), "92 01 01", "duplicate");
         assertUnreadable(Codecs.map(Codecs.INTEGER, Codecs.INTEGER), "82 01 02 01 03", "duplicate", "offset 5");
         assertUnreadable(Codecs.map(Codecs.INTEGER, Codecs.INTEGER), "82 c0 02 c0 03", "duplicate");
-        assertUnreadable(Codecs.enumSet(DayOfWeek.class, DAY), "92 a6 4d 4f 4e 44 41 59 a6 4d 4f 4e 44 41 59", "duplicate");
+        assertUnreadable(
+                Codecs.enumSet(DayOfWeek.class, DAY), "92 a6 4d 4f 4e 44 41 59 a6 4d 4f 4e 44 41 59", "duplicate");
     }
 
     @Test

@@ -1,7 +1,7 @@
 package dev.casty.benchmarks.durable;
 
-import dev.casty.benchmarks.workload.VirtualThreads;
 import dev.casty.benchmarks.workload.AskWindow;
+import dev.casty.benchmarks.workload.VirtualThreads;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.LongFunction;
@@ -21,6 +21,7 @@ record AskConcurrency(int threads, int inFlight) {
             AskWindow.ask(inFlight, size, ask);
             return;
         }
-        VirtualThreads.divide(threads, size, (first, count) -> AskWindow.ask(inFlight, count, i -> ask.apply(first + i)));
+        VirtualThreads.divide(
+                threads, size, (first, count) -> AskWindow.ask(inFlight, count, i -> ask.apply(first + i)));
     }
 }

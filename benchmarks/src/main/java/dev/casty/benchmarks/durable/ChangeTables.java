@@ -81,7 +81,8 @@ final class ChangeTables {
 
     private String target() {
         double appended = results.median(DurableSubject.APPENDED_MANY, WriteScenario.RATE);
-        return NumberFormats.rate(Double.isNaN(appended) ? MIN_RATE : Math.max(MIN_RATE, MIN_RATIO_TO_APPENDING * appended));
+        return NumberFormats.rate(
+                Double.isNaN(appended) ? MIN_RATE : Math.max(MIN_RATE, MIN_RATIO_TO_APPENDING * appended));
     }
 
     private void addMany(Table table, String title, String target, DurableSubject subject) {

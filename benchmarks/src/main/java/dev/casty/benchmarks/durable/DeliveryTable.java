@@ -57,7 +57,8 @@ final class DeliveryTable {
                 "a second",
                 "ratio to asks of " + DurableSubject.ACTORS + " actors",
                 "ratio to asks of as many actors"));
-        table.row(many("deliveries of %d pairs".formatted(DurableSubject.IN_FLIGHT), target, DurableSubject.DELIVERED_MANY));
+        table.row(many(
+                "deliveries of %d pairs".formatted(DurableSubject.IN_FLIGHT), target, DurableSubject.DELIVERED_MANY));
         table.row(many("asks of %d actors".formatted(DurableSubject.ACTORS), "", DurableSubject.ASKED_MANY));
         table.row(many("asks of %,d actors".formatted(2 * DurableSubject.IN_FLIGHT), "", DurableSubject.ASKED_SPREAD));
         return table;

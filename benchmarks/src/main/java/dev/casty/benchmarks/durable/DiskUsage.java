@@ -60,7 +60,8 @@ final class DiskUsage {
                 document(system, i).ask(new Document.Write("x".repeat(characters)));
             }
             for (int part = 0; part < SAMPLES; part++) {
-                AskWindow.ask(IN_FLIGHT, changes / SAMPLES, i -> document(system, i).askAsync(new Document.Revise()));
+                AskWindow.ask(
+                        IN_FLIGHT, changes / SAMPLES, i -> document(system, i).askAsync(new Document.Revise()));
                 peak = Math.max(peak, JournalFiles.bytes(folder));
             }
         }

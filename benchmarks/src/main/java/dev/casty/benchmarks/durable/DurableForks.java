@@ -64,7 +64,8 @@ public final class DurableForks {
         }
     }
 
-    private void run(DurableSubject subject, int number, Path folder, Path baskets) throws IOException, InterruptedException {
+    private void run(DurableSubject subject, int number, Path folder, Path baskets)
+            throws IOException, InterruptedException {
         var own = Files.createDirectory(folder.resolve(subject.id()));
         var measured = subject.readsBaskets() ? baskets : Files.createDirectory(own.resolve("journal"));
         var jvm = jvm(subject.id() + "-" + number, DurableMeasurement.class, own, subject.name(), measured.toString());

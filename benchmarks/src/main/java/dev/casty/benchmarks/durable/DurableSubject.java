@@ -74,7 +74,8 @@ enum DurableSubject {
         return switch (this) {
             case RAW_ONE -> WriteScenario.measure(RawFileWrites.overwriting(folder, 1), 1, timing);
             case APPENDED_ONE -> WriteScenario.measure(RawFileWrites.appending(folder, 1), 1, timing);
-            case CASTY_ONE -> WriteScenario.measure(new CastyWrites(folder, 1, AskConcurrency.SEQUENTIAL), 1, actorTiming);
+            case CASTY_ONE ->
+                WriteScenario.measure(new CastyWrites(folder, 1, AskConcurrency.SEQUENTIAL), 1, actorTiming);
             case ROCKSDB_ONE -> WriteScenario.measure(new RocksDbWrites(folder, 1, 1), 1, timing);
             case RAW_MANY -> WriteScenario.measure(RawFileWrites.overwriting(folder, IN_FLIGHT), IN_FLIGHT, timing);
             case APPENDED_MANY -> WriteScenario.measure(RawFileWrites.appending(folder, IN_FLIGHT), IN_FLIGHT, timing);
@@ -91,11 +92,14 @@ enum DurableSubject {
             case CODEC_BY_HAND -> CodecRounds.measure("ByHand", actorTiming);
             case CODEC_BY_CASTY -> CodecRounds.measure("ByCasty", actorTiming);
             case CODEC_BY_REFERENCE -> CodecRounds.measure("ByReference", actorTiming);
-            case ASKED_ONE -> WriteScenario.measure(new CastyWrites(folder, 1, AskConcurrency.SEQUENTIAL), 1, deliveryTiming);
+            case ASKED_ONE ->
+                WriteScenario.measure(new CastyWrites(folder, 1, AskConcurrency.SEQUENTIAL), 1, deliveryTiming);
             case DELIVERED_ONE -> WriteScenario.measure(new DeliveryPingPong(folder, 1), HITS, deliveryTiming);
             case ASKED_MANY -> many(folder, few, deliveryTiming);
-            case ASKED_SPREAD -> WriteScenario.measure(new CastyWrites(folder, 2 * IN_FLIGHT, few), IN_FLIGHT, deliveryTiming);
-            case DELIVERED_MANY -> WriteScenario.measure(new DeliveryPingPong(folder, IN_FLIGHT), HITS * IN_FLIGHT, deliveryTiming);
+            case ASKED_SPREAD ->
+                WriteScenario.measure(new CastyWrites(folder, 2 * IN_FLIGHT, few), IN_FLIGHT, deliveryTiming);
+            case DELIVERED_MANY ->
+                WriteScenario.measure(new DeliveryPingPong(folder, IN_FLIGHT), HITS * IN_FLIGHT, deliveryTiming);
         };
     }
 

@@ -1,7 +1,7 @@
 package dev.casty.benchmarks.durable;
 
-import dev.casty.benchmarks.fork.ThroughputMeter;
 import dev.casty.benchmarks.fork.Reading;
+import dev.casty.benchmarks.fork.ThroughputMeter;
 import dev.casty.benchmarks.fork.Timing;
 import dev.casty.benchmarks.workload.Scenario;
 import java.util.List;

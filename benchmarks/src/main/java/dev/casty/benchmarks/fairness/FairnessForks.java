@@ -1,7 +1,7 @@
 package dev.casty.benchmarks.fairness;
 
-import dev.casty.benchmarks.fork.ForkedJvm;
 import dev.casty.benchmarks.fork.ForkResults;
+import dev.casty.benchmarks.fork.ForkedJvm;
 import dev.casty.benchmarks.fork.Outcome;
 import dev.casty.benchmarks.fork.Plan;
 import dev.casty.benchmarks.page.Section;

@@ -1,8 +1,8 @@
 package dev.casty.benchmarks.flat;
 
 import dev.casty.benchmarks.dispatch.WideProtocol;
-import dev.casty.benchmarks.fork.ForkedJvm;
 import dev.casty.benchmarks.fork.ForkResults;
+import dev.casty.benchmarks.fork.ForkedJvm;
 import dev.casty.benchmarks.fork.Outcome;
 import dev.casty.benchmarks.fork.Plan;
 import dev.casty.benchmarks.page.NumberFormats;
@@ -40,10 +40,12 @@ public final class FlatForks {
             }
         }
         return new Section(
-                markdown(), results.values().stream().mapToInt(ForkResults::failed).sum());
+                markdown(),
+                results.values().stream().mapToInt(ForkResults::failed).sum());
     }
 
-    private void run(FlatCost cost, ForkResults forks, int number, Path folder) throws IOException, InterruptedException {
+    private void run(FlatCost cost, ForkResults forks, int number, Path folder)
+            throws IOException, InterruptedException {
         var arguments = new ArrayList<>(List.of(cost.name(), folder.toString()));
         arguments.addAll(plan.flat().toArguments());
         var outcome = new ForkedJvm(

@@ -1,7 +1,7 @@
 package dev.casty.benchmarks.flat;
 
-import dev.casty.benchmarks.fork.ThroughputMeter;
 import dev.casty.benchmarks.fork.Reading;
+import dev.casty.benchmarks.fork.ThroughputMeter;
 import dev.casty.benchmarks.fork.Timing;
 import java.nio.file.Path;
 

@@ -67,7 +67,18 @@ public record Plan(
     /** Returns a copy with a different number of forks. */
     public Plan withForks(int newForks) {
         return new Plan(
-                newForks, timing, flat, samples, sampling, durable, changes, recoveredMegabytes, starts, failovers, replicatedActors, heap,
+                newForks,
+                timing,
+                flat,
+                samples,
+                sampling,
+                durable,
+                changes,
+                recoveredMegabytes,
+                starts,
+                failovers,
+                replicatedActors,
+                heap,
                 timeout);
     }
 }

@@ -37,7 +37,8 @@ public final class ThroughputMeter {
         startNanos = System.nanoTime();
         do {
             rates[measured++] = size * NANOS / time(size);
-        } while (measured < rates.length && System.nanoTime() - startNanos < MAX_OVERRUN * rates.length * iterationNanos);
+        } while (measured < rates.length
+                && System.nanoTime() - startNanos < MAX_OVERRUN * rates.length * iterationNanos);
         return median(Arrays.copyOf(rates, measured));
     }
 

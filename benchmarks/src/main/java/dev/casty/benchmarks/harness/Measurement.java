@@ -1,8 +1,8 @@
 package dev.casty.benchmarks.harness;
 
 import dev.casty.benchmarks.fork.Heap;
-import dev.casty.benchmarks.fork.ThroughputMeter;
 import dev.casty.benchmarks.fork.Reading;
+import dev.casty.benchmarks.fork.ThroughputMeter;
 import dev.casty.benchmarks.fork.Timing;
 import dev.casty.benchmarks.workload.Workload;
 

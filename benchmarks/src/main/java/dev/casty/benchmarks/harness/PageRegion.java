@@ -12,7 +12,8 @@ record PageRegion(Part part) {
         int start = indexOfOnly(page, startMarker()) + startMarker().length();
         int end = indexOfOnly(page, endMarker());
         if (end < start) {
-            throw new IllegalStateException("'%s' comes before '%s'".formatted(endMarker().strip(), startMarker().strip()));
+            throw new IllegalStateException("'%s' comes before '%s'"
+                    .formatted(endMarker().strip(), startMarker().strip()));
         }
         if (page.substring(start, end).contains(COMMENT)) {
             throw new IllegalStateException(

@@ -63,7 +63,8 @@ public final class ReminderCosts {
                 Subject.NODE_DIES,
                 Punctuality.REPLICATED_CARTS + ", due as one of three nodes dies",
                 "as many other actors answer after %s ms"
-                        .formatted(results.cell(Subject.NODE_DIES, Punctuality.FAILOVER_MILLIS, NumberFormats::whole))));
+                        .formatted(
+                                results.cell(Subject.NODE_DIES, Punctuality.FAILOVER_MILLIS, NumberFormats::whole))));
         return table;
     }
 

@@ -1,8 +1,8 @@
 package dev.casty.benchmarks.remote;
 
 import com.typesafe.config.ConfigFactory;
-import dev.casty.benchmarks.workload.Scenario;
 import dev.casty.benchmarks.workload.AskWindow;
+import dev.casty.benchmarks.workload.Scenario;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.AbstractActor;

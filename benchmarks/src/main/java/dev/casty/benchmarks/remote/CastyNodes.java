@@ -1,7 +1,7 @@
 package dev.casty.benchmarks.remote;
 
-import dev.casty.benchmarks.workload.Scenario;
 import dev.casty.benchmarks.workload.AskWindow;
+import dev.casty.benchmarks.workload.Scenario;
 import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;

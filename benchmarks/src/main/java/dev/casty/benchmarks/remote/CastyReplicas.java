@@ -1,8 +1,8 @@
 package dev.casty.benchmarks.remote;
 
 import dev.casty.AskException;
-import dev.casty.benchmarks.workload.Scenario;
 import dev.casty.benchmarks.workload.AskWindow;
+import dev.casty.benchmarks.workload.Scenario;
 import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;

@@ -23,11 +23,14 @@ public final class RemoteForks {
     /** The target number of acknowledged changes per second. */
     private static final double MIN_REPLICATED_RATE = 100_000;
 
-    private static final List<RemoteSubject> ONE = List.of(RemoteSubject.CASTY_ONE, RemoteSubject.ECHO_ONE, RemoteSubject.ARTERY_ONE);
+    private static final List<RemoteSubject> ONE =
+            List.of(RemoteSubject.CASTY_ONE, RemoteSubject.ECHO_ONE, RemoteSubject.ARTERY_ONE);
     private static final List<RemoteSubject> WINDOW =
             List.of(RemoteSubject.CASTY_WINDOW, RemoteSubject.ECHO_WINDOW, RemoteSubject.ARTERY_WINDOW);
-    private static final List<RemoteSubject> REPLICATED_ONE = List.of(RemoteSubject.REPLICAS_ONE, RemoteSubject.CASTY_ONE);
-    private static final List<RemoteSubject> REPLICATED_WINDOW = List.of(RemoteSubject.REPLICAS_WINDOW, RemoteSubject.CASTY_WINDOW);
+    private static final List<RemoteSubject> REPLICATED_ONE =
+            List.of(RemoteSubject.REPLICAS_ONE, RemoteSubject.CASTY_ONE);
+    private static final List<RemoteSubject> REPLICATED_WINDOW =
+            List.of(RemoteSubject.REPLICAS_WINDOW, RemoteSubject.CASTY_WINDOW);
     private static final List<RemoteSubject> TELLS = List.of(RemoteSubject.CASTY_TELLS, RemoteSubject.ARTERY_TELLS);
 
     private final Plan plan;

@@ -9,7 +9,9 @@ final class RemoteMeasurement {
 
     public static void main(String[] args) {
         try {
-            RemoteSubject.valueOf(args[0]).measure(args[1], Timing.parseTrailing(args)).forEach(Reading::print);
+            RemoteSubject.valueOf(args[0])
+                    .measure(args[1], Timing.parseTrailing(args))
+                    .forEach(Reading::print);
         } catch (Throwable e) {
             e.printStackTrace();
             Runtime.getRuntime().halt(1);

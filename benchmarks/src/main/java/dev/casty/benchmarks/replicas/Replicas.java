@@ -45,8 +45,8 @@ public final class Replicas {
     private String markdown(List<Reading> readings) {
         var values = new HashMap<String, Double>();
         readings.forEach(each -> values.put(each.name(), each.value()));
-        var table =
-                new Table(List.of("while %,d actors are asked all the time".formatted(plan.replicatedActors()), "aim", "figure"));
+        var table = new Table(
+                List.of("while %,d actors are asked all the time".formatted(plan.replicatedActors()), "aim", "figure"));
         row(
                 table,
                 values,
@@ -54,7 +54,13 @@ public final class Replicas {
                 "0.25",
                 Moves.SHARE,
                 NumberFormats::ratio);
-        row(table, values, "the longest ask meanwhile, in ms", "at most 1,000", Moves.JOIN_LONGEST, NumberFormats::whole);
+        row(
+                table,
+                values,
+                "the longest ask meanwhile, in ms",
+                "at most 1,000",
+                Moves.JOIN_LONGEST,
+                NumberFormats::whole);
         row(table, values, "asks that failed", "0", Moves.JOIN_FAILED, NumberFormats::whole);
         row(
                 table,

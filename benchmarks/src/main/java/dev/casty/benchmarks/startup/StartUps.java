@@ -30,8 +30,8 @@ public final class StartUps {
             try {
                 var starts = startAll();
                 if (round > 0) {
-                    starts.forEach((program, start) ->
-                            times.computeIfAbsent(program, p -> new StartUpTimes()).add(start, starts));
+                    starts.forEach((program, start) -> times.computeIfAbsent(program, p -> new StartUpTimes())
+                            .add(start, starts));
                 }
             } catch (IllegalStateException e) {
                 System.out.println("start-up: " + e.getMessage());

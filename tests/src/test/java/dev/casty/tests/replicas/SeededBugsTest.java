@@ -84,7 +84,10 @@ class SeededBugsTest {
     void aReplyBeforeAQuorumHasTheChangeIsFound() throws Exception {
         find(
                 SeededBug.inCluster()
-                        .change("quorum/QuorumPrimary.java", "streams.durableOn(shard.requiredAcks())", "streams.durableOn(1)"),
+                        .change(
+                                "quorum/QuorumPrimary.java",
+                                "streams.durableOn(shard.requiredAcks())",
+                                "streams.durableOn(1)"),
                 All.class);
     }
 
@@ -112,7 +115,10 @@ class SeededBugsTest {
     void anEpochThatIsNotCheckedIsFound() throws Exception {
         find(
                 withoutLeases()
-                        .change("quorum/BackupReplica.java", "if (request.epoch() < newest)", "if (request.epoch() < 0)")
+                        .change(
+                                "quorum/BackupReplica.java",
+                                "if (request.epoch() < newest)",
+                                "if (request.epoch() < 0)")
                         .change("quorum/BackupReplica.java", " && store.epoch(start.shard()) == start.epoch()", "")
                         .change("quorum/QuorumPrimary.java", "if (store.epoch(shard) != epoch)", "if (epoch < 0)"),
                 Changes.class);
