@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param <R> the actor's generated ref class
  * @since 0.1.0
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone doesn't know that @hidden is valid on members
 public final class ActorSpec<R extends ActorRef> {
     /** The default maximum number of stashed messages. */
     public static final int DEFAULT_STASH_CAPACITY = 10_000;

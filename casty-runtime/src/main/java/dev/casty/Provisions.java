@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1.0
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone doesn't know that @hidden is valid on members
 public final class Provisions {
     private static final Provisions NONE = new Provisions(Map.of(), List.of(), false);
 

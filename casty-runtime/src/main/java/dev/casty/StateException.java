@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1.0
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone doesn't know that @hidden is valid on members
 public final class StateException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1.0
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone doesn't know that @hidden is valid on members
 public final class Packer {
     private static final long MAX_UINT32 = 0xffff_ffffL;
 

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1.0
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone doesn't know that @hidden is valid on members
 public abstract class GeneratedRef implements ActorRef {
     private final Target target;
 
