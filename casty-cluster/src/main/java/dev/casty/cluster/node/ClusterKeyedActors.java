@@ -1,0 +1,94 @@
+package dev.casty.cluster.node;
+
+import dev.casty.ActorSpec;
+import dev.casty.cluster.ClusterScope;
+import dev.casty.cluster.hosting.ReplicatedEntry;
+import dev.casty.cluster.keys.ReplicatedKeys;
+import dev.casty.cluster.quorum.ReplicatedName;
+import dev.casty.cluster.quorum.SharedStateStore;
+import dev.casty.cluster.routing.ActorPaths;
+import dev.casty.cluster.routing.NamedTarget;
+import dev.casty.journal.Entry;
+import dev.casty.runtime.host.Platform;
+import dev.casty.runtime.keys.BlockingReads;
+import dev.casty.runtime.keys.JournalKeys;
+import dev.casty.runtime.keys.StoredKeys;
+import dev.casty.spi.KeyType;
+import dev.casty.spi.KeyedSystem;
+import dev.casty.spi.Target;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * The keyed actors of a cluster, as seen from one node. They are ordinary clustered actors, whose {@link NamedTarget}
+ * derives the spec from the name whenever a message finds no actor. Thread-safe.
+ */
+final class ClusterKeyedActors implements KeyedSystem {
+
+    private final NodeComponents wiring;
+    private final ScopeValidator validator;
+    private final ClusterScope durableScope;
+    private final BlockingReads reads;
+
+    /** The text that precedes the names of a class throughout the cluster, once its scope has been validated. */
+    private final Map<KeyType<?>, String> scopes = new ConcurrentHashMap<>();
+
+    ClusterKeyedActors(NodeComponents wiring, ScopeValidator validator, ClusterScope durableScope, Platform platform) {
+        this.wiring = wiring;
+        this.validator = validator;
+        this.durableScope = durableScope;
+        reads = new BlockingReads(platform, wiring.replication().keyQueries().timeLimit());
+    }
+
+    @Override
+    public Target keyedTarget(KeyType<?> key, String name) {
+        var scope = scopes.get(key);
+        if (scope == null) {
+            scope = key.type().durable() ? storageScope(key).key() : "";
+            wiring.local().checkSpec(ActorPaths.pathOf(scope + name), key.spec(name));
+            scopes.put(key, scope);
+        }
+        return wiring.targets().target(scope.concat(name), key.type());
+    }
+
+    /** Returns the identity of a durable actor with an empty name. */
+    private ReplicatedName storageScope(KeyType<?> key) {
+        if (wiring.mode().sharesJournal()) {
+            return ReplicatedName.ofShared("");
+        }
+        // The scope doesn't depend on the constructor arguments, and a listing has none.
+        var spec = ActorSpec.of(key.type(), () -> {
+            throw new AssertionError("this spec is only validated");
+        });
+        var scope = (ClusterScope) Objects.requireNonNull(
+                validator.validate(key.prefix(), spec.scope(durableScope)).scope());
+        return new ReplicatedName(scope.consistency(), scope.replicas(), "");
+    }
+
+    @Override
+    public boolean hasState(KeyType<?> key, String name) {
+        return stored(key).hasState(name);
+    }
+
+    @Override
+    public Stream<String> namesWithState(KeyType<?> key) {
+        return stored(key).names();
+    }
+
+    private StoredKeys stored(KeyType<?> key) {
+        var scope = storageScope(key);
+        if (wiring.mode() instanceof StorageMode.WithSharedJournal shared) {
+            return new JournalKeys(key, shared.view().journal(), scope.key(), entries -> isState(key, entries), reads);
+        }
+        return new ReplicatedKeys(key, scope, wiring.replication().keyQueries(), reads);
+    }
+
+    private static boolean isState(KeyType<?> key, List<Entry> shared) {
+        return ReplicatedEntry.isStateOf(
+                key.type().stableName(),
+                shared.stream().map(SharedStateStore::withoutTime).toList());
+    }
+}

@@ -1,0 +1,45 @@
+package dev.casty.processor.evolution;
+
+import dev.casty.processor.model.KeyModel;
+import dev.casty.processor.report.Code;
+import dev.casty.processor.report.Violation;
+import dev.casty.processor.schema.Fact;
+import dev.casty.processor.schema.Verb;
+import java.util.List;
+
+/** Checks that the keys of a durable actor still have the names under which their states are stored. */
+final class StableKeyRule {
+
+    private StableKeyRule() {}
+
+    static List<Violation> check(Evolution evolution) {
+        var current = evolution.current().parts(evolution.subject(), Verb.KEYED);
+        return evolution.recorded().parts(evolution.subject(), Verb.KEYED).stream()
+                .filter(each -> !current.contains(each))
+                .map(each -> changed(evolution, each, current))
+                .toList();
+    }
+
+    private static Violation changed(Evolution evolution, Fact known, List<Fact> current) {
+        var origin = evolution.actor().key() instanceof KeyModel.Keyed keyed
+                ? keyed.prefix().origin()
+                : evolution.origin();
+        return Violation.of(Code.CHANGED_KEY, origin, summary(evolution.label(), known, current))
+                .because(
+                        "states are stored under their prefix and key, so the existing ones would be orphaned",
+                        evolution.quoted(known))
+                .help(
+                        "restore the prefix and the key, and copy the states to a new class with another prefix;",
+                        "if no state is stored, or parts were only renamed, delete the line from " + evolution.file());
+    }
+
+    private static String summary(String actor, Fact known, List<Fact> current) {
+        if (current.isEmpty()) {
+            return actor + " is no longer a durable @Keyed actor";
+        }
+        var now = current.getFirst();
+        return now.name().equals(known.name())
+                ? "the key of " + actor + " has changed from " + known.type() + " to " + now.type()
+                : "the prefix of " + actor + " has changed from \"" + known.name() + "\" to \"" + now.name() + "\"";
+    }
+}

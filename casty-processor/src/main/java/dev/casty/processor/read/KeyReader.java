@@ -1,0 +1,48 @@
+package dev.casty.processor.read;
+
+import com.palantir.javapoet.ClassName;
+import dev.casty.processor.model.KeyModel;
+import dev.casty.processor.model.SupervisionModel.Value;
+import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.read.element.Annotations;
+import dev.casty.processor.read.element.DurationParser;
+import dev.casty.processor.read.element.KnownTypes;
+import dev.casty.processor.read.type.TypeReader;
+import java.util.Optional;
+import javax.lang.model.element.AnnotationMirror;
+import javax.lang.model.element.TypeElement;
+
+/** Reads an actor's {@code @Keyed} annotation. */
+final class KeyReader {
+
+    static final ClassName KEYED = KnownTypes.annotation("Keyed");
+    private static final String DEFAULT_IDLE = "10m";
+
+    private KeyReader() {}
+
+    /** The compiler itself reports a missing value, or one of the wrong type. */
+    static KeyModel read(TypeReader types, TypeElement actor) {
+        var annotation = Annotations.find(actor, KEYED).orElse(null);
+        if (annotation == null) {
+            return new KeyModel.Unkeyed();
+        }
+        var prefix = text(actor, annotation, "value");
+        var idle = text(actor, annotation, "idle");
+        if (prefix.isEmpty()
+                || idle.isEmpty() && Annotations.value(annotation, "idle").isPresent()) {
+            types.markUnresolved();
+        }
+        var origin = Origin.of(actor, annotation);
+        var time = idle.orElse(new Value<>(DEFAULT_IDLE, origin));
+        return new KeyModel.Keyed(
+                prefix.orElse(new Value<>("", origin)),
+                new Value<>(DurationParser.parse(time.value()), time.origin()),
+                Annotations.has(actor, KnownTypes.DURABLE));
+    }
+
+    private static Optional<Value<String>> text(TypeElement actor, AnnotationMirror annotation, String member) {
+        return Annotations.value(annotation, member)
+                .flatMap(value -> Annotations.text(value.getValue())
+                        .map(text -> new Value<>(text, Origin.of(actor, annotation, value))));
+    }
+}

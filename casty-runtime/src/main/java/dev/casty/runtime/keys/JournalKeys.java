@@ -1,0 +1,86 @@
+package dev.casty.runtime.keys;
+
+import dev.casty.journal.Entry;
+import dev.casty.journal.OpenJournal;
+import dev.casty.runtime.inspection.ReservedFields;
+import dev.casty.runtime.inspection.StoredState;
+import dev.casty.spi.ActorType;
+import dev.casty.spi.KeyType;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The keys of a class in a journal that this process reads directly: a local system's or a shared one. Each listed key
+ * is also read, because the journal doesn't know whether its entries are a tombstone or belong to another class.
+ *
+ * @param scope the text that precedes an actor's name in its journal key
+ * @param isState whether a key's entries are the state of an actor of the class
+ */
+public record JournalKeys(
+        KeyType<?> key, OpenJournal journal, String scope, Predicate<List<Entry>> isState, BlockingReads reads)
+        implements StoredKeys {
+
+    /** Large, because a file journal visits all of its recently used keys for each page. */
+    private static final int KEYS_PER_PAGE = 8192;
+
+    /** Limits the number of states in memory. */
+    private static final int CONCURRENT_READS = 128;
+
+    /** Returns the keys of a class in the journal of a local system. */
+    public static JournalKeys local(KeyType<?> key, OpenJournal journal, BlockingReads reads) {
+        return new JournalKeys(key, journal, "/", entries -> isStateOf(key.type(), entries), reads);
+    }
+
+    private static boolean isStateOf(ActorType<?, ?> type, List<Entry> entries) {
+        if (entries.isEmpty() || ReservedFields.isTombstone(entries)) {
+            return false;
+        }
+        var state = new StoredState();
+        state.add(entries.getFirst().payload());
+        return type.stableName().equals(state.type());
+    }
+
+    @Override
+    public boolean hasState(String name) {
+        return !withState(List.of(name)).isEmpty();
+    }
+
+    private List<String> withState(List<String> names) {
+        var states = names.stream().map(name -> journal.readAsync(scope + name)).toList();
+        return IntStream.range(0, names.size())
+                .filter(at -> isState.test(reads.await(states.get(at)).entries()))
+                .mapToObj(names::get)
+                .toList();
+    }
+
+    @Override
+    public Supplier<@Nullable List<String>> pages() {
+        return new Listing()::next;
+    }
+
+    private final class Listing {
+        private List<String> unread = List.of();
+        private @Nullable String cursor = "";
+
+        @Nullable
+        List<String> next() {
+            if (unread.isEmpty()) {
+                if (cursor == null) {
+                    return null;
+                }
+                var page = reads.await(journal.listKeys(scope + key.prefix(), cursor, KEYS_PER_PAGE));
+                cursor = page.isLast() ? null : page.next();
+                unread = page.keys().stream()
+                        .map(each -> each.substring(scope.length()))
+                        .filter(name -> key.parse(name) != null)
+                        .toList();
+            }
+            var batch = unread.subList(0, Math.min(CONCURRENT_READS, unread.size()));
+            unread = unread.subList(batch.size(), unread.size());
+            return withState(batch);
+        }
+    }
+}

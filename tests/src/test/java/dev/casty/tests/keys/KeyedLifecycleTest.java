@@ -1,0 +1,167 @@
+package dev.casty.tests.keys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.casty.ActorFailedException;
+import dev.casty.ActorStoppedException;
+import java.time.Duration;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A keyed actor always exists: a message starts it, however its previous activation has ended. */
+class KeyedLifecycleTest {
+
+    @ParameterizedTest
+    @EnumSource
+    void aKeyIdentifiesOneActorOnAllNodesAndAcrossPassivation(Storage storage) {
+        storage.run(nodes -> {
+            var ada = WalletRef.of(nodes.get(0), "ada");
+            nodes.advanceSeconds(1);
+            assertThat(nodes.starts().of("ada")).isZero();
+
+            ada.ask(new Wallet.Add(1));
+            WalletRef.of(nodes.get(1), "ada").ask(new Wallet.Add(2));
+            nodes.advanceSeconds(5);
+
+            assertThat(WalletRef.of(nodes.get(2), "ada").ask(new Wallet.History()))
+                    .containsExactly(1, 2);
+            assertThat(nodes.starts().of("ada")).isEqualTo(2);
+            assertThat(ada.ask(new Wallet.Self())).isEqualTo(ada).hasSameHashCodeAs(ada);
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void messagesBehindADeletionOrStopReachTheNextIncarnationInOrder(Storage storage) {
+        storage.run(nodes -> {
+            for (int node = 0; node < 3; node++) {
+                var wallet = WalletRef.of(nodes.get(node), "ada").ask(new Wallet.Self());
+                wallet.send(new Wallet.Add(1));
+                wallet.send(new Wallet.Close());
+                wallet.send(new Wallet.Add(2));
+                wallet.send(new Wallet.Add(3));
+                wallet.send(new Wallet.Stop());
+                wallet.send(new Wallet.Add(4));
+
+                assertThat(wallet.ask(new Wallet.History())).containsExactly(2, 3, 4);
+            }
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aRefOutlivesADeletionAndAStopFromOutside(Storage storage) {
+        storage.run(nodes -> {
+            var refs = IntStream.range(0, 3)
+                    .mapToObj(node -> WalletRef.of(nodes.get(node), "ada"))
+                    .toList();
+            for (var each : refs) {
+                refs.getFirst().ask(new Wallet.Close());
+                each.ask(new Wallet.Add(1));
+                nodes.get(0).stop(refs.getFirst());
+
+                assertThat(each.ask(new Wallet.History())).containsExactly(1);
+            }
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anActorThatIsNotDurableStartsEmptyAfterItWasIdleOrGaveUp(Storage storage) {
+        storage.run(nodes -> {
+            for (int node = 0; node < 3; node++) {
+                var tally = TallyRef.of(nodes.get(node), 7);
+                assertThat(tally.ask(new Tally.Next())).isEqualTo(1);
+                assertThat(TallyRef.of(nodes.get(node + 1), 7).ask(new Tally.Next()))
+                        .isEqualTo(2);
+
+                assertThatThrownBy(() -> tally.ask(new Tally.Fail())).isInstanceOf(ActorFailedException.class);
+                assertThat(tally.ask(new Tally.Next())).isEqualTo(1);
+
+                tally.send(new Tally.Stop());
+                assertThat(tally.ask(new Tally.Next())).isEqualTo(1);
+                nodes.advanceSeconds(5);
+            }
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anActorThatCannotStartFailsItsAsksInsteadOfStartingForever(Storage storage) {
+        storage.run(nodes -> {
+            for (int node = 0; node < 3; node++) {
+                var tally = TallyRef.of(nodes.get(node), -1);
+
+                assertThatThrownBy(() -> tally.ask(new Tally.Next())).isInstanceOf(ActorStoppedException.class);
+            }
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anActorStaysWhileItOwesAReplyAndDropsTheContinuationsOfAnEarlierIncarnation(Storage storage) {
+        storage.run(nodes -> {
+            var tally = TallyRef.of(nodes.get(0), 7);
+            tally.ask(new Tally.Next());
+            assertThat(tally.ask(new Tally.Slow())).isEqualTo(3);
+            assertThat(tally.ask(new Tally.Next())).isEqualTo(2);
+
+            tally.ask(new Tally.Abandon());
+            nodes.advanceSeconds(5);
+
+            assertThat(nodes.starts().of("continuation")).isZero();
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aWatcherIsNotifiedWhenTheIncarnationEnds(Storage storage) {
+        storage.run(nodes -> {
+            var tally = TallyRef.of(nodes.get(0), 7);
+            tally.ask(new Tally.Watch("ada"));
+            nodes.advanceSeconds(5);
+            assertThat(tally.ask(new Tally.Next())).isEqualTo(1);
+
+            WalletRef.of(nodes.get(1), "ada").ask(new Wallet.Close());
+            nodes.advanceSeconds(1);
+
+            assertThat(tally.ask(new Tally.Next())).isEqualTo(3);
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void deliveriesAndRemindersActivateAnActorFromItsNameAfterACrash(Storage storage) {
+        storage.run(nodes -> {
+            var ada = WalletRef.of(nodes.get(0), "ada");
+            ada.ask(new Wallet.AddLater(9, Duration.ofSeconds(12)));
+            ada.ask(new Wallet.Pay(WalletRef.of(nodes.get(0), "b/ob"), 5));
+
+            nodes.crash().run();
+            nodes.advanceSeconds(20);
+            long starts = nodes.starts().of("ada");
+
+            assertThat(starts).isGreaterThan(1);
+            assertThat(WalletRef.of(nodes.get(1), "ada").ask(new Wallet.History()))
+                    .containsExactly(-5, 9);
+            assertThat(WalletRef.of(nodes.get(2), "b/ob").ask(new Wallet.History()))
+                    .containsExactly(5);
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theBookkeepingOfADeliveryDoesNotReviveADeletedActor(Storage storage) {
+        storage.run(nodes -> {
+            var bob = WalletRef.of(nodes.get(0), "bob");
+            WalletRef.of(nodes.get(0), "ada").ask(new Wallet.CloseOther(bob));
+
+            nodes.advanceSeconds(30);
+
+            assertThat(nodes.starts().of("bob")).isEqualTo(1);
+            assertThat(WalletRef.find(nodes.get(1), "bob")).isEmpty();
+        });
+    }
+}
