@@ -5,8 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.ActorFailedException;
 import dev.casty.ActorStoppedException;
+import dev.casty.ActorSystem;
+import dev.casty.journal.MemoryJournal;
 import java.time.Duration;
+import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -163,5 +168,34 @@ class KeyedLifecycleTest {
             assertThat(nodes.starts().of("bob")).isEqualTo(1);
             assertThat(WalletRef.find(nodes.get(1), "bob")).isEmpty();
         });
+    }
+
+    @Test
+    void concurrentSendersLoseNothingWhileTheActorKeepsStopping() {
+        int messages = 500;
+        try (var system = ActorSystem.builder()
+                .journal(new MemoryJournal())
+                .provide(Starts.class, new Starts())
+                .build()) {
+            try (var senders = Executors.newVirtualThreadPerTaskExecutor()) {
+                IntStream.range(0, 3)
+                        .forEach(sender -> senders.execute(() -> {
+                            for (int number = 0; number < messages; number++) {
+                                var wallet = WalletRef.of(system, "ada");
+                                wallet.send(new Wallet.Add(sender * messages + number));
+                                wallet.send(new Wallet.Stop());
+                            }
+                        }));
+            }
+
+            var history = WalletRef.of(system, "ada").ask(new Wallet.History(), Duration.ofMinutes(1));
+
+            assertThat(history.stream()
+                            .collect(Collectors.groupingBy(each -> each / messages))
+                            .values())
+                    .hasSize(3)
+                    .allSatisfy(
+                            ofSender -> assertThat(ofSender).hasSize(messages).isSorted());
+        }
     }
 }
