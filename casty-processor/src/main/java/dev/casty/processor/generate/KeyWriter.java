@@ -96,7 +96,10 @@ final class KeyWriter {
                 constants.forEach(each -> code.add("case $S -> $T.$L;\n", each.stableName(), type, each.name()));
                 yield code.add("default -> throw key.malformed();\n$<}").build();
             }
-            case KeyShape.Composite(var type, var parts) -> CodeBlock.of("new $T($L)", type, read(parts));
+            case KeyShape.Composite(var type, var parts) ->
+                type instanceof ParameterizedTypeName generic
+                        ? CodeBlock.of("new $T<>($L)", generic.rawType(), read(parts))
+                        : CodeBlock.of("new $T($L)", type, read(parts));
             case KeyShape.Unsupported(var type) -> throw new IllegalStateException(type + " is not a key type");
         };
     }
