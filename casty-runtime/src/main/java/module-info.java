@@ -31,6 +31,8 @@ module dev.casty {
             dev.casty.testkit;
     exports dev.casty.runtime.journal.offline to
             dev.casty.journal.tool;
+    exports dev.casty.runtime.keys to
+            dev.casty.cluster;
     exports dev.casty.runtime.signature to
             dev.casty.cluster,
             dev.casty.journal.tool;

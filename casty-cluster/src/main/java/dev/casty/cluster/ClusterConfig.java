@@ -112,6 +112,7 @@ public record ClusterConfig(
     private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(15);
     private static final int MAX_FANOUT = 16;
     private static final int MAX_MULTIPLIER = 100;
+    private static final int MAX_REPLICAS = 7;
     private static final int MIN_MESSAGE_BYTES = 1024;
     private static final int MAX_MESSAGE_BYTES = 64 * 1024 * 1024;
 
@@ -285,6 +286,14 @@ public record ClusterConfig(
         return ExtraSettings.of(provisions).shutdownTimeout();
     }
 
+    /**
+     * Returns the scope of durable {@code @Keyed} actors; {@code ClusterScope.replicas(3)} by default. States are stored
+     * under their scope, so it must be the same on all nodes and must not change. A shared journal ignores it.
+     */
+    public ClusterScope keyedScope() {
+        return ExtraSettings.of(provisions).keyedScope();
+    }
+
     private static void checkFounders(List<NodeAddress> founders, NodeAddress self, @Nullable Journal journal) {
         if (founders.size() > MAX_FOUNDERS || Set.copyOf(founders).size() < founders.size()) {
             throw new IllegalArgumentException(
@@ -373,6 +382,7 @@ public record ClusterConfig(
         private Provisions provisions = Provisions.none();
         private int workers = ExtraSettings.DEFAULTS.workers();
         private Duration shutdownTimeout = ExtraSettings.DEFAULTS.shutdownTimeout();
+        private ClusterScope keyedScope = ExtraSettings.DEFAULTS.keyedScope();
 
         private Builder() {}
 
@@ -523,6 +533,26 @@ public record ClusterConfig(
             return this;
         }
 
+        /**
+         * See {@link ClusterConfig#keyedScope}.
+         *
+         * @param changed a scope with 2 to 7 replicas and any consistency level, but without a passivation timeout
+         * @throws IllegalArgumentException for any other scope
+         */
+        public Builder keyedScope(ClusterScope changed) {
+            between(
+                    "the replicas of keyedScope",
+                    Objects.requireNonNull(changed, "keyedScope").replicas(),
+                    2,
+                    MAX_REPLICAS);
+            if (changed.isSingleton() || changed.passivateAfter().isPresent()) {
+                throw new IllegalArgumentException("keyedScope must set only replicas and a consistency level, but was "
+                        + changed + ". Each class sets its own idle time, with @Keyed(idle = ...)");
+            }
+            keyedScope = changed;
+            return this;
+        }
+
         /** See {@link ClusterConfig#authority}. */
         public Builder authority(Authority changed) {
             authority = Objects.requireNonNull(changed, "authority");
@@ -600,7 +630,7 @@ public record ClusterConfig(
                     advertisedPort,
                     leaveTimeout,
                     authority,
-                    new ExtraSettings(workers, shutdownTimeout).addTo(provisions));
+                    new ExtraSettings(workers, shutdownTimeout, keyedScope).addTo(provisions));
         }
     }
 }

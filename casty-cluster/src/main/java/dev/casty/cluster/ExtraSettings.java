@@ -11,9 +11,9 @@ import java.time.Duration;
  * stored as a binding in the configuration's {@link Provisions}, so they also survive a copy that is made component by
  * component. No actor can request the binding, because its type is not public.
  */
-record ExtraSettings(int workers, Duration shutdownTimeout) {
-    static final ExtraSettings DEFAULTS =
-            new ExtraSettings(SystemConfig.defaultWorkers(), SystemConfig.DEFAULT_SHUTDOWN_TIMEOUT);
+record ExtraSettings(int workers, Duration shutdownTimeout, ClusterScope keyedScope) {
+    static final ExtraSettings DEFAULTS = new ExtraSettings(
+            SystemConfig.defaultWorkers(), SystemConfig.DEFAULT_SHUTDOWN_TIMEOUT, ClusterScope.replicas(3));
 
     static ExtraSettings of(Provisions provisions) {
         return provisions.bound(ExtraSettings.class).orElse(DEFAULTS);

@@ -17,6 +17,7 @@ import dev.casty.processor.read.source.SourceFiles;
 import dev.casty.processor.report.Reporter;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.validate.ActorValidator;
+import dev.casty.processor.validate.KeyPrefixCheck;
 import dev.casty.processor.validate.KotlinWarnings;
 import dev.casty.processor.validate.NameCollisionCheck;
 import dev.casty.processor.validate.PlacementValidator;
@@ -57,6 +58,7 @@ final class RoundProcessor {
     private final UnionValidator unionValidator = new UnionValidator();
     private final PlacementValidator placementValidator = new PlacementValidator();
     private final NameCollisionCheck nameCollisions = new NameCollisionCheck();
+    private final KeyPrefixCheck keyPrefixes = new KeyPrefixCheck();
     private final SchemaGate schemaGate;
 
     /** The top-level classes of all rounds. They are kept by name because elements are recreated in each round. */
@@ -166,7 +168,8 @@ final class RoundProcessor {
                 // Lombok may fix whatever looks wrong now, so report nothing yet.
                 return new Result(actor.declaration(), false, List.of(), Generator.generate(actor, false));
             }
-            var violations = Stream.of(actorValidator.validate(actor), nameCollisions.add(actor))
+            var violations = Stream.of(
+                            actorValidator.validate(actor), nameCollisions.add(actor), keyPrefixes.add(actor))
                     .flatMap(List::stream)
                     .toList();
             if (actor.resolved()) {

@@ -144,6 +144,28 @@ public interface OpenJournal extends AutoCloseable {
     Set<String> keys();
 
     /**
+     * Lists one page of the keys that have a state and start with a prefix. The pages are not a snapshot: together they
+     * contain every key that has a state throughout the listing, and no key twice. The future completes on any thread,
+     * and fails with a {@link JournalException} if the journal can't be read.
+     *
+     * <p>The default implementation blocks while it calls {@link #keys} for each page. A journal that can be large
+     * should override it to take time and memory in proportion to {@code limit}.
+     *
+     * @param prefix plain text, in which no character is a wildcard
+     * @param cursor an empty string for the first page, and otherwise {@link KeyPage#next} of the previous page
+     * @param limit the approximate number of keys per page; must be positive
+     * @since 0.1.0
+     */
+    default CompletableFuture<KeyPage> listKeys(String prefix, String cursor, int limit) {
+        var page = keys().stream()
+                .filter(key -> key.startsWith(prefix) && key.compareTo(cursor) > 0)
+                .sorted()
+                .limit(limit)
+                .toList();
+        return CompletableFuture.completedFuture(KeyPage.ofSorted(page, limit));
+    }
+
+    /**
      * Counts the keys that have a state, for display. The dashboard calls this on every refresh, so a journal that can
      * be large should override it to return at once and to take neither time nor memory in proportion to the count. The
      * result may be an estimate if there are more than a thousand keys, and may leave out keys that belong to no actor.

@@ -140,6 +140,11 @@ public abstract class ActorType<A, R extends ActorRef> {
         return null;
     }
 
+    /** Returns the descriptor of the key, or null if the class is not {@code @Keyed}. */
+    public @Nullable KeyType<R> key() {
+        return null;
+    }
+
     /** Returns whether the class is {@code @Durable}. */
     public final boolean durable() {
         return state() != null;

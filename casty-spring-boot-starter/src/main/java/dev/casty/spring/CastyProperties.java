@@ -1,5 +1,6 @@
 package dev.casty.spring;
 
+import dev.casty.cluster.Consistency;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -62,6 +63,10 @@ record CastyProperties(
      *     network preset.
      * @param leaveTimeout Time that actors have during a graceful shutdown to finish their work and move to other
      *     nodes, 15 seconds by default.
+     * @param keyedReplicas Number of nodes that store the state of each durable keyed actor, from 2 to 7. Must be the
+     *     same on all nodes, and must not change. Not used with PostgreSQL.
+     * @param keyedConsistency Number of those replicas that must have a change before it is acknowledged: one, quorum
+     *     or all. Must be the same on all nodes, and must not change. Not used with PostgreSQL.
      * @param insecure Whether to allow a node without TLS on an address other than loopback. Anyone who can reach the
      *     port can then join the cluster, and read and change all data.
      */
@@ -77,6 +82,8 @@ record CastyProperties(
             @DefaultValue List<String> founders,
             @Nullable Duration joinTimeout,
             @Nullable Duration leaveTimeout,
+            @DefaultValue("3") int keyedReplicas,
+            @DefaultValue("quorum") Consistency keyedConsistency,
             @DefaultValue("false") boolean insecure,
             @Nullable Tls tls) {}
 

@@ -2,6 +2,7 @@ package dev.casty.spring;
 
 import dev.casty.ActorSystem;
 import dev.casty.cluster.ClusterConfig;
+import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.ClusterTls;
 import dev.casty.journal.FileJournal;
@@ -112,6 +113,10 @@ final class SystemFactory {
         ifSet(cluster.advertisedPort(), settings::advertisedPort);
         ifSet(cluster.joinTimeout(), settings::joinTimeout);
         ifSet(cluster.leaveTimeout(), settings::leaveTimeout);
+        apply(
+                "casty.cluster.keyed-replicas",
+                cluster.keyedReplicas(),
+                count -> settings.keyedScope(ClusterScope.replicas(count).consistency(cluster.keyedConsistency())));
         settings.seeds(cluster.seeds().toArray(String[]::new));
         if (!cluster.founders().isEmpty()) {
             settings.founders(cluster.founders().toArray(String[]::new));

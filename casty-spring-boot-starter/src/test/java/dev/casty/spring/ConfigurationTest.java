@@ -74,6 +74,14 @@ class ConfigurationTest {
     }
 
     @Test
+    void anInvalidNumberOfKeyedReplicasFailsStartup() {
+        assertRejected(
+                contexts.withPropertyValues("casty.cluster.enabled=true", "casty.cluster.keyed-replicas=8"),
+                "casty.cluster.keyed-replicas",
+                "must be between 2 and 7");
+    }
+
+    @Test
     void aSwitchThatAotHasFrozenFailsStartup() {
         assertRejected(atRunTime("casty.cluster.enabled=true"), "casty.cluster.enabled", "Spring AOT");
         assertRejected(atRunTime("casty.postgres.enabled=true"), "casty.postgres.enabled", "Spring AOT");

@@ -110,7 +110,9 @@ public final class DirectoryLookup implements ActorLocator {
                 registrar.spawned(registration.name(), spawn.encoded(), spawn.spec());
             }
             var cell = cells.hosted(registration.name());
-            if (cell != null) {
+            if (cell != null && cell.isTerminating() && target.isKeyed()) {
+                locateAgain(target); // its next incarnation starts once this one is deregistered
+            } else if (cell != null) {
                 target.found(cell);
             } else {
                 var failure = cells.absenceFailure(registration.name());

@@ -156,10 +156,11 @@ public final class RegisteredCells implements HostedActors {
                 .orElse(null);
     }
 
-    /** Returns null, because senders locate an unreplicated actor again instead. */
+    /** Returns null unless the actor is keyed, because senders locate other unreplicated actors again instead. */
     @Override
     public @Nullable Forwarder forwarder(String name) {
-        return null;
+        var type = factory.keyedType(name);
+        return type == null ? null : targets.target(name, type);
     }
 
     @Override

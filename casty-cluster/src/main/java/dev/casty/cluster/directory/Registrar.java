@@ -219,7 +219,10 @@ public final class Registrar {
     /** Handles a stopped local actor. One that left a tombstone stays registered, so that deliveries reach it. */
     public void stopped(HostedActor cell, boolean leavesState) {
         var registration = cells.stopped(cell);
-        if (registration != null && !cell.hasPassivated() && !cell.leavesTombstone()) {
+        // An idle keyed actor that isn't durable leaves nothing to reactivate.
+        if (registration != null
+                && !(cell.hasPassivated() && registration.encoded().bound())
+                && !cell.leavesTombstone()) {
             register(registration.next(
                     self,
                     registration.encoded().bound() && leavesState

@@ -34,6 +34,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,10 +88,14 @@ public final class EventualReplication implements ReplicationStrategy, VersionMe
 
     @Override
     public void activate(ReplicatedName name, ActivationRequest request, Consumer<Outcome> callback) {
-        var shard = name.shard();
+        access(name.shard(), shard -> activator.activate(shard, request, callback), callback);
+    }
+
+    @Override
+    public void access(Shard shard, Consumer<ShardAccess> reader, Consumer<Outcome> callback) {
         long owner = distributor.ownerOf(shard);
         if (owner == self) {
-            activator.activate(new CollectingAccess(shard), request, callback);
+            reader.accept(new CollectingAccess(shard));
         } else {
             callback.accept(
                     owner == 0
@@ -118,6 +123,14 @@ public final class EventualReplication implements ReplicationStrategy, VersionMe
 
         CollectingAccess(Shard shard) {
             this.shard = shard;
+        }
+
+        @Override
+        public Stream<String> keysFrom(String first) {
+            return store.replicas().keySet().stream()
+                    .filter(key -> key.compareTo(first) >= 0
+                            && ReplicatedName.parse(key).shard().equals(shard))
+                    .sorted();
         }
 
         @Override

@@ -21,6 +21,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,20 +65,25 @@ public final class CoordinatedReplication implements ReplicationStrategy {
 
     @Override
     public void activate(ReplicatedName name, ActivationRequest request, Consumer<Outcome> callback) {
+        access(name.shard(), shard -> activator.activate(shard, request, callback), callback);
+    }
+
+    @Override
+    public void access(Shard shard, Consumer<ShardAccess> reader, Consumer<Outcome> callback) {
         var current = owners;
         if (current == null) {
             callback.accept(new Outcome.RetryLater(self + " was started without founders"));
             return;
         }
-        current.find(name.shard(), owner -> {
+        current.find(shard, owner -> {
             switch (owner) {
                 case ShardOwner.Remote(long storageId) -> callback.accept(new Outcome.Redirect(storageId));
                 case ShardOwner.Unavailable(var reason) ->
                     callback.accept(new Outcome.RetryLater(
                             unavailableReason.get().isEmpty() ? reason : unavailableReason.get()));
                 case ShardOwner.Local(var here) -> {
-                    hints.remove(name.shard());
-                    activator.activate(new OwnerAccess(here), request, callback);
+                    hints.remove(shard);
+                    reader.accept(new OwnerAccess(here, replicaStore));
                 }
             }
         });
@@ -85,14 +91,22 @@ public final class CoordinatedReplication implements ReplicationStrategy {
 
     /** Activates an actor that has a state, unless it is running. No caller waits, so a failure is a dead letter. */
     public void activate(ShardPrimary owner, String key) {
-        activator.activate(new OwnerAccess(owner), new ActivationRequest(key, null, null, null), outcome -> {
-            if (outcome instanceof Outcome.Refused(var reason) && reason.get() instanceof UnknownTypeException e) {
-                events.publish(new SystemEvent.DeadLetter(key, "its activation", String.valueOf(e.getMessage())));
-            }
-        });
+        activator.activate(
+                new OwnerAccess(owner, replicaStore), new ActivationRequest(key, null, null, null), outcome -> {
+                    if (outcome instanceof Outcome.Refused(var reason)
+                            && reason.get() instanceof UnknownTypeException e) {
+                        events.publish(
+                                new SystemEvent.DeadLetter(key, "its activation", String.valueOf(e.getMessage())));
+                    }
+                });
     }
 
-    private record OwnerAccess(ShardPrimary owner) implements ShardAccess {
+    private record OwnerAccess(ShardPrimary owner, ReplicaStore store) implements ShardAccess {
+        @Override
+        public Stream<String> keysFrom(String first) {
+            return store.keysFrom(owner.shard(), first);
+        }
+
         @Override
         public Shard shard() {
             return owner.shard();

@@ -161,6 +161,9 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
             return resident.target();
         }
         var type = passivatedIn(ReplicatedName.parse(key).shard()).getOrDefault(key, remembered.get(key));
+        if (type == null) {
+            type = factory.keyedType(key);
+        }
         return type == null ? null : targets.target(key, type);
     }
 

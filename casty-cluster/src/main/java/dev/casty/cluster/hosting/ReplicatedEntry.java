@@ -4,6 +4,7 @@ import dev.casty.cluster.routing.EncodedSpec;
 import dev.casty.cluster.wire.MalformedException;
 import dev.casty.journal.Entry;
 import dev.casty.journal.WakeTime;
+import dev.casty.runtime.inspection.ReservedFields;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -109,5 +110,15 @@ public final class ReplicatedEntry {
             entries.add(new Entry(each.kind(), kind == CREATION ? UNCHANGED : ByteBufUtil.getBytes(in)));
         }
         return entries;
+    }
+
+    /** Returns whether an actor of this class has changed something since it was created, and is not deleted. */
+    public static boolean isStateOf(String type, List<Entry> replica) {
+        if (replica.isEmpty() || replica.size() == 1 && replica.getFirst().payload()[0] == CREATION) {
+            return false;
+        }
+        var first = unwrap(replica.subList(0, 1));
+        var spec = lacksSpec(replica) ? null : encodedSpec(replica);
+        return (spec == null || spec.type().equals(type)) && !ReservedFields.isTombstone(first);
     }
 }

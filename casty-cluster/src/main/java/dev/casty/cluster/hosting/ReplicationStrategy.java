@@ -22,6 +22,11 @@ public interface ReplicationStrategy {
     /** Activates an actor if this node is responsible for it, and otherwise reports which node is. */
     void activate(ReplicatedName name, ActivationRequest request, Consumer<Outcome> callback);
 
+    /** Passes a shard to {@code here} if this node owns it, and otherwise reports a redirect or a reason to retry. */
+    default void access(Shard shard, Consumer<ShardAccess> here, Consumer<Outcome> elsewhere) {
+        elsewhere.accept(new Outcome.RetryLater("this node has no shards"));
+    }
+
     /** Returns whether this node knows for certain that the actor does not exist. */
     default boolean isKnownAbsent(ReplicatedName name) {
         return false;

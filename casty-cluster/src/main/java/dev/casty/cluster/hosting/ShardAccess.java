@@ -5,6 +5,7 @@ import dev.casty.journal.Entry;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes the actor states of one shard while its owner activates an actor. Confined to the event loop. */
@@ -19,4 +20,7 @@ public interface ShardAccess {
 
     /** Returns whether this node still owns the shard. */
     boolean isOwned();
+
+    /** Returns the shard's keys in ascending order, starting at {@code first}. Some may have no state. */
+    Stream<String> keysFrom(String first);
 }

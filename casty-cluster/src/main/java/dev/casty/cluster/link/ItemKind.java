@@ -76,6 +76,12 @@ public final class ItemKind {
     /** The response to {@link #INSPECT}. */
     public static final int INSPECT_REPLY = 43;
 
+    /** Asks a shard's owner for the keys that have a state. */
+    public static final int KEYS = 50;
+
+    /** The response to {@link #KEYS}. */
+    public static final int KEYS_REPLY = 51;
+
     private ItemKind() {}
 
     /**

@@ -18,6 +18,9 @@ import dev.casty.runtime.host.Platform;
 import dev.casty.runtime.host.SystemConfig;
 import dev.casty.runtime.spec.DependencyCheck;
 import dev.casty.runtime.spec.TypeIndex;
+import dev.casty.spi.KeyType;
+import dev.casty.spi.KeyedSystem;
+import dev.casty.spi.Target;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.SystemListener;
 import java.time.InstantSource;
@@ -29,7 +32,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The implementation of {@link ClusterSystem}, which creates a {@link ClusterNode} from the configuration and joins it. */
-public final class DefaultClusterSystem implements ClusterSystem {
+public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem {
     /** How long to wait for the members' actor constructors. A member that has just failed never sends them. */
     private static final int COMPATIBILITY_WAIT_PERIODS = 5;
 
@@ -41,6 +44,7 @@ public final class DefaultClusterSystem implements ClusterSystem {
     private final NodeHealth health;
     private final DefaultFounders defaultFounders;
     private final ScopeValidator scopes;
+    private final ClusterKeyedActors keyed;
     private final FutureTask<Boolean> shutdown = new FutureTask<>(this::leave, true);
 
     /** Creates a node that has yet to {@link #join}. */
@@ -90,6 +94,7 @@ public final class DefaultClusterSystem implements ClusterSystem {
         health = new NodeHealth(node, DefaultFounders.of(config));
         defaultFounders = new DefaultFounders(config, node, platform.callbacks());
         scopes = new ScopeValidator(node, defaultFounders, isDevelopment(config));
+        keyed = new ClusterKeyedActors(node.wiring(), scopes, config.keyedScope(), platform);
     }
 
     /** Starts a node with the real network, threads and clock. */
@@ -316,5 +321,22 @@ public final class DefaultClusterSystem implements ClusterSystem {
     @Override
     public String toString() {
         return "ClusterSystem(" + nodeId() + ")";
+    }
+
+    // ---- keyed actors
+
+    @Override
+    public Target keyedTarget(KeyType<?> key, String name) {
+        return keyed.keyedTarget(key, name);
+    }
+
+    @Override
+    public boolean hasState(KeyType<?> key, String name) {
+        return keyed.hasState(key, name);
+    }
+
+    @Override
+    public Stream<String> namesWithState(KeyType<?> key) {
+        return keyed.namesWithState(key);
     }
 }

@@ -67,6 +67,8 @@ record ItemDispatcher(
             case ItemKind.COMPARED -> directory.antiEntropy().compared(from, item);
             case ItemKind.INSPECT -> inspection.onRequest(from, item);
             case ItemKind.INSPECT_REPLY -> inspection.onResponse(item);
+            case ItemKind.KEYS -> replication.keyQueries().onQuery(from, item);
+            case ItemKind.KEYS_REPLY -> replication.keyQueries().onResponse(item);
             default -> throw new MalformedException("unknown item kind " + kind);
         }
     }

@@ -20,6 +20,7 @@ import dev.casty.cluster.hosting.ReplicatedEntry;
 import dev.casty.cluster.hosting.ReplicatedJournal;
 import dev.casty.cluster.hosting.ReplicationStrategy;
 import dev.casty.cluster.hosting.StateJournal;
+import dev.casty.cluster.keys.KeyQueries;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.link.PeerLinks;
@@ -90,6 +91,7 @@ public final class ReplicationServices {
     private final ScopeConflictCheck scopeCheck;
     private final ReplicaNetwork network;
     private final ReplicatedActorLocator locator;
+    private final KeyQueries keyQueries;
 
     /** Creates the components. Blocks while it recovers their state from the journal. */
     @SuppressWarnings("this-escape") // no actor starts before the node does
@@ -173,6 +175,11 @@ public final class ReplicationServices {
                 factory.compatibility(),
                 mode);
         locator = new ReplicatedActorLocator(storageId, context, storages, hints, this::strategyOf, addresses, limits);
+        keyQueries = new KeyQueries(
+                context,
+                storages,
+                shard -> shard.consistency() == Consistency.ONE ? eventual : coordinated,
+                factory.compatibility()::hasKeyedActors);
 
         switch (mode) {
             case StorageMode.WithFounders founders -> {} // deferred until the founders are known
@@ -410,5 +417,9 @@ public final class ReplicationServices {
 
     public ReplicaNetwork network() {
         return network;
+    }
+
+    public KeyQueries keyQueries() {
+        return keyQueries;
     }
 }

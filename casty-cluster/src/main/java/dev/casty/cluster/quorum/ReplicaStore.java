@@ -11,6 +11,7 @@ import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -36,7 +37,7 @@ public final class ReplicaStore {
     private static final class ShardState {
         private long epoch;
         private long epochRecords;
-        private final Map<String, KeyState> keys = new TreeMap<>();
+        private final NavigableMap<String, KeyState> keys = new TreeMap<>();
         /** The number of keys that are being reread after a failed write. */
         private int rereading;
 
@@ -129,6 +130,12 @@ public final class ReplicaStore {
     public Stream<String> keys(Shard shard) {
         var known = shards.get(shard);
         return known == null ? Stream.of() : known.keys.keySet().stream();
+    }
+
+    /** Like {@link #keys}, in ascending order and starting at {@code first}. */
+    public Stream<String> keysFrom(Shard shard, String first) {
+        var known = shards.get(shard);
+        return known == null ? Stream.of() : known.keys.tailMap(first, true).keySet().stream();
     }
 
     /** Returns the keys that have only a tombstone. */

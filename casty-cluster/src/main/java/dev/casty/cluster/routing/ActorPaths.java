@@ -2,6 +2,8 @@ package dev.casty.cluster.routing;
 
 import dev.casty.cluster.quorum.ReplicatedName;
 import dev.casty.runtime.host.HostedActor;
+import dev.casty.spi.ActorType;
+import dev.casty.spi.KeyType;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -57,5 +59,13 @@ public final class ActorPaths {
     /** Returns the cluster-wide name of an actor, which must have one. */
     public static String nameOf(HostedActor cell) {
         return Objects.requireNonNull(nameOfPath(cell.path()), cell.path());
+    }
+
+    /** Returns whether a cluster-wide name is that of a key. A durable keyed actor is never bound to one node. */
+    public static boolean isKeyed(String name, ActorType<?, ?> type) {
+        if (type.key() == null || ReplicatedName.isKey(name) != type.durable()) {
+            return false;
+        }
+        return KeyType.isKey(type, type.durable() ? ReplicatedName.parse(name).name() : name);
     }
 }

@@ -34,7 +34,10 @@ public final class ClusteredActorFactory {
      */
     public HostedActor create(String path, EncodedSpec encoded, @Nullable ActorSpec<?> given) {
         var spec = given == null ? encoded.spec(typeOf(encoded), addresses) : given;
-        var cell = local.spawn(path, spec);
+        // The spec of a keyed actor accompanies messages, including duplicates that must not revive a deleted actor.
+        var cell = spec.durable() && ActorPaths.isKeyed(path, spec.type())
+                ? local.reactivate(path, spec)
+                : local.spawn(path, spec);
         compatibility.recordCreated(encoded);
         return cell;
     }
@@ -73,5 +76,15 @@ public final class ClusteredActorFactory {
     /** Returns the idle time after which the actor is passivated, or zero for never. */
     public Duration passivateAfter(EncodedSpec encoded) {
         return encoded.passivateAfter(addresses);
+    }
+
+    /** Returns the keyed class to which a cluster-wide name belongs, or null. */
+    public @Nullable ActorType<?, ?> keyedType(String name) {
+        for (var each : types.keys()) {
+            if (ActorPaths.isKeyed(name, each.type())) {
+                return each.type();
+            }
+        }
+        return null;
     }
 }

@@ -6,6 +6,7 @@ import dev.casty.ActorSystem;
 import dev.casty.AskException;
 import dev.casty.MailboxFullException;
 import dev.casty.SystemEvent;
+import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.link.ActorAddress;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.membership.Peer;
@@ -25,6 +26,7 @@ import dev.casty.runtime.telemetry.ObservedMessage;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Target;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -46,6 +48,7 @@ public final class NamedTarget implements Target, ActorEndpoint, Watchable, Forw
     private final MessageTable table;
     private final ActorAddress.Named address;
     private final boolean replicated;
+    private final boolean keyed;
     private final Route route;
     private volatile @Nullable ActorSpec<?> spec;
     /** A spec whose spawn failed without notifying a caller. The first message retries it and gets the error. */
@@ -66,6 +69,7 @@ public final class NamedTarget implements Target, ActorEndpoint, Watchable, Forw
         table = MessageTable.of(type);
         address = new ActorAddress.Named(name);
         replicated = ReplicatedName.isKey(name);
+        keyed = ActorPaths.isKeyed(name, type);
         route = new Route(context, this);
     }
 
@@ -221,7 +225,29 @@ public final class NamedTarget implements Target, ActorEndpoint, Watchable, Forw
     @Nullable
     public ActorSpec<?> pendingSpec() {
         var given = spec;
-        return given == null ? unreportedSpec : given;
+        var pending = given == null ? unreportedSpec : given;
+        return pending == null && keyed && route.isWaiting(NamedTarget::startsKeyedActor) ? keyedSpec() : pending;
+    }
+
+    private ActorSpec<?> keyedSpec() {
+        var key = Objects.requireNonNull(type.key(), "key");
+        return key.spec(ActorPaths.withoutScope(path())).scope(ClusterScope.cluster());
+    }
+
+    /** Bookkeeping must not create an actor that has deleted its state. */
+    private static boolean startsKeyedActor(Object element) {
+        return switch (element) {
+            case ActorCommand command ->
+                command instanceof ActorCommand.Watch || command instanceof ActorCommand.WatchLocal;
+            case Barrier barrier -> false;
+            case PendingAsk ask -> ask.delivery() == null || ask.delivery().number() != 0;
+            default -> true;
+        };
+    }
+
+    @Override
+    public boolean isKeyed() {
+        return keyed;
     }
 
     /** Returns the spec for a search that starts now, or null if only an existing actor is wanted. */

@@ -18,13 +18,20 @@ import org.jspecify.annotations.Nullable;
  * node announces the constructors that it has used, except for nodes on older Casty versions. Thread-safe.
  */
 public final class ProgramCompatibility {
+    /** Announced like a class, which versions without keyed actors ignore because they don't have it. */
+    private static final String KEYED = "@keyed";
+
     private final TypeIndex types;
     private final ConstructorsInUse own = new ConstructorsInUse();
     private final Set<Peer> announced = ConcurrentHashMap.newKeySet();
+    private final Set<Peer> withKeyedActors = ConcurrentHashMap.newKeySet();
     private volatile @Nullable String incompatibility;
 
     public ProgramCompatibility(TypeIndex types) {
         this.types = types;
+        if (!types.keys().isEmpty()) {
+            own.add(KEYED, "");
+        }
     }
 
     /** Records the constructor of an actor that was created here. */
@@ -40,6 +47,10 @@ public final class ProgramCompatibility {
     /** Checks another node's announcement. */
     public void onAnnouncement(Peer from, ByteBuf announcement) {
         ConstructorsInUse.read(announcement).all().forEach((name, signatures) -> {
+            if (name.equals(KEYED)) {
+                withKeyedActors.add(from);
+                return;
+            }
             var type = findType(name);
             if (type != null && !type.constructors().isEmpty() && incompatibility == null) {
                 incompatibility = incompatibility(type, signatures);
@@ -88,10 +99,16 @@ public final class ProgramCompatibility {
     /** Forgets a process that is permanently gone. */
     public void forget(Peer peer) {
         announced.remove(peer);
+        withKeyedActors.remove(peer);
     }
 
     /** Returns a description of the first incompatibility found, and how to fix it. */
     public Optional<String> incompatibility() {
         return Optional.ofNullable(incompatibility);
+    }
+
+    /** Returns whether a peer's program has keyed classes, so that the peer answers queries for keys. */
+    public boolean hasKeyedActors(Peer peer) {
+        return withKeyedActors.contains(peer);
     }
 }

@@ -20,6 +20,7 @@ import dev.casty.runtime.spec.TypeIndex;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Addresses;
 import dev.casty.spi.GeneratedRef;
+import dev.casty.spi.KeyedSystem;
 import dev.casty.spi.Protocol;
 import dev.casty.spi.Target;
 import java.util.function.Supplier;
@@ -135,6 +136,15 @@ public final class RefCodec implements Addresses {
     /** Resolves a cluster-wide name or, in a state, the path of a local actor. */
     private Target named(String written, ActorType<?, ?> type) {
         var name = use == Use.MESSAGES ? written : targets.get().translateName(written, type);
+        var key = type.key();
+        // A state that was copied from another kind of journal doesn't know the scope of keyed actors in this cluster.
+        if (key != null
+                && use == Use.REPLICATED_STATES
+                && (name.startsWith("/") || !name.equals(written))
+                && key.parse(ActorPaths.withoutScope(name)) != null
+                && targets.get().context().system() instanceof KeyedSystem system) {
+            return system.keyedTarget(key, ActorPaths.withoutScope(name));
+        }
         boolean isPath = name.startsWith("/")
                 || ReplicatedName.isKey(name) && ReplicatedName.parse(name).isChild();
         return isInState() && isPath ? byPath(name, type) : targets.get().target(name, type);

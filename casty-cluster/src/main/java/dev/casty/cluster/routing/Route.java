@@ -12,7 +12,9 @@ import dev.casty.runtime.host.PendingAsk;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -213,8 +215,8 @@ final class Route {
             location = null;
         }
         destination = null;
-        // A node forwards messages only for replicated actors and rejects the rest, which therefore need no barrier.
-        if (old instanceof HostedActor || target.isReplicated()) {
+        // A node forwards messages only for replicated and keyed actors. It rejects the rest, which need no barrier.
+        if (old instanceof HostedActor || target.isReplicated() || target.isKeyed()) {
             barriers++;
             localBarriers += old instanceof HostedActor ? 1 : 0;
             context.loop().execute(() -> sendBarrier(old, new FlushBarrier(old)));
@@ -397,5 +399,12 @@ final class Route {
     /** Returns whether the message is an ask that has already completed, for example by timing out. */
     private static boolean isCompletedAsk(Object pending) {
         return contentOf(pending) instanceof PendingAsk ask && ask.isDone();
+    }
+
+    /** Returns whether a buffered element matches. */
+    synchronized boolean isWaiting(Predicate<Object> test) {
+        return Stream.concat(leftover.stream(), waiting.stream())
+                .map(Route::contentOf)
+                .anyMatch(test);
     }
 }

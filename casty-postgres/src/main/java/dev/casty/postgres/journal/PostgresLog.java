@@ -4,6 +4,7 @@ import dev.casty.journal.Draft;
 import dev.casty.journal.Due;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
+import dev.casty.journal.KeyPage;
 import dev.casty.journal.Obstacle;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Receipt;
@@ -17,6 +18,7 @@ import dev.casty.postgres.journal.lease.WriterSession;
 import dev.casty.postgres.journal.query.CountQuery;
 import dev.casty.postgres.journal.query.DueQuery;
 import dev.casty.postgres.journal.query.FenceQuery;
+import dev.casty.postgres.journal.query.KeyPageQuery;
 import dev.casty.postgres.journal.query.KeysQuery;
 import dev.casty.postgres.journal.query.Query;
 import dev.casty.postgres.journal.query.RangeFilter;
@@ -112,6 +114,11 @@ public final class PostgresLog implements OpenJournal {
         } catch (CompletionException e) {
             throw e.getCause() instanceof JournalException known ? known : e;
         }
+    }
+
+    @Override
+    public CompletableFuture<KeyPage> listKeys(String prefix, String cursor, int limit) {
+        return read(new KeyPageQuery(prefix, cursor, limit, context));
     }
 
     @Override

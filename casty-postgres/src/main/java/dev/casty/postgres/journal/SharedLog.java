@@ -5,6 +5,7 @@ import dev.casty.journal.Draft;
 import dev.casty.journal.Due;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
+import dev.casty.journal.KeyPage;
 import dev.casty.journal.Obstacle;
 import dev.casty.journal.OpenSharedJournal;
 import dev.casty.journal.Receipt;
@@ -53,6 +54,11 @@ public final class SharedLog implements OpenSharedJournal {
     @Override
     public long generation() {
         return context.generations().current();
+    }
+
+    @Override
+    public CompletableFuture<KeyPage> listKeys(String prefix, String cursor, int limit) {
+        return log.listKeys(prefix, cursor, limit);
     }
 
     @Override

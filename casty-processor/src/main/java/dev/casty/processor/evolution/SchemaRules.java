@@ -20,6 +20,10 @@ public final class SchemaRules {
         if (downgrade.isPresent()) {
             return new Findings(List.of(downgrade.get()), List.of(), List.of());
         }
+        var changedKeys = StableKeyRule.check(original);
+        if (!changedKeys.isEmpty()) {
+            return new Findings(changedKeys, List.of(), List.of());
+        }
         var known = new StateVersions(original.recorded(), original.subject())
                 .advancedTo(ActorFacts.version(original.actor()));
         var evolution = original.with(known, original.current(), original.file());

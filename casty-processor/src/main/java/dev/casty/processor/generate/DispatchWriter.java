@@ -38,6 +38,7 @@ final class DispatchWriter {
             DispatchWriter::addSupervision,
             RetryWriter::emit,
             DispatchWriter::addState,
+            KeyWriter::addDescriptor,
             DispatchWriter::addSensitive,
             DispatchWriter::addMessageCodecs,
             HookWriter::addHooks,

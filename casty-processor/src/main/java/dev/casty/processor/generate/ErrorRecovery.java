@@ -68,6 +68,7 @@ final class ErrorRecovery {
                         .toList(),
                 hooks(),
                 isReadable(actor.supervision()) ? actor.supervision() : new Unspecified(),
+                actor.key(),
                 // User code never refers to the generated state and codec classes, so they can be omitted.
                 isValid ? actor.durability() : new Transient(),
                 isValid ? actor.exceptions() : List.of(),

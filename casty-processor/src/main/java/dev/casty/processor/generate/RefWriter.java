@@ -27,6 +27,7 @@ final class RefWriter {
     private static final List<MemberEmitter<ActorModel>> RULES = List.of(
             RefWriter::addConstructor,
             RefWriter::addSpecs,
+            KeyWriter::addLookups,
             RefWriter::addCodec,
             RefWriter::addType,
             RefWriter::addSendsOfSupertypes,

@@ -6,6 +6,7 @@ import dev.casty.processor.model.declaration.Declaration;
 import dev.casty.processor.model.declaration.GeneratedName;
 import dev.casty.processor.model.declaration.TypeFormatter;
 import dev.casty.processor.model.declaration.Visibility;
+import dev.casty.processor.model.type.KeyShape;
 import dev.casty.processor.model.type.SerializabilityCheck;
 import dev.casty.processor.model.type.TypeTable;
 import java.util.List;
@@ -43,6 +44,7 @@ public record ActorModel(
         List<BehaviorModel> behaviors,
         List<Hook> hooks,
         SupervisionModel supervision,
+        KeyModel key,
         Durability durability,
         List<ExceptionModel> exceptions,
         TypeTable types,
@@ -110,5 +112,14 @@ public record ActorModel(
     /** Returns the hooks of one kind. A valid actor has at most one. */
     public List<Hook> hooks(Hook.Kind kind) {
         return hooks.stream().filter(each -> each.kind() == kind).toList();
+    }
+
+    /** Returns the arguments of the first constructor as the parts of a key. */
+    public List<KeyShape.Part> keyParts() {
+        return constructors.stream()
+                .limit(1)
+                .flatMap(each -> each.arguments().stream())
+                .map(each -> KeyShape.of(each.name(), each.type(), types))
+                .toList();
     }
 }

@@ -100,6 +100,7 @@ public final class ActorReader {
                 models.subList(1, models.size()),
                 hooks,
                 supervision,
+                KeyReader.read(types, actor),
                 durability,
                 exceptions,
                 shapes,

@@ -49,7 +49,7 @@ public final class MisplacedAnnotationReader {
             Stream.of(HOOKS, STATE_METHODS).flatMap(List::stream).toList();
 
     private static final List<ClassName> REQUIRE_ACTOR =
-            List.of(KnownTypes.DURABLE, KnownTypes.SUPERVISED, KnownTypes.QUERYABLE);
+            List.of(KnownTypes.DURABLE, KnownTypes.SUPERVISED, KnownTypes.QUERYABLE, KeyReader.KEYED);
 
     private MisplacedAnnotationReader() {}
 

@@ -83,7 +83,12 @@ public enum Code {
     PRIVATE_TYPE("0509", "A type is inaccessible to generated code"),
     INDEX_NOT_PROVIDED("0510", "A named module doesn't provide its actor index"),
     INVALID_PREFIX("0511", "A @Prefix is not a valid class name"),
-    RETRY_OUT_OF_RANGE("0512", "A value of @Retry is out of range");
+    RETRY_OUT_OF_RANGE("0512", "A value of @Retry is out of range"),
+    UNSUPPORTED_KEY("0701", "A key type has no stable text form"),
+    KEYED_CONSTRUCTORS("0702", "A keyed actor has several constructors"),
+    INVALID_KEYED("0703", "A value of @Keyed is invalid"),
+    PREFIX_COLLISION("0704", "Two keyed actors have overlapping prefixes"),
+    CHANGED_KEY("0705", "A prefix or key type has changed");
 
     private final String number;
     private final String title;

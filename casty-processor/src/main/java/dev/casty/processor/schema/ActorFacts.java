@@ -6,11 +6,13 @@ import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.WildcardTypeName;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability.Durable;
+import dev.casty.processor.model.KeyModel;
 import dev.casty.processor.model.Message;
 import dev.casty.processor.model.Migration;
 import dev.casty.processor.model.declaration.Constructor;
 import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.declaration.Visibility;
+import dev.casty.processor.model.type.KeyShape;
 import dev.casty.processor.model.type.SerializabilityCheck;
 import dev.casty.processor.model.type.TypeShape.AnyReference;
 import dev.casty.processor.model.type.TypeShape.Array;
@@ -58,6 +60,7 @@ public final class ActorFacts {
         var facts = new ActorFacts(actor, isClustered);
         if (actor.durability() instanceof Durable durable) {
             facts.addState(durable);
+            facts.addKey();
         }
         if (isClustered || actor.durability() instanceof Durable) {
             facts.addMessages();
@@ -200,5 +203,30 @@ public final class ActorFacts {
 
     private String arguments(List<TypeName> arguments) {
         return arguments.isEmpty() ? "" : arguments.stream().map(this::text).collect(Collectors.joining(",", "<", ">"));
+    }
+
+    // shop.Cart keyed cart: (String)
+    // shop.Seat keyed seat: (flight:String,row:integer)
+    /** Records only what determines the names. The labels of several parts reveal a change of their order. */
+    private void addKey() {
+        if (actor.key() instanceof KeyModel.Keyed keyed) {
+            var parts = actor.keyParts().stream().flatMap(KeyShape.Part::leaves).toList();
+            add(
+                    subject,
+                    Verb.KEYED,
+                    keyed.prefix().value(),
+                    parts.stream()
+                            .map(each -> (parts.size() > 1 ? Fact.escaped(each.path()) + ":" : "") + text(each.shape()))
+                            .collect(Collectors.joining(",", "(", ")")));
+        }
+    }
+
+    private static String text(KeyShape shape) {
+        return switch (shape) {
+            case KeyShape.Whole whole -> "integer";
+            case KeyShape.Uuid uuid -> "UUID";
+            case KeyShape.Choice choice -> "enum";
+            default -> "String";
+        };
     }
 }

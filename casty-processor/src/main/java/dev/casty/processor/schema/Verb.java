@@ -24,6 +24,9 @@ public enum Verb {
     NEEDS,
     /** A record has a component, or a behavior has a field. */
     HAS,
+
+    /** A durable actor is named by a prefix and a key. */
+    KEYED,
     /** An enum has a constant. */
     IS,
     /** A sealed type permits a subtype. */

@@ -10,6 +10,7 @@ import dev.casty.processor.validate.actor.GeneratedNameRule;
 import dev.casty.processor.validate.actor.HookMethodRule;
 import dev.casty.processor.validate.actor.HookParameterRule;
 import dev.casty.processor.validate.actor.HookReturnRule;
+import dev.casty.processor.validate.actor.KeyRule;
 import dev.casty.processor.validate.actor.KotlinDeclarationRule;
 import dev.casty.processor.validate.actor.NoHandlersRule;
 import dev.casty.processor.validate.actor.PrivateTypeRule;
@@ -50,6 +51,7 @@ public final class ActorValidator {
     private static final List<Rule<ActorModel>> MEMBER_RULES = List.of(
             new GeneratedNameRule(),
             new ActorConstructorRule(),
+            new KeyRule(),
             new ProvidedParameterRule(),
             new ProtocolMemberRule(),
             new HandlerModifierRule(),

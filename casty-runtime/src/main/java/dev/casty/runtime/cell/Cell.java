@@ -14,6 +14,7 @@ import dev.casty.runtime.dispatch.TaskRunner;
 import dev.casty.runtime.durable.PersistentActor;
 import dev.casty.runtime.effects.ActorEffects;
 import dev.casty.runtime.effects.EffectMessage;
+import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.Barrier;
 import dev.casty.runtime.host.ForwardingAddress;
 import dev.casty.runtime.host.HostedActor;
@@ -30,6 +31,7 @@ import dev.casty.runtime.telemetry.ObservedMessage;
 import dev.casty.runtime.timer.Timers;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.GeneratedContext;
+import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.Handlers;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -347,7 +349,20 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
 
     @Override
     public boolean isTerminating() {
-        return stopRequested || isStopping();
+        return (stopRequested || isStopping()) && (isStopped() || !outlivesStop());
+    }
+
+    @Override
+    public boolean isKeyed() {
+        return type().key() != null
+                && GeneratedRef.of(ref()).target() instanceof ActorEndpoint self
+                && self != this
+                && self.isKeyed();
+    }
+
+    /** Whether a stop only passivates the cell, so that its next incarnation finds the mailbox in order. */
+    boolean outlivesStop() {
+        return isKeyed() && !isClustered();
     }
 
     @Override

@@ -39,7 +39,14 @@ interface CellContext extends ActorCell {
     @Override
     default Target target() {
         var cell = cell();
-        return cell.isClustered() ? cell.environment().targetOf(cell) : cell;
+        if (cell.isClustered()) {
+            return cell.environment().targetOf(cell);
+        }
+        return cell.type().key() != null
+                        && cell.isNamed()
+                        && PathTarget.isKey(cell.environment(), cell.path(), cell.type())
+                ? PathTarget.ofKey(cell.environment(), cell.name(), cell.type())
+                : cell;
     }
 
     // ---- children and death watch

@@ -78,6 +78,9 @@ final class ColdFields {
 
     volatile boolean leavesTombstone;
 
+    /** Whether the passivation in progress is the stop of a keyed actor. */
+    boolean isKeyedStop;
+
     /** Returns a copy with only the fields that survive passivation. */
     ColdFields retainedWhilePassivated() {
         var retained = new ColdFields();

@@ -26,6 +26,9 @@ final class Continuation<R, T extends @Nullable Object> extends Envelope impleme
     private final @Nullable ActorInstance creator;
 
     private final @Nullable ObservedMessage observed;
+
+    /** Identifies the activation that has registered the callbacks. */
+    private final @Nullable ColdFields activation;
     /** The stage's result or exception. */
     private @Nullable Object outcome;
 
@@ -35,6 +38,7 @@ final class Continuation<R, T extends @Nullable Object> extends Envelope impleme
         this.cell = cell;
         this.done = done;
         this.failed = failed;
+        activation = cell.coldIfAny();
         var persistence = cell.persistence();
         creator = persistence == null ? null : persistence.staleInstanceGuard().running(cell.instance());
         observed = cell.observe(MessageInfo.Kind.CONTINUATION, "");
@@ -91,5 +95,10 @@ final class Continuation<R, T extends @Nullable Object> extends Envelope impleme
     @Override
     public Object message() {
         return Objects.requireNonNullElse(outcome, "null");
+    }
+
+    /** Whether the callbacks belong to an earlier incarnation of a keyed actor. */
+    boolean hasOutlivedActor() {
+        return activation != cell.coldIfAny() && cell.isKeyed();
     }
 }

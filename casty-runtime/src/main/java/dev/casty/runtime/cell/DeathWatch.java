@@ -33,6 +33,11 @@ final class DeathWatch {
         return cold == null ? null : cold.deathWatch;
     }
 
+    static boolean isInUse(Cell cell) {
+        var watch = ifAny(cell);
+        return watch != null && !watch.isEmpty();
+    }
+
     boolean isEmpty() {
         return watched.isEmpty() && watchers.isEmpty();
     }

@@ -8,7 +8,9 @@ import dev.casty.runtime.host.ForwardingAddress;
 import dev.casty.runtime.host.PendingAsk;
 import dev.casty.runtime.host.StateMergeRequest;
 import dev.casty.runtime.host.Watcher;
+import dev.casty.runtime.mailbox.Envelope;
 import dev.casty.runtime.spawn.Reactivation;
+import dev.casty.runtime.telemetry.ObservedMessage;
 import dev.casty.runtime.timer.ReceiveTimeout;
 import dev.casty.spi.ActorType;
 import java.util.List;
@@ -48,13 +50,18 @@ final class Dormancy {
             case StateMergeRequest versions -> cell.reject(versions);
             // A local ref ends with its incarnation, but a clustered ref addresses the name.
             default -> {
-                if (cell.isClustered()) {
+                if (cell.isClustered() || cell.isKeyed() && isMessage(element)) {
                     reviveFor(cell, element);
                 } else {
                     cell.reject(element);
                 }
             }
         }
+    }
+
+    /** Timers, notices and continuations belong to the previous incarnation. */
+    private static boolean isMessage(Object element) {
+        return !(element instanceof Envelope) || element instanceof PendingAsk || element instanceof ObservedMessage;
     }
 
     private static void reviveFor(Cell cell, Object element) {
@@ -82,6 +89,7 @@ final class Dormancy {
         if (!cell.is(CellState.RUNNING) || cell.instanceIfAny() != null) {
             return;
         } else if (cell.hasMessages()
+                || cell.isKeyed() && DeathWatch.isInUse(cell)
                 || !Children.list(cell).isEmpty()
                 || parts != null && parts.hasOutbox() && parts.outbox().hasUnfinishedWork()) {
             checkLater(cell, BUSY_CHECK_NANOS);
@@ -132,6 +140,7 @@ final class Dormancy {
         var cold = cell.coldIfAny();
         return cold == null
                 || cold.reactivation == null
+                || cell.isKeyed()
                 || cold.reactivation.adopt(spec, cell.surroundings())
                 || cell.is(CellState.PASSIVATED);
     }

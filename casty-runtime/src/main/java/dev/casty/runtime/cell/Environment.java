@@ -95,4 +95,14 @@ public interface Environment extends SenderSystem, SpawnRules.Resources {
 
     /** Called by a cell whose state now has another owner. */
     void stateLost(Cell cell);
+
+    /** Whether this system activates keyed actors itself. In a cluster, the node does. */
+    default boolean activatesKeys() {
+        return false;
+    }
+
+    /** Returns the keyed actor with this name, creating it from the name if it is not in memory. Thread-safe. */
+    default Cell activate(String name, ActorType<?, ?> type) {
+        throw new IllegalStateException("this system doesn't activate keyed actors");
+    }
 }

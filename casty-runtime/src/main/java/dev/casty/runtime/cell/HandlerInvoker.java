@@ -227,6 +227,10 @@ final class HandlerInvoker {
     // ---- the runtime's own envelopes
 
     static void handleContinuation(Cell cell, Continuation<?, ?> continuation) {
+        if (continuation.hasOutlivedActor()) {
+            reject(cell, continuation);
+            return;
+        }
         if (cell.isReplaceable()) {
             cell.cold().continuations--;
         }

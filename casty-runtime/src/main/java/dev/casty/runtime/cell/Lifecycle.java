@@ -261,7 +261,12 @@ final class Lifecycle {
 
     /** Passivation is completed at the end of the turn instead. */
     private static void terminateUnlessPassivating(Cell cell) {
-        if (!cell.is(CellState.PASSIVATING)) {
+        if (cell.is(CellState.PASSIVATING)) {
+            return;
+        }
+        if (cell.isKeyed() && cell.cold().forwarding == null) {
+            Passivation.stopKeyed(cell);
+        } else {
             terminate(cell);
         }
     }

@@ -227,7 +227,7 @@ abstract class NamedCell extends ReceivingCell implements Target, EffectHolder {
 
     /** Whether another cell may replace this one or an ancestor, so that its unfinished work must be tracked. */
     final boolean isReplaceable() {
-        return persistence() != null || parent() != null;
+        return persistence() != null || parent() != null || plan.type().key() != null;
     }
 
     public final boolean leavesState() {

@@ -3,7 +3,9 @@ package dev.casty.runtime.cell;
 import dev.casty.ActorSpec;
 import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.host.ForwardingAddress;
+import dev.casty.runtime.spawn.Reactivation;
 import dev.casty.runtime.timer.ReceiveTimeout;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -127,6 +129,9 @@ final class Passivation {
     /** Completes the passivation at the end of a turn, after the last changes have been committed. */
     static void complete(Cell cell) {
         var cold = cell.cold();
+        if (cold.isKeyedStop) {
+            endIncarnation(cell);
+        }
         if (cold.forwarding != null) {
             cold.passivated = true;
             Lifecycle.terminate(cell);
@@ -140,7 +145,7 @@ final class Passivation {
         if (cold.passivation != null) {
             cold.passivation.cancelTimer();
         }
-        cell.environment().listeners().actorStopped(cell, true);
+        cell.environment().listeners().actorStopped(cell, !cold.isKeyedStop);
         cell.shrinkForPassivation();
         cell.environment().passivated(cell);
     }
@@ -155,5 +160,51 @@ final class Passivation {
         Lifecycle.attachPersistence(cell, cell.name());
         cell.launch();
         return true;
+    }
+
+    // ---- keyed actors
+
+    /**
+     * Ends the stop of a keyed actor, whose queued messages go to its next incarnation. A clustered cell forwards them
+     * to its name, and a local cell keeps them by being passivated at the end of the turn.
+     */
+    static void stopKeyed(Cell cell) {
+        if (cell.outlivesStop()) {
+            cell.cold().isKeyedStop = true;
+            cell.enter(CellState.PASSIVATING);
+            return;
+        }
+        rejectStash(cell);
+        if (!hasFailedOutsideHandler(cell)) {
+            cell.cold().forwarding = (ForwardingAddress) cell.target();
+        }
+        Lifecycle.terminate(cell);
+    }
+
+    private static void endIncarnation(Cell cell) {
+        var cold = cell.cold();
+        rejectStash(cell);
+        if (hasFailedOutsideHandler(cell)) {
+            cell.rejectAll();
+        }
+        DeathWatch.terminate(cell);
+        if (cold.leavesTombstone || cold.persistence != null && cold.persistence.isDeleted()) {
+            // Bookkeeping also wakes the cell, but only a message may start the next incarnation.
+            cold.reactivation = Reactivation.placeholder(cell.type()).orKeyed(cell.name());
+        }
+    }
+
+    private static void rejectStash(Cell cell) {
+        Lifecycle.reset(cell);
+        var stash = cell.stashIfAny();
+        while (stash != null && stash.hasUnstashed()) {
+            cell.reject(Objects.requireNonNull(stash.pollUnstashed(), "stashed"));
+        }
+    }
+
+    /** Such an actor may be unable to start, in which case its queued messages would activate it forever. */
+    private static boolean hasFailedOutsideHandler(Cell cell) {
+        var failure = Supervisor.lastFailure(cell);
+        return failure != null && failure.message() == null;
     }
 }

@@ -5,6 +5,7 @@ import dev.casty.ActorSystem;
 import dev.casty.SystemEvent;
 import dev.casty.runtime.ask.Ask;
 import dev.casty.runtime.ask.BlockingAsk;
+import dev.casty.runtime.host.Barrier;
 import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.host.HostedPath;
@@ -12,6 +13,7 @@ import dev.casty.runtime.host.Watcher;
 import dev.casty.runtime.send.Sending;
 import dev.casty.runtime.telemetry.ObservedMessage;
 import dev.casty.spi.ActorType;
+import dev.casty.spi.KeyType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,15 +37,39 @@ public final class PathTarget implements HostedPath {
     private final String path;
     private final ActorType<?, ?> type;
     private final List<String> names;
+    private final boolean isKeyed;
     /** The messages that wait for a lookup, or null if there are none. */
     private volatile @Nullable List<Object> buffered;
 
     /** Creates a target for the actor with this path and type. */
     public PathTarget(Environment environment, String path, ActorType<?, ?> type) {
+        this(environment, path, type, names(path), isKey(environment, path, type));
+    }
+
+    private PathTarget(
+            Environment environment, String path, ActorType<?, ?> type, List<String> names, boolean isKeyed) {
         this.environment = environment;
         this.path = path;
         this.type = type;
-        names = names(path);
+        this.names = names;
+        this.isKeyed = isKeyed;
+    }
+
+    /** Creates the target of a keyed actor, which activates the actor if it is not in memory. */
+    public static PathTarget ofKey(Environment environment, String name, ActorType<?, ?> type) {
+        return new PathTarget(environment, "/" + name, type, List.of(name), true);
+    }
+
+    static boolean isKey(Environment environment, String path, ActorType<?, ?> type) {
+        return type.key() != null
+                && environment.activatesKeys()
+                && path.startsWith("/")
+                && KeyType.isKey(type, path.substring(1));
+    }
+
+    @Override
+    public boolean isKeyed() {
+        return isKeyed;
     }
 
     @Override
@@ -78,7 +104,8 @@ public final class PathTarget implements HostedPath {
 
     @Override
     public @Nullable Object ask(Object message, @Nullable Duration timeout) {
-        return Sending.ask(environment, this, message, timeout);
+        var cell = isKeyed ? cell() : null;
+        return Sending.ask(environment, cell == null ? this : cell, message, timeout);
     }
 
     @Override
@@ -91,10 +118,23 @@ public final class PathTarget implements HostedPath {
         var cell = resolve();
         if (cell != null) {
             cell.deliver(element);
+        } else if (isKeyed) {
+            activateFor(element);
         } else {
             buffer(element);
             find(this::resolved);
         }
+    }
+
+    private void activateFor(Object element) {
+        Cell cell;
+        try {
+            cell = environment.activate(names.getFirst(), type);
+        } catch (IllegalStateException | IllegalArgumentException e) { // closed, or another class has the name
+            refuse(element, String.valueOf(e.getMessage()));
+            return;
+        }
+        cell.deliver(element);
     }
 
     private synchronized void buffer(Object element) {
@@ -108,7 +148,7 @@ public final class PathTarget implements HostedPath {
 
     private void resolved(@Nullable Cell cell) {
         if (cell == null) {
-            takeBuffered().forEach(this::refuse);
+            takeBuffered().forEach(each -> refuse(each, NO_ACTOR));
         } else {
             deliverBuffered(cell);
         }
@@ -129,12 +169,12 @@ public final class PathTarget implements HostedPath {
         }
     }
 
-    private void refuse(Object element) {
+    private void refuse(Object element, String reason) {
         if (element instanceof Ask ask) {
-            var text = path + " did not handle " + Descriptions.name(ask.message()) + ": " + NO_ACTOR;
+            var text = path + " did not handle " + Descriptions.name(ask.message()) + ": " + reason;
             ask.fail(() -> new ActorStoppedException(text, null, false));
         } else {
-            deadLetter(element, NO_ACTOR);
+            deadLetter(element, reason);
         }
     }
 
@@ -161,6 +201,9 @@ public final class PathTarget implements HostedPath {
 
     @Override
     public void addWatcher(Watcher watcher) {
+        if (isKeyed) {
+            activateFor(new Barrier(() -> {}));
+        }
         find(cell -> {
             if (cell == null) {
                 watcher.watchedStopped(this);
@@ -226,7 +269,7 @@ public final class PathTarget implements HostedPath {
     /** Passes the cell that has the path, or null, to {@code found}, either now or soon on another thread. */
     private void find(Consumer<@Nullable Cell> found) {
         var top = environment.topLevel(names.getFirst());
-        if (top == null) {
+        if (top == null && !isKeyed) {
             environment.reactivateTopLevel(path, cell -> findBelow(cell, found));
         } else {
             findBelow(top, found);

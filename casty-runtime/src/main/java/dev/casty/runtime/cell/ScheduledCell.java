@@ -371,7 +371,7 @@ abstract class ScheduledCell extends NamedCell implements Task {
         return systemMail == null || !SUSPENDED.compareAndSet(this, true, false);
     }
 
-    private void rejectAll() {
+    final void rejectAll() {
         while (rejectNext()) {
             // until the mailbox is empty
         }

@@ -40,6 +40,9 @@ final class StoredSpecs {
 
     /** Returns the spec that senders store for a receiver. A top-level receiver need not be durable. */
     static byte @Nullable [] forSenders(Cell receiver) {
+        if (receiver.isKeyed()) {
+            return null; // its name says how to create it
+        }
         try {
             return receiver.parent() == null ? encode(receiver, receiver) : own(receiver);
         } catch (CodecException unencodable) {
@@ -51,7 +54,7 @@ final class StoredSpecs {
     static void update(Cell actor, Persistence persistence) {
         var passivation = actor.cold().passivation;
         var parts = persistence.state().partsIfAny();
-        boolean passivates = passivation != null && passivation.isLocal();
+        boolean passivates = passivation != null && passivation.isLocal() && !actor.isKeyed();
         boolean isStored = parts != null && parts.activationRecord().bytes() != null && !parts.isDeleted();
         var current = passivates || isStored ? ownIfEncodable(actor) : null;
         if (current != null) {

@@ -26,6 +26,11 @@ public interface ActorEndpoint extends ActorInfo {
         return true;
     }
 
+    /** Whether this is the address of a keyed actor, which a message starts if it is not running. */
+    default boolean isKeyed() {
+        return false;
+    }
+
     /** Returns the path, qualified by the node if the path alone does not identify the actor. */
     default String location() {
         return path();

@@ -5,6 +5,7 @@ import dev.casty.journal.Draft;
 import dev.casty.journal.Due;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
+import dev.casty.journal.KeyPage;
 import dev.casty.journal.Obstacle;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Receipt;
@@ -182,6 +183,11 @@ public final class FileLog implements OpenJournal {
             throw closed();
         }
         return result.join();
+    }
+
+    @Override
+    public CompletableFuture<KeyPage> listKeys(String prefix, String cursor, int limit) {
+        return submitQuery(() -> writer.listKeys(prefix, cursor, limit));
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.casty.journal.Draft;
 import dev.casty.journal.Due;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
+import dev.casty.journal.KeyPage;
 import dev.casty.journal.Obstacle;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Receipt;
@@ -89,6 +90,11 @@ public abstract class ForwardingJournal implements OpenJournal {
     @Override
     public Set<String> keys() {
         return delegate.keys();
+    }
+
+    @Override
+    public CompletableFuture<KeyPage> listKeys(String prefix, String cursor, int limit) {
+        return delegate.listKeys(prefix, cursor, limit);
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.casty.journal.Due;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalFullException;
+import dev.casty.journal.KeyPage;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
 import dev.casty.journal.WakeTime;
@@ -227,6 +228,14 @@ final class LogWriter {
     Set<String> keys() {
         flush();
         return index.keys();
+    }
+
+    KeyPage listKeys(String prefix, String cursor, int limit) {
+        flush();
+        if (failure != null) {
+            throw failure;
+        }
+        return index.listKeys(prefix, cursor, limit);
     }
 
     Due due(long nowMillis, long againMillis, int max) {

@@ -66,6 +66,13 @@ public final class Reactivation {
                 ActorSpec.of(type, none).supervision(Supervision.DEFAULT), true, WithoutState.STAY_DORMANT);
     }
 
+    /** Returns a reactivation from the actor's name if that is a key of its class, and otherwise this one. */
+    public Reactivation orKeyed(String name) {
+        var key = spec.type().key();
+        var keyed = key == null ? null : key.parse(name);
+        return keyed == null ? this : of(keyed, withoutState);
+    }
+
     public ActorSpec<?> spec() {
         return spec;
     }

@@ -112,7 +112,7 @@ public final class SpawnRules {
     }
 
     private static void checkNotPassivating(ActorSpec<?> spec) {
-        if (spec.passivateAfter().isPresent()) {
+        if (spec.passivateAfter().isPresent() && spec.type().key() == null) {
             throw new IllegalArgumentException(
                     spec.type().name() + " is not durable, so passivation would lose its state: annotate the class with"
                             + " @Durable, or remove passivateAfter");

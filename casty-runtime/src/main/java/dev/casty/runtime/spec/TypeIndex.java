@@ -3,7 +3,9 @@ package dev.casty.runtime.spec;
 import dev.casty.codec.CodecException;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.ActorTypes;
+import dev.casty.spi.KeyType;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +14,7 @@ import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -26,6 +29,7 @@ public final class TypeIndex {
     private final Map<String, String> ambiguous = new ConcurrentSkipListMap<>();
 
     private final ActorListings listings;
+    private final List<KeyType<?>> keys = new CopyOnWriteArrayList<>();
 
     private TypeIndex(Set<ClassLoader> loaders) {
         var provided = provided(loaders);
@@ -106,6 +110,10 @@ public final class TypeIndex {
     private void add(ActorType<?, ?> type) {
         var name = type.stableName();
         var other = byName.putIfAbsent(name, type);
+        var key = type.key();
+        if (other == null && key != null) {
+            keys.add(key);
+        }
         if (other != null && other.actorClass() != type.actorClass()) {
             ambiguous.putIfAbsent(
                     name,
@@ -157,5 +165,10 @@ public final class TypeIndex {
     /** Returns the types found so far, by stable name. */
     public Map<String, ActorType<?, ?>> all() {
         return Map.copyOf(byName);
+    }
+
+    /** Returns the keys of the {@code @Keyed} types found so far. */
+    public List<KeyType<?>> keys() {
+        return Collections.unmodifiableList(keys);
     }
 }

@@ -20,6 +20,8 @@ import dev.casty.runtime.host.SystemConfig;
 import dev.casty.runtime.host.SystemHost;
 import dev.casty.runtime.host.WakeUpGate;
 import dev.casty.runtime.host.WakeUpPoller;
+import dev.casty.runtime.spawn.Reactivation;
+import dev.casty.runtime.spawn.SpawnRules;
 import dev.casty.runtime.spec.TypeIndex;
 import dev.casty.runtime.telemetry.SystemListeners;
 import dev.casty.runtime.time.Clock;
@@ -323,5 +325,18 @@ final class CellEnvironment implements Environment {
 
     TypeIndex types() {
         return addresses.types();
+    }
+
+    @Override
+    public boolean activatesKeys() {
+        return host == null;
+    }
+
+    @Override
+    public Cell activate(String name, ActorType<?, ?> type) {
+        var reactivation = Reactivation.placeholder(type).orKeyed(name);
+        var cell = spawner.reactivate(name, reactivation);
+        SpawnRules.checkClass(cell, reactivation.spec());
+        return cell;
     }
 }

@@ -19,10 +19,14 @@ import dev.casty.runtime.host.SystemConfig;
 import dev.casty.runtime.host.SystemHost;
 import dev.casty.runtime.host.WakeUpPoller;
 import dev.casty.runtime.jfr.RecordingMonitor;
+import dev.casty.runtime.keys.BlockingReads;
 import dev.casty.runtime.spawn.SpawnRules;
 import dev.casty.runtime.spec.DependencyCheck;
 import dev.casty.runtime.telemetry.SystemListeners;
 import dev.casty.spi.GeneratedRef;
+import dev.casty.spi.KeyType;
+import dev.casty.spi.KeyedSystem;
+import dev.casty.spi.Target;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.SystemListener;
 import java.time.InstantSource;
@@ -37,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * The single-process actor system that {@link ActorSystem#create} returns. This class implements the public API; the
  * services for its actors are in {@link CellEnvironment}.
  */
-public sealed class LocalSystem implements ActorSystem permits HostedLocalSystem {
+public sealed class LocalSystem implements ActorSystem, KeyedSystem permits HostedLocalSystem {
     private final SystemConfig config;
     private final Platform platform;
     private final @Nullable OpenJournal journal;
@@ -45,6 +49,7 @@ public sealed class LocalSystem implements ActorSystem permits HostedLocalSystem
     private final @Nullable RecordingMonitor recordings;
     private final TopLevelActors actors = new TopLevelActors();
     private final CellEnvironment environment;
+    private final LocalKeyedActors keyed;
     /** Null unless the system accepts scoped specs. Set before any actor runs. */
     private @Nullable ScopedSpecAdapter scopedSpecs;
 
@@ -59,6 +64,7 @@ public sealed class LocalSystem implements ActorSystem permits HostedLocalSystem
             journal.onWrite(listeners::journalWritten);
         }
         environment = new CellEnvironment(this, config, platform, listeners, actors, journal, host);
+        keyed = new LocalKeyedActors(environment, new BlockingReads(platform, config.askTimeout()));
     }
 
     /** Starts a system on real threads and real time, with this many workers. */
@@ -238,5 +244,22 @@ public sealed class LocalSystem implements ActorSystem permits HostedLocalSystem
     @Override
     public final String toString() {
         return "ActorSystem(" + name() + ")";
+    }
+
+    // ---- keyed actors
+
+    @Override
+    public final Target keyedTarget(KeyType<?> key, String name) {
+        return keyed.keyedTarget(key, name);
+    }
+
+    @Override
+    public final boolean hasState(KeyType<?> key, String name) {
+        return keyed.hasState(key, name);
+    }
+
+    @Override
+    public final Stream<String> namesWithState(KeyType<?> key) {
+        return keyed.namesWithState(key);
     }
 }

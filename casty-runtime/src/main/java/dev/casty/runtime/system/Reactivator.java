@@ -10,6 +10,7 @@ import dev.casty.runtime.inspection.StoredState;
 import dev.casty.runtime.spawn.Reactivation;
 import dev.casty.runtime.spec.StoredSpec;
 import dev.casty.spi.ActorType;
+import dev.casty.spi.KeyType;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -92,6 +93,8 @@ final class Reactivator {
                     var storedSpec = parts.activationRecord().bytes();
                     if (storedSpec != null && !parts.isDeleted()) {
                         spawn("/" + name, storedSpec, false);
+                    } else if (!parts.isDeleted() && isKeyed("/" + name, stored)) {
+                        spawn("/" + name, () -> Reactivation.placeholder(typeOf(stored)));
                     }
                 },
                 () -> callback.accept(actors.get(name)));
@@ -202,5 +205,10 @@ final class Reactivator {
         var state = new StoredState();
         stored.entries().forEach(each -> state.add(each.payload()));
         return environment.types().require(state.type());
+    }
+
+    /** An idle keyed actor stores no spec. The spawner creates it from its name, in place of a placeholder. */
+    private boolean isKeyed(String path, Stored stored) {
+        return environment.activatesKeys() && !stored.entries().isEmpty() && KeyType.isKey(typeOf(stored), topOf(path));
     }
 }

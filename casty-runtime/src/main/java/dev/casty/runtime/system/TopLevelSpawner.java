@@ -27,7 +27,8 @@ final class TopLevelSpawner {
 
     /** As {@link #spawn(String, ActorSpec)}, from stored data. A running actor is left alone, unless it is a placeholder. */
     Cell reactivate(String name, Reactivation reactivation) {
-        return spawn(name, reactivation.spec(), reactivation);
+        var effective = reactivation.orKeyed(name);
+        return spawn(name, effective.spec(), effective);
     }
 
     private Cell spawn(String name, ActorSpec<?> spec, @Nullable Reactivation reactivation) {

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -122,6 +123,17 @@ final class ColdKeys {
     /** Returns all keys. The table must not change while the stream is consumed. */
     Stream<Map.Entry<String, Packed>> all() {
         return IntStream.range(0, buckets.count()).boxed().flatMap(at -> entries(at).stream());
+    }
+
+    /** Returns the keys of a scan. The table must not change while the stream is consumed. */
+    Stream<Map.Entry<String, Packed>> in(KeyScan scan) {
+        // A bucket that has not been split yet spans two slots.
+        long slot = KeyScan.POSITIONS / (2L * Integer.highestOneBit(buckets.count()));
+        return LongStream.rangeClosed(scan.from() / slot, (scan.to() - 1) / slot)
+                .mapToObj(each -> indexOf(Integer.reverse((int) (each * slot))))
+                .distinct()
+                .flatMap(at -> entries(at).stream())
+                .filter(each -> scan.includes(each.getKey()));
     }
 
     private List<Map.Entry<String, Packed>> entries(int at) {

@@ -1,6 +1,7 @@
 package dev.casty.runtime.journal.index;
 
 import dev.casty.journal.Entry;
+import dev.casty.journal.KeyPage;
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.journal.index.ColdKeys.Packed;
 import dev.casty.runtime.journal.segment.RecordPosition;
@@ -350,6 +351,17 @@ public final class KeyIndex {
     /** Counts the keys that have a state, without unpacking any. A packed key that lacks an entry is not counted. */
     public long countStates() {
         return hot.all().stream().filter(KeyIndex::hasState).count() + cold.size() - coldDeletedOrIncomplete;
+    }
+
+    /** Returns one page of the keys that have a state and a prefix; see {@link KeyScan}. */
+    public KeyPage listKeys(String prefix, String cursor, int limit) {
+        var scan = KeyScan.of(prefix, cursor, limit, size());
+        var keys = Stream.concat(
+                hot.all().stream().filter(each -> scan.includes(each.key)),
+                cold.in(scan)
+                        .map(each -> IndexedKeyCodec.read(
+                                each.getKey(), each.getValue().value())));
+        return scan.page(keys.filter(KeyIndex::hasState).map(each -> each.key).toList());
     }
 
     private static boolean hasState(IndexedKey key) {

@@ -86,6 +86,10 @@ final class Application {
     }
 
     WorkerRef worker(ActorSystem node, String name) {
+        if (name.endsWith(Program.KEYED)) {
+            recorder.add(new Spawned(recorder.now(), name));
+            return WorkerRef.of(node, name.substring(name.indexOf('-') + 1, name.indexOf(Program.KEYED)), 0);
+        }
         var setup = program.setup(name);
         var spec = WorkerRef.spec(name, deployment.version())
                 .mailbox(mailbox(setup.mailbox()))

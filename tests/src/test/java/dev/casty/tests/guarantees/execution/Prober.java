@@ -54,7 +54,9 @@ final class Prober {
     void read(Trace trace) {
         visit(trace, (name, actor) -> {
             var state = ask(name, () -> actor.askAsync(new Worker.Read(), Application.ASK_TIMEOUT));
-            boolean current = !name.equals(Program.topLevel(name)) || state.version() == deployment.version();
+            boolean current = !name.equals(Program.topLevel(name))
+                    || name.endsWith(Program.KEYED)
+                    || state.version() == deployment.version();
             recorder.add(new Snapshot(state.at(), name, state.head(), state.changes(), current));
             inspect(name, actor);
         });

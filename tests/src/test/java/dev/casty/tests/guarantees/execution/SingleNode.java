@@ -72,11 +72,18 @@ final class SingleNode implements Deployment {
                 return () -> simulation.slowDisk(Duration.ZERO, Duration.ZERO);
             }
             case RESTORE, IMPORT -> {
-                return backUp(fault.fault() == Fault.IMPORT ? "worker-" + fault.target() : "");
+                return backUp(fault.fault() == Fault.IMPORT ? worker(fault.target()) : "");
             }
             default -> throw new IllegalArgumentException(fault.fault() + " does not apply to a single node");
         }
         return () -> {};
+    }
+
+    private String worker(int number) {
+        var keyed = "worker-" + number + Program.KEYED;
+        return world.program().actors().stream().anyMatch(each -> each.name().equals(keyed))
+                ? keyed
+                : "worker-" + number;
     }
 
     /** Takes a backup, and returns the task that restores one actor from it, or all if the name is empty. */

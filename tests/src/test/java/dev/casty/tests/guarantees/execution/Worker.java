@@ -3,6 +3,7 @@ package dev.casty.tests.guarantees.execution;
 import dev.casty.Behavior;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
+import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
 import dev.casty.annotation.OnStart;
 import dev.casty.annotation.Provided;
@@ -17,6 +18,7 @@ import java.util.List;
 /** The durable actor of all programs. It passes the commands of each message to an {@link Interpreter}. */
 @Actor
 @Durable
+@Keyed(value = "worker", idle = "3s")
 final class Worker {
     record Request(int effect, Peers peers) {}
 
@@ -48,7 +50,8 @@ final class Worker {
     boolean hasChild;
 
     Worker(String name, int version, @Provided World world) {
-        this.name = name;
+        // A keyed worker gets only its number.
+        this.name = name.matches("\\d") ? "worker-" + name + Program.KEYED : name;
         this.version = version;
         this.world = world;
     }

@@ -26,5 +26,7 @@ public enum Feature {
     /** Queries to an actor that never changes. */
     READ_ONLY,
     /** Restarts of a single node after which the application passes different constructor arguments. */
-    NEW_ARGUMENTS
+    NEW_ARGUMENTS,
+    /** Actors that are addressed by their key instead of being spawned. */
+    KEYS
 }

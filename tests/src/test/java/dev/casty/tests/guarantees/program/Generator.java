@@ -23,6 +23,7 @@ public final class Generator {
         random = new SplittableRandom(seed * Storage.values().length + storage.ordinal()).split();
         double featureShare = random.nextDouble(0.15, 0.7);
         features = permittedFeatures.stream()
+                .filter(each -> each != Feature.KEYS)
                 .sorted()
                 .filter(each -> random.nextDouble() < (isEffect(each) ? 0.7 : featureShare))
                 .toList();
@@ -31,8 +32,10 @@ public final class Generator {
                 .sorted()
                 .filter(each -> each.appliesTo(storage) && random.nextDouble() < faultShare)
                 .toList();
+        // Independent of the random sequence, so that the seeds of regression tests keep their programs.
+        boolean hasKeys = permittedFeatures.contains(Feature.KEYS) && Math.floorMod(seed, 5) == 2;
         names = IntStream.rangeClosed(0, random.nextInt(MAX_ACTORS))
-                .mapToObj(number -> "worker-" + number)
+                .mapToObj(number -> "worker-" + number + (hasKeys && number != 1 ? Program.KEYED : ""))
                 .toList();
     }
 

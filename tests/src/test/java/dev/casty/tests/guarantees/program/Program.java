@@ -15,6 +15,9 @@ public record Program(Storage storage, long seed, boolean newArguments, List<Set
     /** The name of the durable actor that is only queried. */
     public static final String READ_ONLY = "read-only";
 
+    /** The end of a keyed worker's name, such as {@code worker-2,0}. Its key consists of its number and the version 0. */
+    public static final String KEYED = ",0";
+
     /** The name of the child that an actor may spawn. */
     public static final String CHILD = "child";
 
