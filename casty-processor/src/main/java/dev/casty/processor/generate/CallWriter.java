@@ -1,0 +1,109 @@
+package dev.casty.processor.generate;
+
+import dev.casty.processor.model.ActorModel;
+import com.palantir.javapoet.ClassName;
+import dev.casty.processor.model.Durability;
+import java.util.HashSet;
+import java.util.List;
+import dev.casty.processor.generate.output.MethodModifiers;
+import com.palantir.javapoet.MethodSpec;
+import com.palantir.javapoet.ParameterizedTypeName;
+import dev.casty.processor.generate.output.RuntimeTypes;
+import java.util.Set;
+import dev.casty.processor.generate.output.SourceFile;
+import com.palantir.javapoet.TypeName;
+import com.palantir.javapoet.TypeSpec;
+import dev.casty.processor.model.declaration.Visibility;
+import dev.casty.processor.model.CallModel.ResultHandler;
+
+/** Generates a context's {@code call} methods, and the dispatch of their results. Adds nothing to other actors. */
+final class CallWriter {
+    private static final ClassName RESULT = ClassName.get("dev.casty", "Result");
+    private static final TypeName ANY_CLASS = ParameterizedTypeName.get(ClassName.get(Class.class), RuntimeTypes.any());
+
+    private CallWriter() {}
+
+    // public void call(HotelRef receiver, Hotel.Book message, Duration timeout) {
+    //     callActor(receiver, message, timeout);
+    // }
+    static void addCalls(ActorModel actor, TypeSpec.Builder context) {
+        var signatures = new HashSet<List<ClassName>>();
+        for (var each : actor.calls().results()) {
+            var receiver = each.receiver();
+            var message = each.message().filter(known -> known.visibility() != Visibility.PRIVATE).orElse(null);
+            if (receiver == null || message == null || !signatures.add(List.of(receiver.ref(), message.name()))) {
+                continue; // reported as an error
+            }
+            var visibility = message.visibility().narrower(receiver.declaration().effectiveVisibility());
+            context.addMethod(MethodSpec.methodBuilder("call")
+                    .addJavadoc("Delivers a message, and passes its result to {@code $L}; unknown after the timeout.\n", each.method().name())
+                    .addModifiers(MethodModifiers.method(actor.declaration().effectiveVisibility(), visibility))
+                    .addParameter(receiver.ref(), "receiver")
+                    .addParameter(message.type(), "message")
+                    .addParameter(RuntimeTypes.DURATION, "timeout")
+                    .addStatement("callActor(receiver, message, timeout)")
+                    .build());
+        }
+    }
+
+    static void emit(ActorModel actor, TypeSpec.Builder dispatch) {
+        if (actor.durability() instanceof Durability.Durable) { // an actor with errors counts as transient
+            addRetention(actor, dispatch);
+            addResults(actor, dispatch);
+        }
+    }
+
+    // @Override
+    // public Duration requestRetention() {
+    //     return Duration.ofHours(72);
+    // }
+    //
+    // @Override
+    // public int retainedRequests() {
+    //     return 500;
+    // }
+    private static void addRetention(ActorModel actor, TypeSpec.Builder dispatch) {
+        var retention = actor.calls().retention();
+        if (retention != null) {
+            dispatch.addMethod(SourceFile.overriding("requestRetention", RuntimeTypes.DURATION)
+                    .addStatement("return $L", SupervisionWriter.duration(retention.time()))
+                    .build());
+            dispatch.addMethod(SourceFile.overriding("retainedRequests", TypeName.INT)
+                    .addStatement("return $L", retention.count())
+                    .build());
+        }
+    }
+
+    // @Override
+    // public boolean handleResult(
+    //         Trip actor, Class<?> receiver, Class<?> type, Object body, Result<?> result, GeneratedContext<?> context) {
+    //     if (receiver == Hotel.class && type == Hotel.Book.class) {
+    //         actor.booked((Hotel.Book) body, (Result<Booking>) result, (TripContext) context);
+    //         return true;
+    //     }
+    //     return false;
+    // }
+    private static void addResults(ActorModel actor, TypeSpec.Builder dispatch) {
+        if (actor.calls().results().isEmpty()) {
+            return;
+        }
+        var method = SourceFile.overriding("handleResult", TypeName.BOOLEAN)
+                .addAnnotation(SourceFile.suppress(Set.of("unchecked")))
+                .addParameter(actor.declaration().name(), "actor")
+                .addParameter(ANY_CLASS, "receiver")
+                .addParameter(ANY_CLASS, "type")
+                .addParameter(Object.class, "body")
+                .addParameter(ParameterizedTypeName.get(RESULT, RuntimeTypes.any()), "result")
+                .addParameter(RuntimeTypes.ANY_CONTEXT, "context")
+                .addException(RuntimeTypes.THROWABLE);
+        actor.calls().results().forEach(each -> addResult(actor, each, method));
+        dispatch.addMethod(method.addStatement("return false").build());
+    }
+
+    private static void addResult(ActorModel actor, ResultHandler handler, MethodSpec.Builder method) {
+        method.beginControlFlow("if (receiver == $T.class && type == $T.class)", handler.receiverClass(), handler.message().orElseThrow().name())
+                .addStatement("actor.$L($L)", handler.method().name(), new CallArguments(actor).of(handler.method()))
+                .addStatement("return true")
+                .endControlFlow();
+    }
+}

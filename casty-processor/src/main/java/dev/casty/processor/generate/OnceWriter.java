@@ -1,0 +1,154 @@
+package dev.casty.processor.generate;
+
+import dev.casty.processor.model.ActorModel;
+import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.CodeBlock;
+import dev.casty.processor.model.Durability;
+import dev.casty.processor.generate.output.Erasure;
+import java.util.List;
+import dev.casty.processor.model.Message;
+import dev.casty.processor.generate.output.MethodModifiers;
+import com.palantir.javapoet.MethodSpec;
+import javax.lang.model.element.Modifier;
+import com.palantir.javapoet.ParameterSpec;
+import com.palantir.javapoet.ParameterizedTypeName;
+import dev.casty.processor.generate.output.RuntimeTypes;
+import java.util.stream.Stream;
+import com.palantir.javapoet.TypeName;
+import com.palantir.javapoet.TypeSpec;
+
+/**
+ * Generates the {@code once} methods of a durable actor's ref, and the two classes that they return. Those have methods
+ * only for the messages that can be stored with their replies.
+ */
+final class OnceWriter {
+    private static final ClassName KEY = ClassName.get("dev.casty.spi", "OnceKey");
+
+    private static final ParameterSpec TIMEOUT = ParameterSpec.builder(RuntimeTypes.DURATION, "timeout").build();
+
+    private final ActorModel actor;
+    private final ClassName blockingName;
+    private final ClassName onceName;
+
+    private OnceWriter(ActorModel actor) {
+        this.actor = actor;
+        blockingName = nested("BlockingOnce");
+        onceName = nested("Once");
+    }
+
+    static void emit(ActorModel actor, TypeSpec.Builder ref) {
+        if (actor.durability() instanceof Durability.Durable) {
+            new OnceWriter(actor).emit(ref);
+        }
+    }
+
+    /** Avoids a user's class in the unnamed package, which can't be qualified. */
+    private ClassName nested(String name) {
+        boolean hides = actor.types().shapes().containsKey(ClassName.get("", name))
+                || actor.declaration().name().topLevelClassName().equals(ClassName.get("", name));
+        return actor.ref().name().nestedClass(hides ? name + "_" : name);
+    }
+
+    // public Once once(String id) {
+    //     return new Once(OnceKey.of(id));
+    // }
+    //
+    // public BlockingOnce once(String source, long number) {
+    //     return new BlockingOnce(OnceKey.of(source, number));
+    // }
+    private void emit(TypeSpec.Builder ref) {
+        ref.addMethod(MethodSpec.methodBuilder("once")
+                .addJavadoc("Starts an idempotent request: the actor handles an id once, and repeats its reply.\n")
+                .addModifiers(Modifier.PUBLIC)
+                .returns(onceName)
+                .addParameter(String.class, "id")
+                .addStatement("return new $T($T.of(id))", onceName, KEY)
+                .build());
+        ref.addMethod(MethodSpec.methodBuilder("once")
+                .addJavadoc("Starts a request from an ordered source: the actor skips it unless its number is the highest yet.\n")
+                .addModifiers(Modifier.PUBLIC)
+                .returns(blockingName)
+                .addParameter(String.class, "source")
+                .addParameter(long.class, "number")
+                .addStatement("return new $T($T.of(source, number))", blockingName, KEY)
+                .build());
+        ref.addType(blocking()).addType(once());
+    }
+
+    // public class BlockingOnce {
+    //     final OnceKey key;
+    //
+    //     public Receipt ask(Account.Credit message, Duration timeout) {
+    //         return askFor(key.with(message), timeout);
+    //     }
+    // }
+    private TypeSpec blocking() {
+        var type = TypeSpec.classBuilder(blockingName)
+                .addJavadoc("A request that is safe to repeat. It is retried through a failover until its timeout.\n")
+                .addModifiers(Modifier.PUBLIC)
+                .addField(KEY, "key", Modifier.FINAL)
+                .addMethod(constructor().addStatement("this.key = key").build());
+        storable().forEach(each -> type.addMethod(ask(each, List.of())).addMethod(ask(each, List.of(TIMEOUT))));
+        return type.build();
+    }
+
+    // public final class Once extends BlockingOnce {
+    //     public CompletableFuture<Receipt> askAsync(Account.Credit message, Duration timeout) {
+    //         return askLater(key.with(message), timeout);
+    //     }
+    // }
+    private TypeSpec once() {
+        var type = TypeSpec.classBuilder(onceName)
+                .addJavadoc("A request with an id. It needs no order, so it can also be asked without blocking.\n")
+                .addModifiers(Modifier.PUBLIC, Modifier.FINAL)
+                .superclass(blockingName)
+                .addMethod(constructor().addStatement("super(key)").build());
+        storable().forEach(each -> type.addMethod(askAsync(each, List.of())).addMethod(askAsync(each, List.of(TIMEOUT))));
+        return type.build();
+    }
+
+    private static MethodSpec.Builder constructor() {
+        return MethodSpec.constructorBuilder().addModifiers(Modifier.PRIVATE).addParameter(KEY, "key");
+    }
+
+    private Stream<Message> storable() {
+        var check = actor.serializability();
+        return actor.protocol().messages().stream()
+                .filter(each -> check.isSerializable(each.type()) && (each.reply().equals(TypeName.VOID) || check.isSerializable(each.reply())));
+    }
+
+    private MethodSpec ask(Message message, List<ParameterSpec> timeout) {
+        return method("ask", message, timeout)
+                .returns(message.reply())
+                .addStatement(askFor(message.reply(), arguments(timeout)))
+                .build();
+    }
+
+    private CodeBlock askFor(TypeName reply, String arguments) {
+        if (reply.equals(TypeName.VOID)) {
+            return CodeBlock.of("askFor($L)", arguments);
+        }
+        return reply.isPrimitive()
+                ? CodeBlock.of("return $T.this.<$T>askFor($L)", actor.ref().name(), reply.box(), arguments)
+                : CodeBlock.of("return askFor($L)", arguments);
+    }
+
+    private MethodSpec askAsync(Message message, List<ParameterSpec> timeout) {
+        return method("askAsync", message, timeout)
+                .returns(ParameterizedTypeName.get(RuntimeTypes.COMPLETABLE_FUTURE, Erasure.boxed(message.reply())))
+                .addStatement("return askLater($L)", arguments(timeout))
+                .build();
+    }
+
+    private MethodSpec.Builder method(String name, Message message, List<ParameterSpec> timeout) {
+        var visibility = message.visibility().narrower(message.replyVisibility());
+        return MethodSpec.methodBuilder(name)
+                .addModifiers(MethodModifiers.method(actor.declaration().effectiveVisibility(), visibility))
+                .addParameter(message.type(), "message")
+                .addParameters(timeout);
+    }
+
+    private static String arguments(List<ParameterSpec> timeout) {
+        return timeout.isEmpty() ? "key.with(message)" : "key.with(message), timeout";
+    }
+}

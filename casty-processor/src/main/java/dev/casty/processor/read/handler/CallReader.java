@@ -1,0 +1,87 @@
+package dev.casty.processor.read.handler;
+
+import dev.casty.processor.model.ActorModel;
+import dev.casty.processor.read.element.Annotations;
+import dev.casty.processor.model.CallModel;
+import com.palantir.javapoet.ClassName;
+import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.DurationParser;
+import java.util.function.Function;
+import dev.casty.processor.read.element.KnownTypes;
+import java.util.List;
+import dev.casty.processor.read.element.Members;
+import java.util.Optional;
+import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.model.declaration.Parameter;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.TypeMirror;
+import dev.casty.processor.read.type.TypeReader;
+import dev.casty.processor.model.CallModel.Receiver;
+import dev.casty.processor.model.CallModel.RequestRetention;
+import dev.casty.processor.model.CallModel.ResultHandler;
+import javax.lang.model.element.AnnotationMirror;
+import javax.lang.model.element.AnnotationValue;
+
+/** Reads an actor's {@code @OnResult} methods and its {@code @RequestRetention}. */
+public final class CallReader {
+    private static final String DEFAULT_TIME = "24h";
+    private static final int DEFAULT_COUNT = 10_000;
+
+    private final Compilation compilation;
+    private final TypeReader types;
+    private final MethodReader methods;
+    private final Function<TypeElement, ActorModel> receivers;
+
+    /** {@code receivers} reads a called actor without its own calls, because actors may call each other. */
+    public CallReader(Compilation compilation, TypeReader types, MethodReader methods, Function<TypeElement, ActorModel> receivers) {
+        this.compilation = compilation;
+        this.types = types;
+        this.methods = methods;
+        this.receivers = receivers;
+    }
+
+    public CallModel read(TypeElement actor, List<Members.Member> members) {
+        var results = members.stream()
+                .filter(each -> each.annotations().contains(KnownTypes.ON_RESULT))
+                .flatMap(each -> result(each).stream())
+                .toList();
+        var retention = Annotations.find(actor, KnownTypes.REQUEST_RETENTION).map(each -> retention(actor, each));
+        return new CallModel(results, retention.orElse(null));
+    }
+
+    private Optional<ResultHandler> result(Members.Member member) {
+        var method = methods.read(
+                member.method(), (type, erased) -> erased.equals(KnownTypes.RESULT) ? Parameter.Role.RESULT : Parameter.Role.MESSAGE);
+        var value = member.declarations().stream()
+                .flatMap(each -> Annotations.find(each, KnownTypes.ON_RESULT).stream())
+                .findFirst()
+                .flatMap(each -> Annotations.value(each, "value"))
+                .map(AnnotationValue::getValue);
+        if (!(value.orElse(null) instanceof TypeMirror type) || !types.read(type, member.method()).resolved()) {
+            types.markUnresolved(); // the compiler reports it
+            return Optional.empty();
+        }
+        var receiver = compilation.classOf(type);
+        return Optional.of(new ResultHandler(
+                method,
+                receiver.map(ClassName::get).orElse(ClassName.OBJECT),
+                receiver.filter(each -> Annotations.has(each, KnownTypes.ACTOR)).map(this::receiver).orElse(null)));
+    }
+
+    private Receiver receiver(TypeElement type) {
+        var actor = receivers.apply(type);
+        if (!actor.resolved()) {
+            types.markUnresolved();
+        }
+        return new Receiver(actor.declaration(), actor.stableName(), actor.ref().name(), actor.protocol().messages(), actor.serializability());
+    }
+
+    private static RequestRetention retention(TypeElement actor, AnnotationMirror annotation) {
+        var time = Annotations.value(annotation, "time").flatMap(each -> Annotations.text(each.getValue()));
+        var count = Annotations.value(annotation, "count").map(AnnotationValue::getValue).orElse(null);
+        return new RequestRetention(
+                DurationParser.parse(time.orElse(DEFAULT_TIME)),
+                count instanceof Integer given ? given : DEFAULT_COUNT,
+                Origin.of(actor, annotation));
+    }
+}

@@ -1,0 +1,132 @@
+package dev.casty.runtime.durable.parts;
+
+import dev.casty.codec.CodecException;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import dev.casty.codec.Packer;
+import java.util.Set;
+import dev.casty.runtime.durable.format.StateEncoder;
+import dev.casty.codec.Unpacker;
+
+/**
+ * A part of the state that maps keys to immutable values. A stored element is an array that begins with the key: the
+ * value follows, or nothing if the key was removed. Confined to the actor's thread.
+ *
+ * @param <V> the type of the values, which are compared by identity
+ */
+abstract class KeyedPart<V> implements StatePart {
+    private final Map<String, V> values = new LinkedHashMap<>();
+
+    /** The previous value of each key that the running handler has changed. */
+    private final Map<String, @Nullable V> before = new LinkedHashMap<>();
+
+    private final Set<String> unwritten = new LinkedHashSet<>();
+    private final int valueSize;
+
+    /** Takes the number of array elements that {@link #write} writes. */
+    KeyedPart(int valueSize) {
+        this.valueSize = valueSize;
+    }
+
+    abstract void write(V value, Packer out);
+
+    abstract V read(String key, Unpacker in);
+
+    /** Called after every change to a key, including a rollback. */
+    void replaced(@Nullable V previous, @Nullable V current) {}
+
+    /** Returns the value of a key, or null. */
+    public @Nullable V get(String key) {
+        return values.get(key);
+    }
+
+    /** Returns a copy of the values, least recently changed first. */
+    public List<V> all() {
+        return List.copyOf(values.values());
+    }
+
+    public boolean isEmpty() {
+        return values.isEmpty();
+    }
+
+    /** Sets a key, or removes it if the value is null, as part of the running handler's change. */
+    final void edit(String key, @Nullable V value) {
+        if (!before.containsKey(key)) {
+            before.put(key, values.get(key));
+        }
+        replace(key, value);
+    }
+
+    /** Sets a key between two handlers. No rollback undoes that, and it waits for the next entry. */
+    final void note(String key, V value) {
+        unwritten.add(key);
+        replace(key, value);
+    }
+
+    private void replace(String key, @Nullable V value) {
+        var previous = values.remove(key);
+        if (value != null) {
+            values.put(key, value);
+        }
+        replaced(previous, value);
+    }
+
+    @Override
+    public final void load(Unpacker in) {
+        int size = in.unpackArrayHeader();
+        if (size != 1 && size != 1 + valueSize) {
+            throw new CodecException("a request or call must have 1 or " + (1 + valueSize) + " parts, but had " + size);
+        }
+        var key = in.unpackString();
+        replace(key, size == 1 ? null : read(key, in));
+    }
+
+    @Override
+    public final byte @Nullable [] change(StateEncoder encoder) {
+        if (before.isEmpty() && unwritten.isEmpty()) {
+            return null;
+        }
+        var keys = new LinkedHashSet<>(unwritten);
+        keys.addAll(before.keySet());
+        return encode(keys, encoder);
+    }
+
+    @Override
+    public final boolean canWait() {
+        return before.isEmpty();
+    }
+
+    @Override
+    public final void accept() {
+        before.clear();
+        unwritten.clear();
+    }
+
+    @Override
+    public final void rollBack() {
+        before.forEach(this::replace);
+        before.clear();
+    }
+
+    @Override
+    public final byte @Nullable [] snapshot(StateEncoder encoder) {
+        return values.isEmpty() ? null : encode(values.keySet(), encoder);
+    }
+
+    private byte[] encode(Set<String> keys, StateEncoder encoder) {
+        return encoder.encode(out -> {
+            out.packArrayHeader(keys.size());
+            for (var key : keys) {
+                var value = values.get(key);
+                out.packArrayHeader(value == null ? 1 : 1 + valueSize);
+                out.packString(key);
+                if (value != null) {
+                    write(value, out);
+                }
+            }
+        });
+    }
+}

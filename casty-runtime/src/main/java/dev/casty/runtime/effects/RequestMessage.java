@@ -1,0 +1,190 @@
+package dev.casty.runtime.effects;
+
+import dev.casty.ActorFailedException;
+import dev.casty.runtime.ask.Ask;
+import java.util.concurrent.CompletionStage;
+import dev.casty.runtime.ask.DeliveredMessage;
+import dev.casty.runtime.host.DeliveryPosition;
+import dev.casty.runtime.host.Descriptions;
+import dev.casty.runtime.ask.FailureReply;
+import dev.casty.runtime.durable.parts.Fingerprint;
+import dev.casty.journal.JournalException;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.Optional;
+import dev.casty.runtime.host.RequestTag;
+import dev.casty.runtime.retry.RetryPolicy;
+import dev.casty.runtime.durable.parts.StoredReply;
+import dev.casty.runtime.host.StoredReplyTo;
+import java.util.concurrent.TimeUnit;
+import dev.casty.UnhandledMessageException;
+import java.util.concurrent.CompletionException;
+import dev.casty.runtime.durable.parts.RequestTable.Request;
+
+/**
+ * A {@code once} request or a call on its way through a durable actor's handler. It collects the handler's reply, which
+ * is stored with the handler's change. Confined to the actor's thread.
+ *
+ * <p>Unlike a delivery, it is stashed only in memory and stays unconfirmed. A stashed call would otherwise be handled
+ * after its compensation.
+ */
+public final class RequestMessage extends EffectMessage {
+    final String key;
+    final RequestTag tag;
+    final Fingerprint fingerprint;
+
+    /** The latest attempt, which gets the reply. */
+    Ask ask;
+
+    private final RequestReceiver receiver;
+    private final EffectContext activation;
+    private final long arrivalNanos;
+
+    /** Non-zero once the handler has taken a {@code ReplyTo}. */
+    private long stamp;
+
+    private boolean wasStashed;
+    private boolean isHandling;
+    private RequestReceiver.@Nullable Answer answer;
+
+    RequestMessage(RequestReceiver receiver, EffectContext activation, Ask ask, String key, Fingerprint fingerprint) {
+        super(Objects.requireNonNullElse(ask.observed(), ask.message()));
+        this.receiver = receiver;
+        this.activation = activation;
+        this.ask = ask;
+        this.key = key;
+        this.fingerprint = fingerprint;
+        tag = Objects.requireNonNull(ask.tag(), "tag");
+        arrivalNanos = activation.nanoTime();
+    }
+
+    // ---- for the handler
+
+    /** Sets the reply, unless there already is one. */
+    public void reply(@Nullable Object reply) {
+        answer(new RequestReceiver.Answer(reply, null));
+    }
+
+    public void refuse(Throwable cause) {
+        answer(new RequestReceiver.Answer(null, cause));
+    }
+
+    /** Notes that the handler has returned without the reply that the message requires. */
+    public void leftUnanswered() {
+        reply(receiver.noReply(message(), "its handler is void, and called neither ctx.reply nor ctx.refuse"));
+    }
+
+    private void answer(RequestReceiver.Answer given) {
+        answer = answer == null ? given : answer;
+    }
+
+    /** Returns the handle for a reply that may follow after the handler has returned. */
+    public StoredReplyTo replyTo() {
+        // A simulation repeats its random numbers after a restart, so the journal position is mixed in.
+        stamp = (activation.system.random().nextLong() + 2 * activation.host.persistence().lastChange()) | 1;
+        return new StoredReplyTo(key, stamp, receiver::answerFromAnyThread);
+    }
+
+    /** Replies when a stage completes. Its failure refuses a call only if the handler's policy excludes a retry. */
+    public void replyWhenDone(CompletionStage<?> stage) {
+        var replyTo = replyTo();
+        receiver.stageBegan();
+        stage.whenComplete((reply, failure) -> {
+            var cause = failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+            if (cause == null) {
+                replyTo.send(reply);
+            } else if (tag.kind() != RequestTag.Kind.CALL || aborts(cause)) {
+                replyTo.fail(cause);
+            } else {
+                replyTo.send(receiver.noReply(message(), "its CompletionStage failed"));
+            }
+            receiver.stageEnded();
+        });
+    }
+
+    /** Takes a reply through the handle that the running handler has received. Returns whether it is for this message. */
+    boolean accepts(StoredReplyTo request, RequestReceiver.Answer given) {
+        boolean accepts = isHandling && stamp == request.stamp() && answer == null;
+        if (accepts) {
+            answer = given;
+        }
+        return accepts;
+    }
+
+    // ---- lifecycle
+
+    /** Whether the caller no longer waits. */
+    boolean isExpired() {
+        return ask.nanosLeft() <= 0
+                || tag.kind() == RequestTag.Kind.CALL
+                        && TimeUnit.NANOSECONDS.toMillis(activation.nanoTime() - arrivalNanos) > tag.number();
+    }
+
+    @Override
+    public boolean begin() {
+        stamp = 0;
+        answer = null;
+        isHandling = !wasStashed || receiver.unstashed(this);
+        if (isHandling) {
+            receiver.handling(this);
+        }
+        return isHandling;
+    }
+
+    @Override
+    public void complete(@Nullable Object result) {
+        isHandling = false;
+        store(answer == null && stamp == 0 ? new RequestReceiver.Answer(result, null) : answer);
+    }
+
+    /** Adds the request to the current change. The answer is null if the reply is pending. */
+    private void store(RequestReceiver.@Nullable Answer given) {
+        var reply = given == null ? StoredReply.PENDING : receiver.encode(given, key, fingerprint);
+        long number = tag.kind() == RequestTag.Kind.SOURCE ? tag.number() : 0;
+        receiver.handled(this, new Request(key, number, given == null ? stamp : 0, receiver.expiryOf(tag), fingerprint, reply), given);
+    }
+
+    @Override
+    public EffectMessage stash() {
+        isHandling = false;
+        wasStashed = true;
+        ask.markStashed();
+        receiver.stashed(this);
+        return this;
+    }
+
+    @Override
+    public void afterCommit() {
+        receiver.handling(null);
+    }
+
+    @Override
+    public void failed(Throwable cause) {
+        isHandling = false;
+        receiver.failed(this);
+        if (ask instanceof DeliveredMessage && !ask.isDone() && activation.isCurrent() && aborts(cause)) {
+            // The refusal is committed, or another copy of the call could succeed after its sender was told otherwise.
+            store(new RequestReceiver.Answer(null, cause));
+            activation.commit();
+            return;
+        }
+        var text = activation.path + " failed while handling " + Descriptions.name(message()) + ": "
+                + Descriptions.describe(cause);
+        // Whether a handler fails depends on the state, so the failure waits for earlier changes like a reply.
+        receiver.whenDurable(new FailureReply(
+                ask,
+                () -> cause instanceof UnhandledMessageException unhandled
+                        ? unhandled
+                        : new ActorFailedException(text, cause)));
+    }
+
+    private boolean aborts(Throwable cause) {
+        return !(cause instanceof JournalException || cause instanceof UnhandledMessageException)
+                && RetryPolicy.EXTERNAL.forHandlerOf(message(), activation.type()).aborts(cause);
+    }
+
+    @Override
+    public Optional<String> deliveryId() {
+        return Optional.ofNullable(ask.delivery()).map(DeliveryPosition::id);
+    }
+}

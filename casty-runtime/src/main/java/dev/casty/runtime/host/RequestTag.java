@@ -1,0 +1,30 @@
+package dev.casty.runtime.host;
+
+/**
+ * Marks an ask whose reply the receiver stores and repeats: a {@code once} request, or an attempt of a call. Such an ask
+ * is answered with the handler's reply or with a {@link RequestStatus}.
+ *
+ * @param name the id or the source; empty for a call, which its {@link DeliveryPosition} identifies
+ * @param number the position in the source, or the milliseconds left until a call's deadline
+ */
+public record RequestTag(Kind kind, String name, long number) {
+    /** The ordinals are sent between nodes. */
+    public enum Kind {
+        /** A {@code once(id)} request. */
+        ID,
+        /** A {@code once(source, number)} request. */
+        SOURCE,
+        CALL,
+        /** Takes the place of a call in its channel, so that no late copy of the call is handled. */
+        WITHDRAWAL,
+        /** Asks for the reply to a call that was delivered earlier. It never reaches a handler. */
+        INQUIRY
+    }
+
+    public static final RequestTag WITHDRAWAL = new RequestTag(Kind.WITHDRAWAL, "", 0);
+    public static final RequestTag INQUIRY = new RequestTag(Kind.INQUIRY, "", 0);
+
+    public static RequestTag call(long millisLeft) {
+        return new RequestTag(Kind.CALL, "", millisLeft);
+    }
+}
