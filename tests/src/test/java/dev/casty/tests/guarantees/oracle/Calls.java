@@ -1,0 +1,92 @@
+package dev.casty.tests.guarantees.oracle;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import dev.casty.tests.guarantees.trace.Observation.Answered;
+import dev.casty.tests.guarantees.trace.Observation.Attempt;
+import dev.casty.tests.guarantees.trace.Observation.Effect;
+import dev.casty.tests.guarantees.trace.Observation.Identified;
+import dev.casty.tests.guarantees.trace.Observation.OpenCalls;
+import dev.casty.tests.guarantees.trace.Observation.Resolved;
+import dev.casty.tests.guarantees.trace.Observation.Result;
+import dev.casty.tests.guarantees.trace.Observation.Rewound;
+
+/** Checks calls and {@code once} requests. {@link Channels} checks that no call is handled twice. */
+final class Calls {
+    private final History history;
+    private final boolean wasRewound;
+    private final List<Violation> violations = new ArrayList<>();
+
+    private Calls(History history) {
+        this.history = history;
+        wasRewound = !history.all(Rewound.class).isEmpty();
+    }
+
+    static List<Violation> check(History history) {
+        var check = new Calls(history);
+        history.all(Resolved.class).forEach(check::checkResult);
+        history.all(Identified.class).forEach(each -> check.checkRequest(history.effect(each.effect())));
+        history.effects().stream()
+                .filter(each -> each.isInvocation() && !history.isVoidedByImport(each))
+                .forEach(check::checkOrder);
+        return check.violations;
+    }
+
+    /** Returns the calls that had no result when their callers were last read. */
+    static List<Violation> open(History history) {
+        var latest = new TreeMap<String, OpenCalls>();
+        history.all(OpenCalls.class).forEach(each -> latest.put(each.actor(), each));
+        return latest.values().stream()
+                .flatMap(each -> each.effects().stream())
+                .map(each -> Violation.of(Kind.RESULT_LOST, "%s has no result", history.effect(each)))
+                .toList();
+    }
+
+    private void checkResult(Resolved result) {
+        var call = history.effect(result.effect());
+        if (!result.wasOpen()) {
+            violations.add(Violation.of(Kind.UNEXPECTED_RESULT, "%s arrived for %s", result, call));
+        }
+        boolean isWrong = result.isRefused()
+                ? history.attempts(call, Result.REFUSED).isEmpty() || !wasRewound && !history.committed(call, Result.HANDLED).isEmpty()
+                : result.reply() != 0 && !isHandledBy(call, result.reply());
+        if (isWrong) {
+            violations.add(Violation.of(Kind.WRONG_RESULT, "%s followed %s", result, history.attempts(call)));
+        }
+    }
+
+    private boolean isHandledBy(Effect effect, int attempt) {
+        return history.attempts(effect, Result.HANDLED).stream().anyMatch(each -> each.id() == attempt);
+    }
+
+    private void checkRequest(Effect request) {
+        var handled = history.committed(request, Result.HANDLED);
+        if (handled.size() > 1) {
+            violations.add(Violation.of(Kind.REQUEST_HANDLED_TWICE, "%s was committed by %s", request, handled));
+        }
+        var replies = history.all(Answered.class).stream()
+                .filter(each -> each.effect() == request.id())
+                .map(Answered::reply)
+                .distinct()
+                .toList();
+        if (replies.size() > 1 && !wasRewound || !replies.stream().allMatch(each -> isHandledBy(request, each))) {
+            violations.add(Violation.of(Kind.REPLY_CHANGED, "%s had the replies %s", request, replies));
+        }
+    }
+
+    private void checkOrder(Effect call) {
+        for (var handled : history.committed(call, Result.HANDLED)) {
+            history.effects().stream()
+                    .filter(each -> each.id() > call.id() && each.isDelivery() && each.sender().equals(call.sender()) && each.receiver().equals(call.receiver()))
+                    .flatMap(each -> history.committed(each, Result.HANDLED).stream())
+                    .filter(each -> each.id() < handled.id())
+                    .findFirst()
+                    .ifPresent(later -> violations.add(overtaken(call, later)));
+        }
+    }
+
+    private static Violation overtaken(Effect call, Attempt later) {
+        return Violation.of(Kind.CALL_OVERTAKEN, "%s was handled after %s", call, later);
+    }
+}

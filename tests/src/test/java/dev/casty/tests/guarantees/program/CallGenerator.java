@@ -1,0 +1,49 @@
+package dev.casty.tests.guarantees.program;
+
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+
+/**
+ * Turns some of a program's deliveries into calls, and some of its requests into {@code once} requests. It has its own
+ * random numbers, so that a seed yields the same program as before if neither feature is permitted.
+ */
+final class CallGenerator {
+    static final Set<Feature> FEATURES = Set.of(Feature.INVOKE, Feature.ONCE);
+
+    /** From shorter than a commit to longer than a failover. */
+    private static final List<Integer> TIMEOUTS_MILLIS = List.of(1, 20, 400, 3_000, 20_000, 20_000);
+
+    private final SplittableRandom random;
+    private final boolean calls;
+    private final boolean repeats;
+
+    CallGenerator(long seed, Set<Feature> permitted) {
+        random = new SplittableRandom(~seed);
+        calls = random.nextBoolean() && permitted.contains(Feature.INVOKE);
+        repeats = random.nextBoolean() && permitted.contains(Feature.ONCE);
+    }
+
+    List<Action> rewrite(List<Action> actions) {
+        return actions.stream().map(each -> each instanceof Action.Ask ask ? rewrite(ask) : each).toList();
+    }
+
+    private Action rewrite(Action.Ask ask) {
+        var commands = rewriteBody(ask.commands());
+        return repeats && random.nextBoolean()
+                ? new Action.AskOnce(ask.node(), ask.actor(), commands)
+                : new Action.Ask(ask.node(), ask.actor(), commands);
+    }
+
+    private List<Command> rewriteBody(List<Command> body) {
+        return body.stream().map(this::rewrite).toList();
+    }
+
+    private Command rewrite(Command command) {
+        if (calls && command instanceof Command.Deliver deliver && random.nextBoolean()) {
+            int millis = TIMEOUTS_MILLIS.get(random.nextInt(TIMEOUTS_MILLIS.size()));
+            return new Command.Invoke(deliver.receiver(), millis, random.nextInt(4) == 0, rewriteBody(deliver.body()));
+        }
+        return command instanceof Command.WithBody outer ? outer.with(rewriteBody(outer.body())) : command;
+    }
+}
