@@ -1,17 +1,18 @@
 package dev.casty.processor;
 
-import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
 import static dev.casty.processor.SchemaModule.actor;
 import static dev.casty.processor.SchemaModule.cart;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The schema gate protects the calls that stored states may contain. */
 class ResultHandlerSchemaTest {
     private static final String STOCK = actor("Stock", "", "");
-    private static final String HANDLER = "@OnResult(Stock.class) void pinged(Ping call, dev.casty.Result<Void> result) {}";
+    private static final String HANDLER =
+            "@OnResult(Stock.class) void pinged(Ping call, dev.casty.Result<Void> result) {}";
 
     @TempDir
     Path temp;

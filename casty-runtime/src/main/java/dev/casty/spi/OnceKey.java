@@ -56,7 +56,6 @@ public final class OnceKey {
      * @param name the id or the source
      * @param number the position in the source; negative for an id
      * @param message the request
-     * @hidden
      */
     public record Keyed(String name, long number, Object message) {}
 }

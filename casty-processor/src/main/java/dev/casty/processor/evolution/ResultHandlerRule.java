@@ -1,11 +1,11 @@
 package dev.casty.processor.evolution;
 
 import dev.casty.processor.report.Code;
+import dev.casty.processor.report.Violation;
 import dev.casty.processor.schema.Fact;
 import dev.casty.processor.schema.SchemaType;
-import java.util.stream.Stream;
 import dev.casty.processor.schema.Verb;
-import dev.casty.processor.report.Violation;
+import java.util.stream.Stream;
 
 /** Checks that an actor keeps the {@code @OnResult} methods of the calls that its stored states may contain. */
 final class ResultHandlerRule {
@@ -21,11 +21,12 @@ final class ResultHandlerRule {
         return Violation.of(
                         Code.REMOVED,
                         evolution.origin(),
-                        evolution.label() + " no longer has an @OnResult method for " + SchemaType.parse(call.name()).label()
-                                + ", but such calls may still be open")
+                        evolution.label() + " no longer has an @OnResult method for "
+                                + SchemaType.parse(call.name()).label() + ", but such calls may still be open")
                 .because(evolution.quoted(call))
                 .help(
                         "if the message or its receiver was renamed, keep the old name with @StableName;",
-                        "otherwise keep the method until no such call is open, and then delete the line from " + evolution.file());
+                        "otherwise keep the method until no such call is open, and then delete the line from "
+                                + evolution.file());
     }
 }

@@ -1,20 +1,20 @@
 package dev.casty.processor.generate;
 
-import dev.casty.processor.model.ActorModel;
 import com.palantir.javapoet.ClassName;
-import dev.casty.processor.model.Durability;
-import java.util.HashSet;
-import java.util.List;
-import dev.casty.processor.generate.output.MethodModifiers;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.ParameterizedTypeName;
-import dev.casty.processor.generate.output.RuntimeTypes;
-import java.util.Set;
-import dev.casty.processor.generate.output.SourceFile;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
-import dev.casty.processor.model.declaration.Visibility;
+import dev.casty.processor.generate.output.MethodModifiers;
+import dev.casty.processor.generate.output.RuntimeTypes;
+import dev.casty.processor.generate.output.SourceFile;
+import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.CallModel.ResultHandler;
+import dev.casty.processor.model.Durability;
+import dev.casty.processor.model.declaration.Visibility;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 
 /** Generates a context's {@code call} methods, and the dispatch of their results. Adds nothing to other actors. */
 final class CallWriter {
@@ -30,13 +30,18 @@ final class CallWriter {
         var signatures = new HashSet<List<ClassName>>();
         for (var each : actor.calls().results()) {
             var receiver = each.receiver();
-            var message = each.message().filter(known -> known.visibility() != Visibility.PRIVATE).orElse(null);
+            var message = each.message()
+                    .filter(known -> known.visibility() != Visibility.PRIVATE)
+                    .orElse(null);
             if (receiver == null || message == null || !signatures.add(List.of(receiver.ref(), message.name()))) {
                 continue; // reported as an error
             }
-            var visibility = message.visibility().narrower(receiver.declaration().effectiveVisibility());
+            var visibility =
+                    message.visibility().narrower(receiver.declaration().effectiveVisibility());
             context.addMethod(MethodSpec.methodBuilder("call")
-                    .addJavadoc("Delivers a message, and passes its result to {@code $L}; unknown after the timeout.\n", each.method().name())
+                    .addJavadoc(
+                            "Delivers a message, and passes its result to {@code $L}; unknown after the timeout.\n",
+                            each.method().name())
                     .addModifiers(MethodModifiers.method(actor.declaration().effectiveVisibility(), visibility))
                     .addParameter(receiver.ref(), "receiver")
                     .addParameter(message.type(), "message")
@@ -76,7 +81,8 @@ final class CallWriter {
 
     // @Override
     // public boolean handleResult(
-    //         Trip actor, Class<?> receiver, Class<?> type, Object body, Result<?> result, GeneratedContext<?> context) {
+    //         Trip actor, Class<?> receiver, Class<?> type, Object body, Result<?> result, GeneratedContext<?> context)
+    // {
     //     if (receiver == Hotel.class && type == Hotel.Book.class) {
     //         actor.booked((Hotel.Book) body, (Result<Booking>) result, (TripContext) context);
     //         return true;
@@ -101,7 +107,10 @@ final class CallWriter {
     }
 
     private static void addResult(ActorModel actor, ResultHandler handler, MethodSpec.Builder method) {
-        method.beginControlFlow("if (receiver == $T.class && type == $T.class)", handler.receiverClass(), handler.message().orElseThrow().name())
+        method.beginControlFlow(
+                        "if (receiver == $T.class && type == $T.class)",
+                        handler.receiverClass(),
+                        handler.message().orElseThrow().name())
                 .addStatement("actor.$L($L)", handler.method().name(), new CallArguments(actor).of(handler.method()))
                 .addStatement("return true")
                 .endControlFlow();

@@ -1,21 +1,21 @@
 package dev.casty.processor.generate;
 
-import dev.casty.processor.model.ActorModel;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
-import dev.casty.processor.model.Durability;
-import dev.casty.processor.generate.output.Erasure;
-import java.util.List;
-import dev.casty.processor.model.Message;
-import dev.casty.processor.generate.output.MethodModifiers;
 import com.palantir.javapoet.MethodSpec;
-import javax.lang.model.element.Modifier;
 import com.palantir.javapoet.ParameterSpec;
 import com.palantir.javapoet.ParameterizedTypeName;
-import dev.casty.processor.generate.output.RuntimeTypes;
-import java.util.stream.Stream;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
+import dev.casty.processor.generate.output.Erasure;
+import dev.casty.processor.generate.output.MethodModifiers;
+import dev.casty.processor.generate.output.RuntimeTypes;
+import dev.casty.processor.model.ActorModel;
+import dev.casty.processor.model.Durability;
+import dev.casty.processor.model.Message;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.lang.model.element.Modifier;
 
 /**
  * Generates the {@code once} methods of a durable actor's ref, and the two classes that they return. Those have methods
@@ -24,7 +24,8 @@ import com.palantir.javapoet.TypeSpec;
 final class OnceWriter {
     private static final ClassName KEY = ClassName.get("dev.casty.spi", "OnceKey");
 
-    private static final ParameterSpec TIMEOUT = ParameterSpec.builder(RuntimeTypes.DURATION, "timeout").build();
+    private static final ParameterSpec TIMEOUT =
+            ParameterSpec.builder(RuntimeTypes.DURATION, "timeout").build();
 
     private final ActorModel actor;
     private final ClassName blockingName;
@@ -65,7 +66,9 @@ final class OnceWriter {
                 .addStatement("return new $T($T.of(id))", onceName, KEY)
                 .build());
         ref.addMethod(MethodSpec.methodBuilder("once")
-                .addJavadoc("Starts a request from an ordered source: the actor skips it unless its number is the highest yet.\n")
+                .addJavadoc(
+                        "Starts a request from an ordered source: the actor skips it unless its number is the highest"
+                                + " yet.\n")
                 .addModifiers(Modifier.PUBLIC)
                 .returns(blockingName)
                 .addParameter(String.class, "source")
@@ -103,7 +106,8 @@ final class OnceWriter {
                 .addModifiers(Modifier.PUBLIC, Modifier.FINAL)
                 .superclass(blockingName)
                 .addMethod(constructor().addStatement("super(key)").build());
-        storable().forEach(each -> type.addMethod(askAsync(each, List.of())).addMethod(askAsync(each, List.of(TIMEOUT))));
+        storable()
+                .forEach(each -> type.addMethod(askAsync(each, List.of())).addMethod(askAsync(each, List.of(TIMEOUT))));
         return type.build();
     }
 
@@ -114,7 +118,8 @@ final class OnceWriter {
     private Stream<Message> storable() {
         var check = actor.serializability();
         return actor.protocol().messages().stream()
-                .filter(each -> check.isSerializable(each.type()) && (each.reply().equals(TypeName.VOID) || check.isSerializable(each.reply())));
+                .filter(each -> check.isSerializable(each.type())
+                        && (each.reply().equals(TypeName.VOID) || check.isSerializable(each.reply())));
     }
 
     private MethodSpec ask(Message message, List<ParameterSpec> timeout) {

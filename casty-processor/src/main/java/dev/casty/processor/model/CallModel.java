@@ -1,16 +1,16 @@
 package dev.casty.processor.model;
 
 import com.palantir.javapoet.ClassName;
+import dev.casty.processor.model.SupervisionModel.DurationText;
 import dev.casty.processor.model.declaration.Declaration;
-import java.util.List;
 import dev.casty.processor.model.declaration.Method;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.declaration.Parameter;
-import dev.casty.processor.model.type.SerializabilityCheck;
 import dev.casty.processor.model.declaration.TypeNames;
-import dev.casty.processor.model.SupervisionModel.DurationText;
+import dev.casty.processor.model.type.SerializabilityCheck;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Describes an actor's part in calls and {@code once} requests.
@@ -18,7 +18,8 @@ import dev.casty.processor.model.SupervisionModel.DurationText;
  * @param results its {@code @OnResult} methods
  * @param retention its {@code @RequestRetention} annotation; null if it has none
  */
-public record CallModel(List<ResultHandler> results, @Nullable RequestRetention retention) {
+public record CallModel(
+        List<ResultHandler> results, @Nullable RequestRetention retention) {
     public static final CallModel NONE = new CallModel(List.of(), null);
 
     public CallModel {
@@ -31,7 +32,10 @@ public record CallModel(List<ResultHandler> results, @Nullable RequestRetention 
      * @param receiverClass the value of the annotation
      * @param receiver the actor that is called; null if the class is not an actor
      */
- public record ResultHandler(Method method, ClassName receiverClass, @Nullable Receiver receiver) {
+    public record ResultHandler(
+            Method method,
+            ClassName receiverClass,
+            @Nullable Receiver receiver) {
         /** Whether the method has one message parameter, one result parameter and otherwise only contexts. */
         public boolean hasCallAndResult() {
             return method.parameters(Parameter.Role.MESSAGE).size() == 1
@@ -43,14 +47,22 @@ public record CallModel(List<ResultHandler> results, @Nullable RequestRetention 
             if (receiver == null || !hasCallAndResult()) {
                 return Optional.empty();
             }
-            var type = TypeNames.erased(method.parameters(Parameter.Role.MESSAGE).get(0).type()).withoutAnnotations();
-            return receiver.messages().stream().filter(each -> each.name().equals(type)).findFirst();
+            var type = TypeNames.erased(
+                            method.parameters(Parameter.Role.MESSAGE).get(0).type())
+                    .withoutAnnotations();
+            return receiver.messages().stream()
+                    .filter(each -> each.name().equals(type))
+                    .findFirst();
         }
     }
 
     /** The facts about a called actor that its callers need. */
     public record Receiver(
-            Declaration declaration, String stableName, ClassName ref, List<Message> messages, SerializabilityCheck serializability) {}
+            Declaration declaration,
+            String stableName,
+            ClassName ref,
+            List<Message> messages,
+            SerializabilityCheck serializability) {}
 
     /** The values of {@code @RequestRetention}, with its defaults. */
     public record RequestRetention(DurationText time, int count, Origin origin) {}

@@ -1,11 +1,11 @@
 package dev.casty.runtime.ask;
 
-import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.AskException;
 import dev.casty.runtime.event.EventBus;
-import org.jspecify.annotations.Nullable;
+import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.RemoteCaller;
 import dev.casty.runtime.host.RequestTag;
+import org.jspecify.annotations.Nullable;
 
 /** The mailbox element for one attempt of a {@code once} request, from this node or another. */
 public final class RequestAttempt extends Ask {

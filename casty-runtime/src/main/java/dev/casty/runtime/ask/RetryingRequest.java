@@ -1,27 +1,27 @@
 package dev.casty.runtime.ask;
 
-import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.ActorFailedException;
 import dev.casty.ActorStoppedException;
 import dev.casty.AskException;
-import java.util.function.BooleanSupplier;
-import dev.casty.codec.CodecException;
-import dev.casty.runtime.host.Descriptions;
-import java.time.Duration;
-import dev.casty.journal.JournalException;
 import dev.casty.MailboxFullException;
 import dev.casty.NoReplyException;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import dev.casty.runtime.telemetry.ObservedMessage;
-import dev.casty.spi.OnceKey;
-import dev.casty.runtime.host.PendingAsk;
-import java.util.concurrent.RejectedExecutionException;
 import dev.casty.RequestConflictException;
+import dev.casty.UnhandledMessageException;
+import dev.casty.codec.CodecException;
+import dev.casty.journal.JournalException;
+import dev.casty.runtime.host.ActorEndpoint;
+import dev.casty.runtime.host.Descriptions;
+import dev.casty.runtime.host.PendingAsk;
 import dev.casty.runtime.host.RequestStatus;
 import dev.casty.runtime.host.RequestTag;
+import dev.casty.runtime.telemetry.ObservedMessage;
+import dev.casty.spi.OnceKey;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import dev.casty.UnhandledMessageException;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The caller's side of one {@code once} request. It stands in for the receiver of an ordinary ask, and sends attempts
@@ -138,7 +138,8 @@ public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Call
     }
 
     private void systemClosed() {
-        ask().fail(() -> new ActorStoppedException(path() + " was not asked again, because the system is closed", null));
+        ask().fail(() ->
+                new ActorStoppedException(path() + " was not asked again, because the system is closed", null));
     }
 
     @Override

@@ -1,41 +1,41 @@
 package dev.casty.runtime.effects;
 
+import dev.casty.NoReplyException;
+import dev.casty.Result;
+import dev.casty.SystemEvent;
+import dev.casty.codec.Unpacker;
+import dev.casty.runtime.ask.DeliveredMessage;
+import dev.casty.runtime.durable.parts.CallTable;
+import dev.casty.runtime.durable.parts.CallTable.Call;
+import dev.casty.runtime.durable.parts.OutboxEntry;
+import dev.casty.runtime.durable.parts.StoredMessage;
+import dev.casty.runtime.durable.parts.StoredReply;
+import dev.casty.runtime.effects.FailureTracker.Subject;
 import dev.casty.runtime.host.ActorEndpoint;
-import dev.casty.telemetry.ActorInfo;
+import dev.casty.runtime.host.CallResult;
+import dev.casty.runtime.host.DeferredEffect;
+import dev.casty.runtime.host.DeliveryPosition;
+import dev.casty.runtime.host.RequestStatus;
+import dev.casty.runtime.host.RequestTag;
+import dev.casty.runtime.retry.RetryPolicy;
+import dev.casty.runtime.telemetry.ObservedMessage;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Addresses;
-import dev.casty.runtime.host.CallResult;
-import dev.casty.runtime.durable.parts.CallTable;
-import java.util.stream.Collectors;
-import java.util.function.Consumer;
-import dev.casty.runtime.host.DeferredEffect;
-import dev.casty.runtime.ask.DeliveredMessage;
-import dev.casty.runtime.host.DeliveryPosition;
-import java.time.Duration;
 import dev.casty.spi.GeneratedRef;
+import dev.casty.spi.MessageCodecs;
+import dev.casty.telemetry.ActorInfo;
+import io.netty.buffer.Unpooled;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import dev.casty.spi.MessageCodecs;
-import dev.casty.NoReplyException;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import dev.casty.runtime.telemetry.ObservedMessage;
-import dev.casty.runtime.durable.parts.OutboxEntry;
-import dev.casty.runtime.host.RequestStatus;
-import dev.casty.runtime.host.RequestTag;
-import dev.casty.Result;
-import dev.casty.runtime.retry.RetryPolicy;
 import java.util.Set;
-import dev.casty.runtime.durable.parts.StoredMessage;
-import dev.casty.runtime.durable.parts.StoredReply;
-import dev.casty.SystemEvent;
 import java.util.concurrent.TimeUnit;
-import dev.casty.codec.Unpacker;
-import io.netty.buffer.Unpooled;
-import dev.casty.runtime.effects.FailureTracker.Subject;
-import dev.casty.runtime.durable.parts.CallTable.Call;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes each call of a durable actor to exactly one result. Confined to the actor's thread.
@@ -51,7 +51,8 @@ final class CallSender {
     /** About a century, which keeps deadlines in nanoseconds comparable. */
     static final long MAX_TIMEOUT_MILLIS = TimeUnit.DAYS.toMillis(36_500);
 
-    private static final long INQUIRY_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long MIN_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long MAX_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final EffectContext activation;
     private final CallTable table;
@@ -91,7 +92,15 @@ final class CallSender {
     void add(OutboxEntry entry, StoredMessage message, long timeoutMillis) {
         var sequence = entry.sequence();
         long deadlineMillis = activation.wallMillis() + timeoutMillis;
-        table.add(new Call(sequence.id(), entry.number(), sequence.receiver(), message, deadlineMillis, timeoutMillis, false, StoredReply.PENDING));
+        table.add(new Call(
+                sequence.id(),
+                entry.number(),
+                sequence.receiver(),
+                message,
+                deadlineMillis,
+                timeoutMillis,
+                false,
+                StoredReply.PENDING));
         var call = new OpenCall(entry.id(), timeoutMillis);
         open.put(call.id, call);
         call.deadline.setWithin(call.nanosLeft());
@@ -176,6 +185,7 @@ final class CallSender {
         private final ActivationTimer retry = new ActivationTimer(activation, this::retry);
         private final long deadlineNanos;
         private @Nullable DeliveredMessage inquiry;
+        private long backoffNanos = MIN_BACKOFF_NANOS;
 
         /** The content of the call's last attempt, whose trace the result continues. */
         private @Nullable Object content;
@@ -244,8 +254,13 @@ final class CallSender {
 
         private StoredReply encode(@Nullable Object reply, ActorType<?, ?> receiver) {
             try {
-                int number = MessageCodecs.numberOfStored(receiver, stored().message().type());
-                return StoredReply.done(reply, receiver.codecs(), number, activation.host.persistence().state()::encode);
+                int number = MessageCodecs.numberOfStored(
+                        receiver, stored().message().type());
+                return StoredReply.done(
+                        reply,
+                        receiver.codecs(),
+                        number,
+                        activation.host.persistence().state()::encode);
             } catch (RuntimeException e) { // from a codec
                 var event = new SystemEvent.HookFailed(activation.path, "storing the reply to a call", e);
                 activation.system.events().publish(event, activation.type().actorClass());
@@ -280,7 +295,8 @@ final class CallSender {
             if (failure == null && !RequestStatus.PENDING.equals(reply)) {
                 answered(reply, call.type(), content);
             } else if (isPending()) {
-                retry.setWithin(INQUIRY_BACKOFF_NANOS);
+                backoffNanos = failure == null ? MIN_BACKOFF_NANOS : Math.min(2 * backoffNanos, MAX_BACKOFF_NANOS);
+                retry.setWithin(backoffNanos);
             }
         }
 
@@ -301,12 +317,17 @@ final class CallSender {
         // ---- the result
 
         private Subject subject() {
-            return new Subject(id + " result", activation.path, "the result of " + stored().message().simpleName());
+            return new Subject(
+                    id + " result",
+                    activation.path,
+                    "the result of " + stored().message().simpleName());
         }
 
         void offer() {
             waiting.add(this);
-            long wait = activation.failures.isEmpty() ? 0 : activation.failures.waitNanos(subject().key());
+            long wait = activation.failures.isEmpty()
+                    ? 0
+                    : activation.failures.waitNanos(subject().key());
             if (wait > 0) {
                 retry.setWithin(wait);
             } else if (stored().isOrphan()) {
@@ -327,17 +348,25 @@ final class CallSender {
             var outcome = stored().reply();
             int number = call.type().messages().indexOf(call.message().getClass());
             Result<?> result = switch (outcome.state()) {
-                case DONE -> new Result.Done<@Nullable Object>(outcome.reply(call.type().codecs(), number, activation.host.surroundings()));
+                case DONE ->
+                    new Result.Done<@Nullable Object>(
+                            outcome.reply(call.type().codecs(), number, activation.host.surroundings()));
                 case REFUSED -> new Result.Refused<>(outcome.reason());
                 case PENDING, NO_REPLY -> new Result.Unknown<>();
             };
-            var message = new CallResult(call.type().standsFor().actorClass(), call.type().messages().classOf(number), call.message(), result);
-            return ObservedMessage.followUp(content, (ActorInfo) activation.host.self().target(), message);
+            var message = new CallResult(
+                    call.type().standsFor().actorClass(),
+                    call.type().messages().classOf(number),
+                    call.message(),
+                    result);
+            return ObservedMessage.followUp(
+                    content, (ActorInfo) activation.host.self().target(), message);
         }
 
         private void discard() {
             var reason = "the result of the call " + id + ", whose incarnation has been deleted";
-            var report = activation.deadLetter(activation.path, stored().message().type(), reason);
+            var report =
+                    activation.deadLetter(activation.path, stored().message().type(), reason);
             table.remove(id);
             close();
             activation.commit(report);

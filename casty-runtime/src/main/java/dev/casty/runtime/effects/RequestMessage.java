@@ -1,25 +1,25 @@
 package dev.casty.runtime.effects;
 
 import dev.casty.ActorFailedException;
+import dev.casty.UnhandledMessageException;
+import dev.casty.journal.JournalException;
 import dev.casty.runtime.ask.Ask;
-import java.util.concurrent.CompletionStage;
 import dev.casty.runtime.ask.DeliveredMessage;
-import dev.casty.runtime.host.DeliveryPosition;
-import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.ask.FailureReply;
 import dev.casty.runtime.durable.parts.Fingerprint;
-import dev.casty.journal.JournalException;
-import org.jspecify.annotations.Nullable;
+import dev.casty.runtime.durable.parts.RequestTable.Request;
+import dev.casty.runtime.durable.parts.StoredReply;
+import dev.casty.runtime.host.DeliveryPosition;
+import dev.casty.runtime.host.Descriptions;
+import dev.casty.runtime.host.RequestTag;
+import dev.casty.runtime.host.StoredReplyTo;
+import dev.casty.runtime.retry.RetryPolicy;
 import java.util.Objects;
 import java.util.Optional;
-import dev.casty.runtime.host.RequestTag;
-import dev.casty.runtime.retry.RetryPolicy;
-import dev.casty.runtime.durable.parts.StoredReply;
-import dev.casty.runtime.host.StoredReplyTo;
-import java.util.concurrent.TimeUnit;
-import dev.casty.UnhandledMessageException;
 import java.util.concurrent.CompletionException;
-import dev.casty.runtime.durable.parts.RequestTable.Request;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A {@code once} request or a call on its way through a durable actor's handler. It collects the handler's reply, which
@@ -29,6 +29,10 @@ import dev.casty.runtime.durable.parts.RequestTable.Request;
  * after its compensation.
  */
 public final class RequestMessage extends EffectMessage {
+    // The two lowest bits of a stamp.
+    private static final int DEFERRED = 1;
+    private static final int STAGE = 2;
+
     final String key;
     final RequestTag tag;
     final Fingerprint fingerprint;
@@ -80,17 +84,30 @@ public final class RequestMessage extends EffectMessage {
 
     /** Returns the handle for a reply that may follow after the handler has returned. */
     public StoredReplyTo replyTo() {
+        return replyTo(DEFERRED);
+    }
+
+    /** Whether a request waits for a stage, which ends with the activation, rather than for a {@code ReplyTo}. */
+    static boolean isOfStage(long stamp) {
+        return (stamp & STAGE) != 0;
+    }
+
+    private StoredReplyTo replyTo(int flag) {
         // A simulation repeats its random numbers after a restart, so the journal position is mixed in.
-        stamp = (activation.system.random().nextLong() + 2 * activation.host.persistence().lastChange()) | 1;
+        stamp = (activation.system.random().nextLong()
+                                + activation.host.persistence().lastChange())
+                        << 2
+                | flag;
         return new StoredReplyTo(key, stamp, receiver::answerFromAnyThread);
     }
 
     /** Replies when a stage completes. Its failure refuses a call only if the handler's policy excludes a retry. */
     public void replyWhenDone(CompletionStage<?> stage) {
-        var replyTo = replyTo();
-        receiver.stageBegan();
+        var replyTo = replyTo(STAGE);
+        receiver.stageBegan(replyTo.stamp());
         stage.whenComplete((reply, failure) -> {
-            var cause = failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+            var cause =
+                    failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
             if (cause == null) {
                 replyTo.send(reply);
             } else if (tag.kind() != RequestTag.Kind.CALL || aborts(cause)) {
@@ -98,7 +115,7 @@ public final class RequestMessage extends EffectMessage {
             } else {
                 replyTo.send(receiver.noReply(message(), "its CompletionStage failed"));
             }
-            receiver.stageEnded();
+            receiver.stageEnded(replyTo.stamp());
         });
     }
 
@@ -141,7 +158,10 @@ public final class RequestMessage extends EffectMessage {
     private void store(RequestReceiver.@Nullable Answer given) {
         var reply = given == null ? StoredReply.PENDING : receiver.encode(given, key, fingerprint);
         long number = tag.kind() == RequestTag.Kind.SOURCE ? tag.number() : 0;
-        receiver.handled(this, new Request(key, number, given == null ? stamp : 0, receiver.expiryOf(tag), fingerprint, reply), given);
+        receiver.handled(
+                this,
+                new Request(key, number, given == null ? stamp : 0, receiver.expiryOf(tag), fingerprint, reply),
+                given);
     }
 
     @Override
@@ -180,7 +200,9 @@ public final class RequestMessage extends EffectMessage {
 
     private boolean aborts(Throwable cause) {
         return !(cause instanceof JournalException || cause instanceof UnhandledMessageException)
-                && RetryPolicy.EXTERNAL.forHandlerOf(message(), activation.type()).aborts(cause);
+                && RetryPolicy.EXTERNAL
+                        .forHandlerOf(message(), activation.type())
+                        .aborts(cause);
     }
 
     @Override

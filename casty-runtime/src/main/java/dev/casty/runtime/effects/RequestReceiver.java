@@ -1,31 +1,32 @@
 package dev.casty.runtime.effects;
 
 import dev.casty.ActorFailedException;
-import java.util.ArrayList;
+import dev.casty.MailboxFullException;
+import dev.casty.journal.WakeTime;
 import dev.casty.runtime.ask.Ask;
-import java.util.function.Consumer;
-import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.runtime.ask.DeliveredMessage;
-import dev.casty.runtime.host.Descriptions;
+import dev.casty.runtime.ask.RefusalReply;
 import dev.casty.runtime.durable.EffectHolder;
 import dev.casty.runtime.durable.parts.Fingerprint;
+import dev.casty.runtime.durable.parts.RequestTable;
+import dev.casty.runtime.durable.parts.RequestTable.Request;
+import dev.casty.runtime.durable.parts.StoredReply;
+import dev.casty.runtime.host.DeferredEffect;
+import dev.casty.runtime.host.Descriptions;
+import dev.casty.runtime.host.RequestStatus;
+import dev.casty.runtime.host.RequestTag;
+import dev.casty.runtime.host.StoredReplyTo;
+import dev.casty.spi.MessageCodecs;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import dev.casty.MailboxFullException;
 import java.util.Map;
-import dev.casty.spi.MessageCodecs;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import dev.casty.runtime.ask.RefusalReply;
-import dev.casty.runtime.host.RequestStatus;
-import dev.casty.runtime.durable.parts.RequestTable;
-import dev.casty.runtime.host.RequestTag;
-import dev.casty.runtime.durable.parts.StoredReply;
-import dev.casty.runtime.host.StoredReplyTo;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import dev.casty.journal.WakeTime;
-import java.util.concurrent.atomic.AtomicInteger;
-import dev.casty.runtime.durable.parts.RequestTable.Request;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles each {@code once} request and each call to a durable actor at most once, and repeats the stored reply to every
@@ -51,7 +52,10 @@ final class RequestReceiver {
     private final Map<Long, List<Ask>> waiting = new LinkedHashMap<>();
 
     private final Map<StashKey, RequestMessage> stashed = new LinkedHashMap<>();
-    private final AtomicInteger runningStages = new AtomicInteger();
+
+    /** The stamps of the requests whose handlers have returned a stage that is still running. */
+    private final Set<Long> runningStages = new HashSet<>();
+
     private @Nullable RequestMessage current;
 
     private record StashKey(String key, long number, Fingerprint message) {
@@ -74,13 +78,14 @@ final class RequestReceiver {
 
     /** Whether the actor may be passivated. */
     boolean isIdle() {
-        return waiting.isEmpty() && runningStages.get() == 0;
+        return waiting.isEmpty() && runningStages.isEmpty();
     }
 
     // ---- arrival
 
     /** Returns the message to handle, or null if the attempt needs no handler. */
-    @Nullable RequestMessage receive(Ask ask) {
+    @Nullable
+    RequestMessage receive(Ask ask) {
         RequestMessage request;
         try {
             request = describe(ask);
@@ -104,10 +109,12 @@ final class RequestReceiver {
         var tag = Objects.requireNonNull(ask.tag(), "tag");
         if (ask instanceof DeliveredMessage call) {
             var type = Fingerprint.ofType(activation.type().codecs().stableName(numberOf(ask.message())));
-            return new RequestMessage(this, activation, ask, RequestTable.CALL + call.delivery().id(), type);
+            return new RequestMessage(
+                    this, activation, ask, RequestTable.CALL + call.delivery().id(), type);
         }
         var key = (tag.kind() == RequestTag.Kind.ID ? RequestTable.ID : RequestTable.SOURCE) + tag.name();
-        return new RequestMessage(this, activation, ask, key, Fingerprint.of(activation.encode(ask.message(), activation.type())));
+        return new RequestMessage(
+                this, activation, ask, key, Fingerprint.of(activation.encode(ask.message(), activation.type())));
     }
 
     /** Whether the request is new. If not, its attempt has been answered or is waiting. */
@@ -135,7 +142,8 @@ final class RequestReceiver {
     }
 
     private boolean withdraw(DeliveredMessage call) {
-        if (activation.host.status() == EffectHost.Status.DORMANT && !activation.host.persistence().isStored()) {
+        if (activation.host.status() == EffectHost.Status.DORMANT
+                && !activation.host.persistence().isStored()) {
             call.rejectAsAbandoned(); // bookkeeping must not create a state
         } else {
             activation.parts.marks().mark(call.sequence(), call.number());
@@ -175,6 +183,9 @@ final class RequestReceiver {
         var ask = request.ask;
         if (known == null) {
             whenDurable(ask.replyEffect(noReply(request.message(), "no reply is stored")));
+        } else if (RequestMessage.isOfStage(known.stamp()) && !runningStages.contains(known.stamp())) {
+            whenDurable(
+                    ask.replyEffect(noReply(request.message(), "it was handled, but its CompletionStage was lost")));
         } else if (known.reply().isPending()) {
             awaitReply(ask, known, this::whenDurable);
         } else {
@@ -197,7 +208,8 @@ final class RequestReceiver {
     }
 
     private void rejectAsFull(Ask ask, String content) {
-        var text = activation.path + " did not handle " + Descriptions.name(ask.message()) + ": it already has " + content;
+        var text =
+                activation.path + " did not handle " + Descriptions.name(ask.message()) + ": it already has " + content;
         ask.fail(() -> new MailboxFullException(text));
     }
 
@@ -252,14 +264,13 @@ final class RequestReceiver {
 
     // ---- later replies
 
-    /** Thread-safe. */
-    void stageBegan() {
-        runningStages.incrementAndGet();
+    void stageBegan(long stamp) {
+        runningStages.add(stamp);
     }
 
     /** Thread-safe. */
-    void stageEnded() {
-        activation.runInTurn(runningStages::decrementAndGet);
+    void stageEnded(long stamp) {
+        activation.runInTurn(() -> runningStages.remove(stamp));
     }
 
     /** Outside the actor's handlers, a reply gets a journal entry of its own. Thread-safe. */
@@ -280,7 +291,8 @@ final class RequestReceiver {
 
     private void answerInTurn(StoredReplyTo request, Answer answer) {
         if (!activation.isCurrent()) {
-            deadLetter(answer, "the activation that received the request has ended").release();
+            deadLetter(answer, "the activation that received the request has ended")
+                    .release();
             return;
         }
         try {
@@ -296,8 +308,8 @@ final class RequestReceiver {
         if (current != null && current.accepts(request, answer)) {
             return;
         }
-        var pending = table.get(request.key());
-        if (pending == null || pending.stamp() != request.stamp()) {
+        var pending = table.pending(request);
+        if (pending == null) {
             activation.hold(deadLetter(answer, "its request is answered, has expired, or went to another actor"));
             return;
         }
@@ -333,7 +345,9 @@ final class RequestReceiver {
     }
 
     private DeferredEffect deadLetter(Answer answer, String reason) {
-        var content = answer.failure() == null ? Objects.requireNonNullElse(answer.reply(), "an acknowledgement") : answer.failure();
+        var content = answer.failure() == null
+                ? Objects.requireNonNullElse(answer.reply(), "an acknowledgement")
+                : answer.failure();
         return activation.deadLetter(activation.path, content, "a reply that can't be stored: " + reason);
     }
 

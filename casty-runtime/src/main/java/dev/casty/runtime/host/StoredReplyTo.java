@@ -1,11 +1,11 @@
 package dev.casty.runtime.host;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import dev.casty.codec.Packer;
 import dev.casty.ReplyTo;
-import dev.casty.runtime.dispatch.TaskRunner;
+import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
+import dev.casty.runtime.dispatch.TaskRunner;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The {@link ReplyTo} of a {@code once} request or a call to a durable actor. It refers to an entry in that actor's state
@@ -23,6 +23,11 @@ public final class StoredReplyTo implements ReplyTo<Object> {
     public interface Owner {
         /** Answers a pending request, with the failure unless that is null. */
         void answerRequest(StoredReplyTo request, @Nullable Object reply, @Nullable Throwable failure);
+
+        /** Whether a handler is running whose actor has this request as pending. */
+        default boolean owesReply(StoredReplyTo request) {
+            return false;
+        }
     }
 
     /**
@@ -68,13 +73,15 @@ public final class StoredReplyTo implements ReplyTo<Object> {
     }
 
     private Owner owner() {
-        if (origin != null) {
-            return origin;
-        } else if (TaskRunner.currentTask() instanceof Owner current) {
+        // The running actor comes first, because the activation that created this handle may have ended.
+        if (TaskRunner.currentTask() instanceof Owner current && (origin == null || current.owesReply(this))) {
             return current;
+        } else if (origin != null) {
+            return origin;
         }
         throw new IllegalStateException("a stored ReplyTo of a once request or a call must be used in a handler of the"
-                + " actor that received it, but was used on thread '" + Thread.currentThread().getName() + "'");
+                + " actor that received it, but was used on thread '"
+                + Thread.currentThread().getName() + "'");
     }
 
     @Override

@@ -1,13 +1,13 @@
 package dev.casty.runtime.inspection;
 
+import dev.casty.journal.WakeTime;
 import dev.casty.runtime.durable.format.EntryWriter;
-import java.time.Instant;
-import java.util.List;
 import dev.casty.runtime.durable.parts.RequestTable;
-import java.util.Set;
 import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.durable.parts.StoredReply;
-import dev.casty.journal.WakeTime;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
 
 /** Reads an actor's remembered requests and its open calls from its stored state, for tools. */
 public final class StoredRequests {
@@ -19,17 +19,21 @@ public final class StoredRequests {
     /** Describes each request that the actor remembers, oldest first, without its reply. */
     public static List<String> requests(StoredState state) {
         return parts(state, EntryWriter.REQUESTS).requests().all().stream()
-                .map(each -> each.key() + (each.prefix().equals(RequestTable.SOURCE) ? " at " + each.number() : "") + ": "
-                        + each.message().type() + ", " + describe(each.reply())
-                        + (each.expiresMillis() == WakeTime.NEVER ? "" : ", until " + Instant.ofEpochMilli(each.expiresMillis())))
+                .map(each ->
+                        each.key() + (each.prefix().equals(RequestTable.SOURCE) ? " at " + each.number() : "") + ": "
+                                + each.message().type() + ", " + describe(each.reply())
+                                + (each.expiresMillis() == WakeTime.NEVER
+                                        ? ""
+                                        : ", until " + Instant.ofEpochMilli(each.expiresMillis())))
                 .toList();
     }
 
     /** Describes each call whose result the actor has yet to handle. */
     public static List<String> calls(StoredState state) {
         return parts(state, EntryWriter.CALLS).calls().all().stream()
-                .map(each -> each.id() + " to " + StoredDeliveries.path(each.receiver()) + ": " + each.message().type()
-                        + ", " + describe(each.reply()) + ", deadline " + Instant.ofEpochMilli(each.deadlineMillis()))
+                .map(each -> each.id() + " to " + StoredDeliveries.path(each.receiver()) + ": "
+                        + each.message().type() + ", " + describe(each.reply()) + ", deadline "
+                        + Instant.ofEpochMilli(each.deadlineMillis()))
                 .toList();
     }
 

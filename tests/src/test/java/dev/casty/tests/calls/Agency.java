@@ -2,8 +2,8 @@ package dev.casty.tests.calls;
 
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
-import java.util.HashSet;
 import dev.casty.annotation.On;
+import java.util.HashSet;
 import java.util.Set;
 
 /** Sells a limited number of places, such as rooms or seats. */

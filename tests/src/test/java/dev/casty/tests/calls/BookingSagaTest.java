@@ -1,20 +1,20 @@
 package dev.casty.tests.calls;
 
-import java.util.ArrayList;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
-import org.junit.jupiter.params.provider.EnumSource;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.SplittableRandom;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
-import java.util.concurrent.Future;
 import dev.casty.depth.Seeds;
 import dev.casty.tests.guarantees.program.Storage;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Books trips while nodes crash. Each trip ends up with a place at every agency, or at none. */
 class BookingSagaTest {
@@ -37,7 +37,9 @@ class BookingSagaTest {
     @ParameterizedTest
     @EnumSource
     void aTripIsBookedEverywhereOrNowhere(Storage storage) {
-        Seeds.forEach(Depth.scaled(storage == Storage.FILE ? 100 : 20), seed -> Site.run(storage, seed, site -> check(site, new SplittableRandom(seed))));
+        Seeds.forEach(
+                Depth.scaled(storage == Storage.FILE ? 100 : 20),
+                seed -> Site.run(storage, seed, site -> check(site, new SplittableRandom(seed))));
     }
 
     private static void check(Site site, SplittableRandom random) {
@@ -68,7 +70,9 @@ class BookingSagaTest {
         site.advance(Duration.ofSeconds(30));
 
         assertThat(hotelNumbers).doesNotHaveDuplicates().allMatch(each -> each <= TRIPS);
-        assertThat(agencies(site)).allSatisfy(each -> assertThat(each.ask(new Agency.Bookings(), PATIENCE)).isEqualTo(booked));
+        assertThat(agencies(site))
+                .allSatisfy(each ->
+                        assertThat(each.ask(new Agency.Bookings(), PATIENCE)).isEqualTo(booked));
     }
 
     @ParameterizedTest
@@ -78,7 +82,9 @@ class BookingSagaTest {
             var outcomes = new ArrayList<Boolean>();
             for (int number = 0; number < TRIPS; number++) {
                 var name = "trip-" + number;
-                outcomes.add(request(site, name).ask(new Trip.Plan(name, agencies(site)), PATIENCE).isBooked());
+                outcomes.add(request(site, name)
+                        .ask(new Trip.Plan(name, agencies(site)), PATIENCE)
+                        .isBooked());
             }
             assertThat(outcomes).containsExactly(true, true, true, true, false, false);
         });

@@ -1,19 +1,19 @@
 package dev.casty.tests.calls;
 
-import dev.casty.ActorFailedException;
-import java.time.Duration;
-import java.util.List;
-import dev.casty.journal.MemoryJournal;
-import dev.casty.testkit.Simulation;
-import java.util.stream.Stream;
-import dev.casty.SystemEvent;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.charset.StandardCharsets;
+import dev.casty.ActorFailedException;
+import dev.casty.SystemEvent;
+import dev.casty.journal.MemoryJournal;
+import dev.casty.testkit.Simulation;
 import dev.casty.tests.calls.Payer.Step;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 /** Tests that every call has exactly one result, and which one. */
 class CallsTest {
@@ -54,7 +54,8 @@ class CallsTest {
     void repliesAndRefusalsBecomeResults() {
         run(Step.DEBIT, Step.CREDIT, Step.DEBIT);
 
-        assertThat(resultsAfter(1)).containsExactly("Refused[reason=short by 10]", "Done[reply=10]", "Done[reply=null]");
+        assertThat(resultsAfter(1))
+                .containsExactly("Refused[reason=short by 10]", "Done[reply=10]", "Done[reply=null]");
         simulation.crash();
         assertThat(resultsAfter(200)).hasSize(3);
     }
@@ -182,8 +183,11 @@ class CallsTest {
 
     @Test
     void aFakeAnswersCalls() {
-        var fake = simulation.fake("wallet", WalletRef.class).answer(Wallet.Credit.class, each -> 7).ignore(Wallet.Hold.class);
- payer().ask(new Payer.Run(fake.ref(), List.of(Step.CREDIT, Step.HOLD)));
+        var fake = simulation
+                .fake("wallet", WalletRef.class)
+                .answer(Wallet.Credit.class, each -> 7)
+                .ignore(Wallet.Hold.class);
+        payer().ask(new Payer.Run(fake.ref(), List.of(Step.CREDIT, Step.HOLD)));
 
         assertThat(resultsAfter(61)).containsExactly("Done[reply=7]", "Unknown[]");
     }
@@ -199,7 +203,9 @@ class CallsTest {
                     .flatMap(key -> open.read(key).entries().stream())
                     .map(each -> new String(each.payload(), StandardCharsets.ISO_8859_1))
                     .filter(each -> each.contains("@calls") || each.contains("@requests"));
-            assertThat(entries).hasSizeGreaterThan(1).allMatch(each -> each.contains("Casty with calls and idempotent"));
+            assertThat(entries)
+                    .hasSizeGreaterThan(1)
+                    .allMatch(each -> each.contains("Casty with calls and idempotent"));
         }
     }
 }

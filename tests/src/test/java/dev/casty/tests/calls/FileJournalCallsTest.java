@@ -1,15 +1,15 @@
 package dev.casty.tests.calls;
 
-import dev.casty.ActorSystem;
-import java.util.ArrayList;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
-import dev.casty.journal.FileJournal;
-import java.util.List;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.ActorSystem;
+import dev.casty.journal.FileJournal;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the saga on real threads and a real file journal. */
@@ -20,7 +20,8 @@ class FileJournalCallsTest {
     private List<Trip.Itinerary> planTrips() {
         var builder = ActorSystem.builder().askTimeout(Duration.ofMinutes(1));
         try (var system = builder.journal(FileJournal.at(directory)).build()) {
-            var agencies = List.of(system.actor("hotel", AgencyRef.spec(50)), system.actor("airline", AgencyRef.spec(20)));
+            var agencies =
+                    List.of(system.actor("hotel", AgencyRef.spec(50)), system.actor("airline", AgencyRef.spec(20)));
             var replies = new ArrayList<CompletableFuture<Trip.Itinerary>>();
             for (int number = 0; number < 40; number++) {
                 var name = "trip-" + number;

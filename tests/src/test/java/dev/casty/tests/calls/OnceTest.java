@@ -1,27 +1,27 @@
 package dev.casty.tests.calls;
 
-import dev.casty.ActorFailedException;
-import java.util.ArrayList;
-import dev.casty.AskTimeoutException;
-import java.time.Duration;
-import org.junit.jupiter.params.provider.EnumSource;
-import java.util.LinkedHashSet;
-import java.util.List;
-import dev.casty.MailboxFullException;
-import dev.casty.journal.MemoryJournal;
-import dev.casty.NoReplyException;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.casty.RequestConflictException;
-import dev.casty.testkit.Simulation;
-import java.util.SplittableRandom;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.casty.ActorFailedException;
+import dev.casty.AskTimeoutException;
+import dev.casty.MailboxFullException;
+import dev.casty.NoReplyException;
+import dev.casty.RequestConflictException;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.journal.MemoryJournal;
+import dev.casty.testkit.Simulation;
 import dev.casty.tests.guarantees.program.Storage;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests {@code once(id)} and {@code once(source, number)}. */
 class OnceTest {
@@ -62,8 +62,10 @@ class OnceTest {
     void anIdWithADifferentMessageIsAConflict() {
         wallet().once("a").ask(new Wallet.Credit(10));
 
-        assertThatThrownBy(() -> wallet().once("a").ask(new Wallet.Credit(11))).isInstanceOf(RequestConflictException.class);
-        assertThatThrownBy(() -> wallet().once("a").ask(new Wallet.Debit(10))).isInstanceOf(RequestConflictException.class);
+        assertThatThrownBy(() -> wallet().once("a").ask(new Wallet.Credit(11)))
+                .isInstanceOf(RequestConflictException.class);
+        assertThatThrownBy(() -> wallet().once("a").ask(new Wallet.Debit(10)))
+                .isInstanceOf(RequestConflictException.class);
         assertThat(balance()).isEqualTo(10);
     }
 
@@ -87,13 +89,15 @@ class OnceTest {
 
     @Test
     void aRefusalIsRepeatedWithItsException() {
-        assertThatThrownBy(() -> wallet().once("a").ask(new Wallet.Debit(7))).hasCauseInstanceOf(Wallet.Overdrawn.class);
+        assertThatThrownBy(() -> wallet().once("a").ask(new Wallet.Debit(7)))
+                .hasCauseInstanceOf(Wallet.Overdrawn.class);
         wallet().ask(new Wallet.Credit(100));
         simulation.crash();
 
         assertThatThrownBy(() -> wallet().once("a").ask(new Wallet.Debit(7)))
                 .cause()
-                .isInstanceOfSatisfying(Wallet.Overdrawn.class, each -> assertThat(each.missing).isEqualTo(7));
+                .isInstanceOfSatisfying(
+                        Wallet.Overdrawn.class, each -> assertThat(each.missing).isEqualTo(7));
         assertThat(balance()).isEqualTo(100);
     }
 
@@ -120,7 +124,8 @@ class OnceTest {
 
     @Test
     void unansweredRequestsAreNeverEvicted() {
-        List.of("a", "b", "c").forEach(id -> wallet().once(id).askAsync(new Wallet.Hold()).isDone());
+        List.of("a", "b", "c")
+                .forEach(id -> wallet().once(id).askAsync(new Wallet.Hold()).isDone());
 
         assertThatThrownBy(() -> wallet().once("d").ask(new Wallet.Credit(1)))
                 .isInstanceOf(MailboxFullException.class)
@@ -159,6 +164,15 @@ class OnceTest {
     }
 
     @Test
+    void aStageThatACrashHasLostIsReportedAndNotRepeated() {
+        assertThatThrownBy(() -> wallet().once("a").ask(new Wallet.Slow())).isInstanceOf(AskTimeoutException.class);
+        simulation.crash();
+
+        assertThatThrownBy(() -> wallet().once("a").ask(new Wallet.Slow())).isInstanceOf(NoReplyException.class);
+        assertThat(balance()).isOne();
+    }
+
+    @Test
     void aStashedRequestIsHandledOnceAndSurvivesARestart() {
         var first = wallet().once("a").askAsync(new Wallet.Gated(5), PATIENCE);
         var second = wallet().once("a").askAsync(new Wallet.Gated(5), PATIENCE);
@@ -167,7 +181,8 @@ class OnceTest {
         simulation.advance(Duration.ofSeconds(15));
         wallet().ask(new Wallet.Open());
 
-        assertThat(List.of(simulation.await(first), simulation.await(second), balance())).containsOnly(5);
+        assertThat(List.of(simulation.await(first), simulation.await(second), balance()))
+                .containsOnly(5);
     }
 
     @Test
@@ -207,8 +222,10 @@ class OnceTest {
         wallet().once("payments-4", 7).ask(new Wallet.Debit(1));
 
         assertThat(balance()).isEqualTo(7);
-        assertThatThrownBy(() -> wallet().once("payments-3", 7).ask(new Wallet.Debit(2))).isInstanceOf(RequestConflictException.class);
-        assertThatThrownBy(() -> wallet().once("payments-3", 6).ask(new Wallet.Credit(2))).isInstanceOf(NoReplyException.class);
+        assertThatThrownBy(() -> wallet().once("payments-3", 7).ask(new Wallet.Debit(2)))
+                .isInstanceOf(RequestConflictException.class);
+        assertThatThrownBy(() -> wallet().once("payments-3", 6).ask(new Wallet.Credit(2)))
+                .isInstanceOf(NoReplyException.class);
     }
 
     @Test
@@ -229,19 +246,24 @@ class OnceTest {
     @ParameterizedTest
     @EnumSource(names = {"REPLICAS", "SHARED"})
     void theRefRetriesThroughAFailover(Storage storage) {
-        Seeds.forEach(Depth.of(1, 5, 100), seed -> Site.run(storage, seed, site -> {
-            var agencies = new ArrayList<AgencyRef>();
-            for (int number = 0; number < 6; number++) {
-                agencies.add(site.actor("agency-" + number, AgencyRef.spec(9)));
-                agencies.getLast().once("first").ask(new Agency.Book("ada"), PATIENCE);
-            }
-            var replies = agencies.stream().map(each -> each.once("second").askAsync(new Agency.Book("bob"), PATIENCE)).toList();
-            site.advance(Duration.ofNanos(new SplittableRandom(seed).nextInt(4_000_000)));
-            site.crash(1);
-            site.advance(Duration.ofSeconds(30));
+        Seeds.forEach(
+                Depth.of(1, 5, 100),
+                seed -> Site.run(storage, seed, site -> {
+                    var agencies = new ArrayList<AgencyRef>();
+                    for (int number = 0; number < 6; number++) {
+                        agencies.add(site.actor("agency-" + number, AgencyRef.spec(9)));
+                        agencies.getLast().once("first").ask(new Agency.Book("ada"), PATIENCE);
+                    }
+                    var replies = agencies.stream()
+                            .map(each -> each.once("second").askAsync(new Agency.Book("bob"), PATIENCE))
+                            .toList();
+                    site.advance(Duration.ofNanos(new SplittableRandom(seed).nextInt(4_000_000)));
+                    site.crash(1);
+                    site.advance(Duration.ofSeconds(30));
 
-            assertThat(replies).allSatisfy(each -> assertThat(each).isCompletedWithValue(2));
-            assertThatThrownBy(() -> agencies.getFirst().once("first").ask(new Agency.Book("eve"))).isInstanceOf(RequestConflictException.class);
-        }));
+                    assertThat(replies).allSatisfy(each -> assertThat(each).isCompletedWithValue(2));
+                    assertThatThrownBy(() -> agencies.getFirst().once("first").ask(new Agency.Book("eve")))
+                            .isInstanceOf(RequestConflictException.class);
+                }));
     }
 }

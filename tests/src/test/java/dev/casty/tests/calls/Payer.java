@@ -1,18 +1,18 @@
 package dev.casty.tests.calls;
 
+import dev.casty.Result;
 import dev.casty.annotation.Actor;
-import java.util.ArrayList;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import dev.casty.annotation.Durable;
-import java.time.Duration;
-import java.util.List;
 import dev.casty.annotation.On;
 import dev.casty.annotation.OnResult;
 import dev.casty.annotation.Prefix;
 import dev.casty.annotation.Provided;
-import dev.casty.Result;
 import dev.casty.annotation.Retry;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /** Calls a {@link Wallet} or a {@link Provider}, and keeps the results. */
 @Actor
@@ -93,7 +93,9 @@ final class Payer {
 
     @On
     void pay(Pay order, PayerContext ctx) {
-        order.amounts().forEach(each -> ctx.call(order.provider(), new Provider.Charge(each), TIMEOUT.multipliedBy(each == 0 ? 1 : 2)));
+        order.amounts()
+                .forEach(each ->
+                        ctx.call(order.provider(), new Provider.Charge(each), TIMEOUT.multipliedBy(each == 0 ? 1 : 2)));
     }
 
     @On

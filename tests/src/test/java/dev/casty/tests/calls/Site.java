@@ -3,12 +3,12 @@ package dev.casty.tests.calls;
 import dev.casty.ActorRef;
 import dev.casty.ActorSpec;
 import dev.casty.cluster.ClusterScope;
-import dev.casty.testkit.ClusterSimulation;
-import java.util.function.Consumer;
-import java.time.Duration;
 import dev.casty.journal.MemoryJournal;
+import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.Simulation;
 import dev.casty.tests.guarantees.program.Storage;
+import java.time.Duration;
+import java.util.function.Consumer;
 
 /** A simulated deployment on one kind of storage, whose nodes can be killed. */
 interface Site {
@@ -26,7 +26,8 @@ interface Site {
         switch (storage) {
             case FILE -> Simulation.run(seed, new MemoryJournal(), each -> test.accept(new Single(each)));
             case REPLICAS -> ClusterSimulation.run(seed, NODES, each -> test.accept(new Clustered(each)));
-            case SHARED -> ClusterSimulation.runWithSharedJournal(seed, NODES, each -> test.accept(new Clustered(each)));
+            case SHARED ->
+                ClusterSimulation.runWithSharedJournal(seed, NODES, each -> test.accept(new Clustered(each)));
         }
     }
 

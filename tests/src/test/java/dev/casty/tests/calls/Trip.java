@@ -1,16 +1,16 @@
 package dev.casty.tests.calls;
 
-import dev.casty.annotation.Actor;
-import java.util.ArrayList;
-import dev.casty.annotation.Durable;
-import java.time.Duration;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import dev.casty.annotation.On;
-import dev.casty.annotation.OnResult;
 import dev.casty.ReplyTo;
 import dev.casty.Result;
+import dev.casty.annotation.Actor;
+import dev.casty.annotation.Durable;
+import dev.casty.annotation.On;
+import dev.casty.annotation.OnResult;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** A saga that books a place with each of several agencies, or with none. */
 @Actor

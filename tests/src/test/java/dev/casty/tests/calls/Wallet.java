@@ -1,17 +1,17 @@
 package dev.casty.tests.calls;
 
+import dev.casty.ReplyTo;
 import dev.casty.annotation.Actor;
-import java.util.ArrayList;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import dev.casty.annotation.Durable;
-import java.util.List;
 import dev.casty.annotation.On;
 import dev.casty.annotation.Provided;
-import dev.casty.ReplyTo;
 import dev.casty.annotation.RequestRetention;
 import dev.casty.annotation.Retry;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /** A durable receiver with one handler for each way to reply. */
 @Actor

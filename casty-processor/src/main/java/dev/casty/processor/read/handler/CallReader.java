@@ -1,26 +1,26 @@
 package dev.casty.processor.read.handler;
 
-import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.read.element.Annotations;
-import dev.casty.processor.model.CallModel;
 import com.palantir.javapoet.ClassName;
-import dev.casty.processor.read.element.Compilation;
-import dev.casty.processor.read.element.DurationParser;
-import java.util.function.Function;
-import dev.casty.processor.read.element.KnownTypes;
-import java.util.List;
-import dev.casty.processor.read.element.Members;
-import java.util.Optional;
-import dev.casty.processor.model.declaration.Origin;
-import dev.casty.processor.model.declaration.Parameter;
-import javax.lang.model.element.TypeElement;
-import javax.lang.model.type.TypeMirror;
-import dev.casty.processor.read.type.TypeReader;
+import dev.casty.processor.model.ActorModel;
+import dev.casty.processor.model.CallModel;
 import dev.casty.processor.model.CallModel.Receiver;
 import dev.casty.processor.model.CallModel.RequestRetention;
 import dev.casty.processor.model.CallModel.ResultHandler;
+import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.model.declaration.Parameter;
+import dev.casty.processor.read.element.Annotations;
+import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.DurationParser;
+import dev.casty.processor.read.element.KnownTypes;
+import dev.casty.processor.read.element.Members;
+import dev.casty.processor.read.type.TypeReader;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.AnnotationValue;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.TypeMirror;
 
 /** Reads an actor's {@code @OnResult} methods and its {@code @RequestRetention}. */
 public final class CallReader {
@@ -33,7 +33,11 @@ public final class CallReader {
     private final Function<TypeElement, ActorModel> receivers;
 
     /** {@code receivers} reads a called actor without its own calls, because actors may call each other. */
-    public CallReader(Compilation compilation, TypeReader types, MethodReader methods, Function<TypeElement, ActorModel> receivers) {
+    public CallReader(
+            Compilation compilation,
+            TypeReader types,
+            MethodReader methods,
+            Function<TypeElement, ActorModel> receivers) {
         this.compilation = compilation;
         this.types = types;
         this.methods = methods;
@@ -51,13 +55,15 @@ public final class CallReader {
 
     private Optional<ResultHandler> result(Members.Member member) {
         var method = methods.read(
-                member.method(), (type, erased) -> erased.equals(KnownTypes.RESULT) ? Parameter.Role.RESULT : Parameter.Role.MESSAGE);
+                member.method(),
+                (type, erased) -> erased.equals(KnownTypes.RESULT) ? Parameter.Role.RESULT : Parameter.Role.MESSAGE);
         var value = member.declarations().stream()
                 .flatMap(each -> Annotations.find(each, KnownTypes.ON_RESULT).stream())
                 .findFirst()
                 .flatMap(each -> Annotations.value(each, "value"))
                 .map(AnnotationValue::getValue);
-        if (!(value.orElse(null) instanceof TypeMirror type) || !types.read(type, member.method()).resolved()) {
+        if (!(value.orElse(null) instanceof TypeMirror type)
+                || !types.read(type, member.method()).resolved()) {
             types.markUnresolved(); // the compiler reports it
             return Optional.empty();
         }
@@ -65,7 +71,9 @@ public final class CallReader {
         return Optional.of(new ResultHandler(
                 method,
                 receiver.map(ClassName::get).orElse(ClassName.OBJECT),
-                receiver.filter(each -> Annotations.has(each, KnownTypes.ACTOR)).map(this::receiver).orElse(null)));
+                receiver.filter(each -> Annotations.has(each, KnownTypes.ACTOR))
+                        .map(this::receiver)
+                        .orElse(null)));
     }
 
     private Receiver receiver(TypeElement type) {
@@ -73,12 +81,19 @@ public final class CallReader {
         if (!actor.resolved()) {
             types.markUnresolved();
         }
-        return new Receiver(actor.declaration(), actor.stableName(), actor.ref().name(), actor.protocol().messages(), actor.serializability());
+        return new Receiver(
+                actor.declaration(),
+                actor.stableName(),
+                actor.ref().name(),
+                actor.protocol().messages(),
+                actor.serializability());
     }
 
     private static RequestRetention retention(TypeElement actor, AnnotationMirror annotation) {
         var time = Annotations.value(annotation, "time").flatMap(each -> Annotations.text(each.getValue()));
-        var count = Annotations.value(annotation, "count").map(AnnotationValue::getValue).orElse(null);
+        var count = Annotations.value(annotation, "count")
+                .map(AnnotationValue::getValue)
+                .orElse(null);
         return new RequestRetention(
                 DurationParser.parse(time.orElse(DEFAULT_TIME)),
                 count instanceof Integer given ? given : DEFAULT_COUNT,

@@ -1,26 +1,26 @@
 package dev.casty.processor.validate.handler;
 
-import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.report.Code;
-import dev.casty.processor.validate.rule.ContextParameterCheck;
-import dev.casty.processor.model.Durability;
-import java.util.List;
-import dev.casty.processor.model.Message;
-import dev.casty.processor.model.declaration.Method;
-import dev.casty.processor.validate.rule.MethodLabel;
-import java.util.Optional;
-import dev.casty.processor.model.declaration.Origin;
 import com.palantir.javapoet.ParameterizedTypeName;
-import dev.casty.processor.validate.rule.Rule;
-import dev.casty.processor.model.type.SerializationProblem;
-import java.util.stream.Stream;
 import com.palantir.javapoet.TypeName;
-import dev.casty.processor.report.Violation;
+import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.CallModel.Receiver;
 import dev.casty.processor.model.CallModel.RequestRetention;
 import dev.casty.processor.model.CallModel.ResultHandler;
+import dev.casty.processor.model.Durability;
+import dev.casty.processor.model.Message;
 import dev.casty.processor.model.SupervisionModel.Parsed;
+import dev.casty.processor.model.declaration.Method;
+import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.declaration.Parameter.Role;
+import dev.casty.processor.model.type.SerializationProblem;
+import dev.casty.processor.report.Code;
+import dev.casty.processor.report.Violation;
+import dev.casty.processor.validate.rule.ContextParameterCheck;
+import dev.casty.processor.validate.rule.MethodLabel;
+import dev.casty.processor.validate.rule.Rule;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Checks an actor's {@code @OnResult} methods against the actors that it calls, and its {@code @RequestRetention}. */
 public final class CallRule implements Rule<ActorModel> {
@@ -39,18 +39,22 @@ public final class CallRule implements Rule<ActorModel> {
         var receiver = handler.receiver();
         if (!(actor.durability() instanceof Durability.Durable)) {
             return Optional.of(notDurable("@OnResult", method.origin(), actor));
-        } else if (!method.callable() || !handler.hasCallAndResult() || !method.returnType().equals(TypeName.VOID)) {
+        } else if (!method.callable()
+                || !handler.hasCallAndResult()
+                || !method.returnType().equals(TypeName.VOID)) {
             return Optional.of(Violation.of(
                             Code.INVALID_RESULT_HANDLER,
                             method.origin(),
                             MethodLabel.of(method) + " must be void, and take the message of a call and its Result")
-                    .because("an @OnResult method may also take the context, and must not be private, static or generic")
+                    .because(
+                            "an @OnResult method may also take the context, and must not be private, static or generic")
                     .help("declare it as void " + method.name() + "(SomeMessage call, Result<SomeReply> result)"));
         } else if (receiver == null) {
             return Optional.of(Violation.of(
                             Code.UNKNOWN_CALL,
                             method.origin(),
-                            "@OnResult must name an actor class, but names " + handler.receiverClass().simpleName())
+                            "@OnResult must name an actor class, but names "
+                                    + handler.receiverClass().simpleName())
                     .help("name the @Actor class that receives the call"));
         }
         var message = handler.message();
@@ -73,23 +77,28 @@ public final class CallRule implements Rule<ActorModel> {
         return Violation.of(
                         Code.UNKNOWN_CALL,
                         call.origin(),
-                        actor.formatter().label(call.type()) + " is not a message class of " + receiver.declaration().label())
+                        actor.formatter().label(call.type()) + " is not a message class of "
+                                + receiver.declaration().label())
                 .because("each message class has its own reply type, and therefore its own @OnResult method")
-                .help("take a message class that " + receiver.declaration().label() + " accepts, not a supertype of one");
+                .help("take a message class that " + receiver.declaration().label()
+                        + " accepts, not a supertype of one");
     }
 
     private static Optional<Violation> resultType(Method method, Receiver receiver, Message message, ActorModel actor) {
         var result = method.parameters(Role.RESULT).get(0);
         var reply = message.reply().withoutAnnotations().box();
-        if (result.type() instanceof ParameterizedTypeName generic && generic.typeArguments().get(0).withoutAnnotations().equals(reply)) {
+        if (result.type() instanceof ParameterizedTypeName generic
+                && generic.typeArguments().get(0).withoutAnnotations().equals(reply)) {
             return Optional.empty();
         }
         var expected = "Result<" + actor.formatter().label(reply) + ">";
         return Optional.of(Violation.of(
                         Code.RESULT_TYPE_DIFFERS,
                         result.origin(),
-                        result.name() + " must be a " + expected + ", but is a " + actor.formatter().label(result.type()))
-                .because(receiver.declaration().label() + " replies to " + message.label() + " with " + actor.formatter().label(message.reply()))
+                        result.name() + " must be a " + expected + ", but is a "
+                                + actor.formatter().label(result.type()))
+                .because(receiver.declaration().label() + " replies to " + message.label() + " with "
+                        + actor.formatter().label(message.reply()))
                 .help("change its type to " + expected));
     }
 
@@ -112,7 +121,9 @@ public final class CallRule implements Rule<ActorModel> {
         return actor.calls().results().stream()
                 .takeWhile(each -> each != handler)
                 .filter(each -> each.receiverClass().equals(handler.receiverClass())
-                        && each.message().filter(other -> other.name().equals(message.name())).isPresent())
+                        && each.message()
+                                .filter(other -> other.name().equals(message.name()))
+                                .isPresent())
                 .findFirst()
                 .map(first -> Violation.of(
                                 Code.TWO_RESULT_HANDLERS,
@@ -129,13 +140,16 @@ public final class CallRule implements Rule<ActorModel> {
             return Optional.of(Violation.of(
                             Code.RETENTION_OUT_OF_RANGE,
                             retention.origin(),
-                            "time must be a positive duration, but is \"" + retention.time().text() + "\"")
+                            "time must be a positive duration, but is \""
+                                    + retention.time().text() + "\"")
                     .help("use hours, minutes and seconds, such as \"72h\" or \"1h30m\""));
         }
         return retention.count() >= 1
                 ? Optional.empty()
                 : Optional.of(Violation.of(
-                                Code.RETENTION_OUT_OF_RANGE, retention.origin(), "count must be at least 1, but is " + retention.count())
+                                Code.RETENTION_OUT_OF_RANGE,
+                                retention.origin(),
+                                "count must be at least 1, but is " + retention.count())
                         .help("omit it to keep 10,000 ids"));
     }
 }

@@ -1,9 +1,9 @@
 package dev.casty.runtime.durable.parts;
 
-import dev.casty.runtime.host.DeliveryPosition;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.journal.WakeTime;
+import dev.casty.runtime.host.DeliveryPosition;
 
 /**
  * Stores the calls whose results a durable actor has yet to handle, by delivery id. The {@link Outbox} transports a call;
@@ -87,7 +87,15 @@ public final class CallTable extends KeyedPart<CallTable.Call> {
 
     @Override
     Call read(String key, Unpacker in) {
-        return new Call(in.unpackLong(), in.unpackLong(), in.unpackBinary(), StoredMessage.read(in), in.unpackLong(), in.unpackLong(), in.unpackBoolean(), StoredReply.read(in));
+        return new Call(
+                in.unpackLong(),
+                in.unpackLong(),
+                in.unpackBinary(),
+                StoredMessage.read(in),
+                in.unpackLong(),
+                in.unpackLong(),
+                in.unpackBoolean(),
+                StoredReply.read(in));
     }
 
     /** Returns zero (immediately) unless empty, because only a running actor learns the outcomes. */

@@ -1,15 +1,15 @@
 package dev.casty.runtime.durable.parts;
 
 import dev.casty.codec.CodecException;
+import dev.casty.codec.Packer;
+import dev.casty.codec.Unpacker;
+import dev.casty.runtime.durable.format.StateEncoder;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import dev.casty.codec.Packer;
 import java.util.Set;
-import dev.casty.runtime.durable.format.StateEncoder;
-import dev.casty.codec.Unpacker;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A part of the state that maps keys to immutable values. A stored element is an array that begins with the key: the

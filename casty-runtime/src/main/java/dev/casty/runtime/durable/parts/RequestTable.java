@@ -1,15 +1,16 @@
 package dev.casty.runtime.durable.parts;
 
+import dev.casty.codec.Packer;
+import dev.casty.codec.Unpacker;
+import dev.casty.journal.WakeTime;
+import dev.casty.runtime.host.StoredReplyTo;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import dev.casty.codec.Packer;
 import java.util.SequencedSet;
 import java.util.TreeSet;
-import dev.casty.codec.Unpacker;
-import dev.casty.journal.WakeTime;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the {@code once} requests and the calls that a durable actor has handled, with their replies. An entry is
@@ -61,6 +62,12 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
 
     private Group group(String prefix) {
         return Objects.requireNonNull(groups.get(prefix), prefix);
+    }
+
+    /** Returns the request that a handle is for, or null if it is not pending here. */
+    public @Nullable Request pending(StoredReplyTo replyTo) {
+        var request = get(replyTo.key());
+        return request != null && request.stamp() == replyTo.stamp() ? request : null;
     }
 
     /** Whether another request can be added. Neither a pending request nor the mark of a source is ever evicted. */
@@ -141,7 +148,8 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
 
     @Override
     Request read(String key, Unpacker in) {
-        return new Request(key, in.unpackLong(), in.unpackLong(), in.unpackLong(), Fingerprint.read(in), StoredReply.read(in));
+        return new Request(
+                key, in.unpackLong(), in.unpackLong(), in.unpackLong(), Fingerprint.read(in), StoredReply.read(in));
     }
 
     /** Expiry alone is no reason to reactivate a live actor. */

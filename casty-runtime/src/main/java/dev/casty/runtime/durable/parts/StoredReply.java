@@ -1,19 +1,19 @@
 package dev.casty.runtime.durable.parts;
 
 import dev.casty.codec.CodecException;
-import java.util.function.Consumer;
-import dev.casty.spi.ExceptionType;
-import java.util.function.Function;
-import java.util.Map;
-import dev.casty.spi.MessageCodecs;
-import org.jspecify.annotations.Nullable;
 import dev.casty.codec.Packer;
-import dev.casty.runtime.host.RequestStatus;
-import dev.casty.runtime.signature.Signatures;
 import dev.casty.codec.Surroundings;
 import dev.casty.codec.Unpacker;
+import dev.casty.runtime.host.RequestStatus;
+import dev.casty.runtime.signature.Signatures;
+import dev.casty.spi.ExceptionType;
+import dev.casty.spi.MessageCodecs;
 import io.netty.buffer.Unpooled;
+import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The outcome of a request or a call, in the form in which a state stores it.

@@ -1,8 +1,5 @@
 package dev.casty.tests.guarantees.oracle;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.TreeMap;
 import dev.casty.tests.guarantees.trace.Observation.Answered;
 import dev.casty.tests.guarantees.trace.Observation.Attempt;
 import dev.casty.tests.guarantees.trace.Observation.Effect;
@@ -11,6 +8,9 @@ import dev.casty.tests.guarantees.trace.Observation.OpenCalls;
 import dev.casty.tests.guarantees.trace.Observation.Resolved;
 import dev.casty.tests.guarantees.trace.Observation.Result;
 import dev.casty.tests.guarantees.trace.Observation.Rewound;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
 
 /** Checks calls and {@code once} requests. {@link Channels} checks that no call is handled twice. */
 final class Calls {
@@ -49,7 +49,9 @@ final class Calls {
             violations.add(Violation.of(Kind.UNEXPECTED_RESULT, "%s arrived for %s", result, call));
         }
         boolean isWrong = result.isRefused()
-                ? history.attempts(call, Result.REFUSED).isEmpty() || !wasRewound && !history.committed(call, Result.HANDLED).isEmpty()
+                ? history.attempts(call, Result.REFUSED).isEmpty()
+                        || !wasRewound
+                                && !history.committed(call, Result.HANDLED).isEmpty()
                 : result.reply() != 0 && !isHandledBy(call, result.reply());
         if (isWrong) {
             violations.add(Violation.of(Kind.WRONG_RESULT, "%s followed %s", result, history.attempts(call)));
@@ -78,7 +80,10 @@ final class Calls {
     private void checkOrder(Effect call) {
         for (var handled : history.committed(call, Result.HANDLED)) {
             history.effects().stream()
-                    .filter(each -> each.id() > call.id() && each.isDelivery() && each.sender().equals(call.sender()) && each.receiver().equals(call.receiver()))
+                    .filter(each -> each.id() > call.id()
+                            && each.isDelivery()
+                            && each.sender().equals(call.sender())
+                            && each.receiver().equals(call.receiver()))
                     .flatMap(each -> history.committed(each, Result.HANDLED).stream())
                     .filter(each -> each.id() < handled.id())
                     .findFirst()

@@ -25,7 +25,9 @@ final class CallGenerator {
     }
 
     List<Action> rewrite(List<Action> actions) {
-        return actions.stream().map(each -> each instanceof Action.Ask ask ? rewrite(ask) : each).toList();
+        return actions.stream()
+                .map(each -> each instanceof Action.Ask ask ? rewrite(ask) : each)
+                .toList();
     }
 
     private Action rewrite(Action.Ask ask) {
