@@ -41,6 +41,7 @@ class ArchitectureTest {
             "dev.casty.runtime.inspection.ReservedFields",
             "dev.casty.runtime.inspection.StoredDeliveries",
             "dev.casty.runtime.inspection.StoredReminders",
+            "dev.casty.runtime.inspection.StoredRequests",
             "dev.casty.runtime.inspection.StoredState",
             "dev.casty.runtime.journal.offline.StagedJournal",
             "dev.casty.runtime.journal.offline.FileJournalStates",

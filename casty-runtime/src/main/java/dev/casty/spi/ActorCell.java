@@ -63,6 +63,11 @@ public interface ActorCell {
 
     Optional<String> deliveryId();
 
+    /** Makes a call, whose result goes to an {@code @OnResult} method. */
+    default void call(ActorRef receiver, Object message, Duration timeout) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support calls");
+    }
+
     void receiveTimeout(Duration timeout, Object message);
 
     void cancelReceiveTimeout();

@@ -3,9 +3,11 @@ package dev.casty.spi;
 import dev.casty.ActorRef;
 import dev.casty.Directive;
 import dev.casty.Requirement;
+import dev.casty.Result;
 import dev.casty.Supervision;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Unpacker;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -128,6 +130,28 @@ public abstract class ActorType<A, R extends ActorRef> {
      */
     public RetrySettings retry(int message) {
         return RetrySettings.NONE;
+    }
+
+    /** Returns how long the actor remembers the id of a {@code once} request; see {@code @RequestRetention}. */
+    public Duration requestRetention() {
+        return Duration.ofDays(1);
+    }
+
+    /** Returns how many ids of {@code once} requests the actor remembers; see {@code @RequestRetention}. */
+    public int retainedRequests() {
+        return 10_000;
+    }
+
+    /**
+     * Calls the {@code @OnResult} method for a call, and returns false if there is none.
+     *
+     * @param receiver the actor class that was called
+     * @param type the class of the call, as the receiver declares it
+     */
+    public boolean handleResult(
+            A actor, Class<?> receiver, Class<?> type, Object call, Result<?> result, GeneratedContext<?> context)
+            throws Throwable {
+        return false;
     }
 
     /** Returns the names of the fields and message components that {@code @Sensitive} redacts. */

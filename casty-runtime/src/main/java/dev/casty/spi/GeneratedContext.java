@@ -10,6 +10,7 @@ import dev.casty.MessageHasNoCodecException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
@@ -155,6 +156,11 @@ public abstract class GeneratedContext<R extends ActorRef> implements ActorConte
     @Override
     public final void unbecome() {
         cell.unbecome();
+    }
+
+    /** Implements {@code call}: delivers a message, and passes its result to an {@code @OnResult} method. */
+    protected final void callActor(ActorRef receiver, Object message, Duration timeout) {
+        cell.call(Objects.requireNonNull(receiver, "receiver"), Objects.requireNonNull(message, "message"), timeout);
     }
 
     /** Implements {@code schedule}: starts a one-shot timer. */

@@ -5,6 +5,7 @@ import dev.casty.AskException;
 import dev.casty.AskInterruptedException;
 import dev.casty.AskTimeoutException;
 import dev.casty.MailboxFullException;
+import dev.casty.RequestConflictException;
 import dev.casty.UnhandledMessageException;
 import dev.casty.cluster.NodeUnreachableException;
 import dev.casty.cluster.OwnerUnavailableException;
@@ -68,6 +69,7 @@ final class AskProblems {
     private static HttpStatus statusOf(AskException failure) {
         return switch (failure) {
             case UnhandledMessageException unhandled -> HttpStatus.CONFLICT;
+            case RequestConflictException conflict -> HttpStatus.CONFLICT;
             case MailboxFullException full -> HttpStatus.SERVICE_UNAVAILABLE;
             case OwnerUnavailableException noOwner -> HttpStatus.SERVICE_UNAVAILABLE;
             case NodeUnreachableException unreachable -> HttpStatus.SERVICE_UNAVAILABLE;

@@ -157,13 +157,12 @@ public final class InboundMessages {
     private boolean handOver(
             InboundMessage inbound, ActorEndpoint to, ActorType<?, ?> type, Predicate<Object> delivery) {
         var table = MessageTable.of(type);
+        if (inbound.messageId() == TaggedAsks.MESSAGE_ID && inbound.isAsk()) {
+            return handOverTagged(inbound, to, table, delivery);
+        }
         int number = table.numberOf(inbound.messageId());
         if (number < 0) {
-            refuse(
-                    inbound,
-                    new UnknownTypeException(to.path() + " on " + self
-                            + " does not know the message that was sent: that node runs another version of the"
-                            + " application, which accepts " + table));
+            refuse(inbound, unknownMessage(to, table));
             return true;
         }
         try {
@@ -183,6 +182,38 @@ public final class InboundMessages {
                             to.path() + " on " + self + " can't read the " + table.name(number) + " that was sent: "
                                     + e.getMessage(),
                             e));
+        } catch (MailboxFullException e) {
+            refuse(inbound, e);
+        }
+        return true;
+    }
+
+    private UnknownTypeException unknownMessage(ActorEndpoint to, MessageTable table) {
+        return new UnknownTypeException(to.path() + " on " + self
+                + " does not know the message that was sent: that node runs another version of the"
+                + " application, which accepts " + table);
+    }
+
+    /** Hands over a {@code once} request or a call. It reads a slice, so that the payload's trailers can be found. */
+    private boolean handOverTagged(
+            InboundMessage inbound, ActorEndpoint to, MessageTable table, Predicate<Object> delivery) {
+        try {
+            var position = DeliveryTrailer.read(inbound.payload());
+            var in = new Unpacker(inbound.payload().slice(), addresses);
+            var header = TaggedAsks.readHeader(in, position != null);
+            int number = table.numberOf(header.messageId());
+            if (number < 0) {
+                refuse(inbound, unknownMessage(to, table));
+                return true;
+            }
+            inbound.from().types().requireReadable(table.message(number).type());
+            var content = observe(inbound, to, in.unpack(table.message(number)));
+            var reply = TaggedAsks.withStatus(table.reply(number));
+            var asker = new InboundAsk(replies, inbound.from(), inbound.askNumber(), reply, inbound.deadline());
+            return delivery.test(replies.local().receivedRequest(content, to, asker, header.tag(), position));
+        } catch (CodecException e) {
+            var text = to.path() + " on " + self + " can't read the request that was sent: " + e.getMessage();
+            refuse(inbound, new ActorFailedException(text, e));
         } catch (MailboxFullException e) {
             refuse(inbound, e);
         }

@@ -10,10 +10,12 @@ import dev.casty.codec.CodecException;
 import dev.casty.codec.Packer;
 import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.host.PendingAsk;
+import dev.casty.runtime.host.RequestTag;
 import dev.casty.runtime.telemetry.ObservedMessage;
 import dev.casty.spi.Addresses;
 import io.netty.buffer.ByteBuf;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Serializes messages and asks for remote actors and sends them, on the sender's thread. */
 public final class OutboundMessages {
@@ -38,14 +40,18 @@ public final class OutboundMessages {
         return link.send(table.message(number).type(), ObservedMessage.headersOf(element), out -> {
             out.writeByte(ItemKind.TELL);
             to.write(out);
-            writeMessage(out, table, number, message);
+            writeMessage(out, table, number, message, null);
         });
     }
 
     /** Sends an ask, or fails it if it can't be serialized. Returns false if the node is declared dead. */
     public boolean ask(PeerLink link, ActorAddress to, MessageTable table, PendingAsk ask) {
         int number = table.require(ask.message());
-        long askNumber = pending.add(ask, link.peer(), to, table.reply(number));
+        long askNumber = pending.add(
+                ask,
+                link.peer(),
+                to,
+                ask.tag() == null ? table.reply(number) : TaggedAsks.withStatus(table.reply(number)));
         boolean sent = false;
         try {
             sent = link.send(
@@ -53,7 +59,7 @@ public final class OutboundMessages {
                         Primitives.writeVarint(out.writeByte(ItemKind.ASK), askNumber);
                         Primitives.writeVarint(out, millis(ask));
                         to.write(out);
-                        writeMessage(out, table, number, ask.message());
+                        writeMessage(out, table, number, ask.message(), ask.tag());
                         DeliveryTrailer.write(out, ask.delivery());
                     });
         } catch (CodecException e) {
@@ -73,9 +79,12 @@ public final class OutboundMessages {
         return Math.max(0, Math.min(Integer.MAX_VALUE, TimeUnit.NANOSECONDS.toMillis(ask.nanosLeft())));
     }
 
-    private void writeMessage(ByteBuf out, MessageTable table, int number, Object message) {
+    private void writeMessage(ByteBuf out, MessageTable table, int number, Object message, @Nullable RequestTag tag) {
         int start = out.writerIndex();
-        out.writeLong(table.id(number));
+        out.writeLong(tag == null ? table.id(number) : TaggedAsks.MESSAGE_ID);
+        if (tag != null) {
+            TaggedAsks.writeHeader(new Packer(out), table.id(number), tag);
+        }
         table.message(number).write(new Packer(out, addresses), message);
         int size = out.writerIndex() - start;
         if (size > limits.maxMessageBytes()) {

@@ -23,6 +23,7 @@ import dev.casty.runtime.host.Watchable;
 import dev.casty.runtime.host.Watcher;
 import dev.casty.runtime.telemetry.ObservedMessage;
 import dev.casty.spi.ActorType;
+import dev.casty.spi.OnceKey;
 import dev.casty.spi.Target;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -101,7 +102,10 @@ public final class NamedTarget implements Target, ActorEndpoint, Watchable, Forw
 
     @Override
     public @Nullable Object ask(Object message, @Nullable Duration timeout) {
-        return route.destination() instanceof HostedActor cell && !cell.isTerminating()
+        // The retries of a once request must follow the name.
+        return route.destination() instanceof HostedActor cell
+                        && !cell.isTerminating()
+                        && !(message instanceof OnceKey.Keyed)
                 ? cell.ask(message, timeout)
                 : context.local().ask(this, message, timeout);
     }

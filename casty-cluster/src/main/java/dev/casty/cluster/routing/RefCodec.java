@@ -16,6 +16,7 @@ import dev.casty.codec.ValueType;
 import dev.casty.runtime.host.HostedActor;
 import dev.casty.runtime.host.HostedPath;
 import dev.casty.runtime.host.PendingAsk;
+import dev.casty.runtime.host.StoredReplyTo;
 import dev.casty.runtime.spec.TypeIndex;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Addresses;
@@ -174,6 +175,7 @@ public final class RefCodec implements Addresses {
         }
         switch (recipient) {
             case PendingAsk ask -> packAsker(out, self, exports.export(new ExportTable.Asker(ask, protocol)));
+            case StoredReplyTo request -> request.write(out);
             case RemoteAsker asker -> packAsker(out, asker.link().peer(), asker.number());
             // The message was sent without an ask, so there is no reply address.
             case ReplyTo<?> unasked -> out.packBoolean(false);
@@ -194,6 +196,9 @@ public final class RefCodec implements Addresses {
     @Override
     public Recipient<?> unpackRecipient(Unpacker in, Protocol protocol) {
         var context = targets.get().context();
+        if (in.nextType() == ValueType.MAP) {
+            return StoredReplyTo.read(in);
+        }
         if (in.nextType() == ValueType.BOOLEAN) {
             in.unpackBoolean();
             return context.local().deadLetterReplyTo();

@@ -27,6 +27,7 @@ public final class SchemaRules {
         var risks = new ArrayList<Violation>();
         var types = new TypeComparison(evolution);
         new StateRule(evolution, types).check().forEach(incompatibilities::add);
+        ResultHandlerRule.check(evolution).forEach(incompatibilities::add);
         // An actor without facts has no messages or arguments that leave the process.
         if (evolution.current().hasSubject(evolution.subject())) {
             new MessageRule(evolution, types).check().forEach(incompatibilities::add);

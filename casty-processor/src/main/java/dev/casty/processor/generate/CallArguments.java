@@ -23,6 +23,7 @@ final class CallArguments {
             case MESSAGE -> CodeBlock.of("($T) body", parameter.type());
             case CONTEXT -> CodeBlock.of("($T) context", actor.context().name());
             case REPLY_TO -> CodeBlock.of("replyTo(context)");
+            case RESULT -> CodeBlock.of("($T) result", parameter.type());
             case CAUSE -> CodeBlock.of("cause");
             case FAILED_MESSAGE -> CodeBlock.of("message");
             case CHILD -> CodeBlock.of("child");

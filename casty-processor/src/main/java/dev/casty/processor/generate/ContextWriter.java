@@ -22,8 +22,11 @@ import javax.lang.model.element.Modifier;
 
 /** Generates an actor's context class, with typed methods for timers, reminders, death watch and behavior changes. */
 final class ContextWriter {
-    private static final List<MemberEmitter<ActorModel>> RULES =
-            List.of(ContextWriter::addConstructor, ContextWriter::addMessages, ContextWriter::addBehaviors);
+    private static final List<MemberEmitter<ActorModel>> RULES = List.of(
+            ContextWriter::addConstructor,
+            ContextWriter::addMessages,
+            ContextWriter::addBehaviors,
+            CallWriter::addCalls);
 
     private ContextWriter() {}
 

@@ -41,6 +41,7 @@ final class DispatchWriter {
             DispatchWriter::addSensitive,
             DispatchWriter::addMessageCodecs,
             HookWriter::addHooks,
+            CallWriter::emit,
             DispatchWriter::addNumberOfMessage,
             DispatchWriter::addHandlers);
 

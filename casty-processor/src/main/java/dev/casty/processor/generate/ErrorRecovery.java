@@ -67,6 +67,7 @@ final class ErrorRecovery {
                         .map(this::behavior)
                         .toList(),
                 hooks(),
+                actor.calls(),
                 isReadable(actor.supervision()) ? actor.supervision() : new Unspecified(),
                 // User code never refers to the generated state and codec classes, so they can be omitted.
                 isValid ? actor.durability() : new Transient(),

@@ -30,7 +30,8 @@ final class RefWriter {
             RefWriter::addCodec,
             RefWriter::addType,
             RefWriter::addSendsOfSupertypes,
-            RefWriter::addMessages);
+            RefWriter::addMessages,
+            OnceWriter::emit);
 
     private RefWriter() {}
 

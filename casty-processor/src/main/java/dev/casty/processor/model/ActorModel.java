@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * @param base the initial behavior, made up of the handlers of the actor class itself
  * @param behaviors the nested behaviors, in source order
  * @param hooks the lifecycle hooks; two of the same kind are an error
+ * @param calls its result handlers, and how long it remembers requests
  * @param exceptions the exceptions that can be sent to remote callers, sorted by name
  * @param types the structure of all types in the messages, replies, state and exceptions
  * @param ambiguousNames the names of generated classes in its signatures that must be qualified
@@ -42,6 +43,7 @@ public record ActorModel(
         BehaviorModel base,
         List<BehaviorModel> behaviors,
         List<Hook> hooks,
+        CallModel calls,
         SupervisionModel supervision,
         Durability durability,
         List<ExceptionModel> exceptions,

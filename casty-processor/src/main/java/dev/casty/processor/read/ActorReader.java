@@ -2,6 +2,7 @@ package dev.casty.processor.read;
 
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.ActorModel;
+import dev.casty.processor.model.CallModel;
 import dev.casty.processor.model.Protocol;
 import dev.casty.processor.model.Protocol.Member;
 import dev.casty.processor.model.declaration.MessageKind;
@@ -16,6 +17,7 @@ import dev.casty.processor.read.element.NestedBehaviors;
 import dev.casty.processor.read.element.ShadowedNames;
 import dev.casty.processor.read.element.StableNames;
 import dev.casty.processor.read.element.TypeHierarchy;
+import dev.casty.processor.read.handler.CallReader;
 import dev.casty.processor.read.handler.HandlerMatcher;
 import dev.casty.processor.read.handler.HandlerReader;
 import dev.casty.processor.read.handler.HookReader;
@@ -64,10 +66,10 @@ public final class ActorReader {
 
     /** Reads the actor as the compiler sees it in the current round. */
     public static ActorModel read(Compilation compilation, TypeElement actor) {
-        return new ActorReader(compilation, actor).read();
+        return new ActorReader(compilation, actor).read(true);
     }
 
-    private ActorModel read() {
+    private ActorModel read(boolean withCalls) {
         types.recordUse(actor);
         if (!hierarchy.isResolved()) {
             types.markUnresolved();
@@ -82,6 +84,10 @@ public final class ActorReader {
         var protocol = new Protocol(!values.isEmpty(), values, matcher.messages(), messages.supertypes());
         var constructors = new ConstructorReader(types, table).read(actor);
         var hooks = new HookReader(methods).read(members);
+        var calls = withCalls
+                ? new CallReader(compilation, types, methods, each -> new ActorReader(compilation, each).read(false))
+                        .read(actor, members)
+                : CallModel.NONE;
         var supervision = SupervisionReader.read(types, actor);
         messages.ordered().forEach(each -> table.add(each.mirror(), each.element()));
         var durability =
@@ -99,6 +105,7 @@ public final class ActorReader {
                 models.get(0),
                 models.subList(1, models.size()),
                 hooks,
+                calls,
                 supervision,
                 durability,
                 exceptions,

@@ -45,11 +45,12 @@ public final class MisplacedAnnotationReader {
     private static final List<ClassName> STATE_METHODS = List.of(KnownTypes.SAVE_STATE, KnownTypes.LOAD_STATE);
 
     /** The annotations that take effect only in an actor, not in its behaviors. */
-    private static final List<ClassName> ACTOR_ONLY =
-            Stream.of(HOOKS, STATE_METHODS).flatMap(List::stream).toList();
+    private static final List<ClassName> ACTOR_ONLY = Stream.of(HOOKS, STATE_METHODS, List.of(KnownTypes.ON_RESULT))
+            .flatMap(List::stream)
+            .toList();
 
     private static final List<ClassName> REQUIRE_ACTOR =
-            List.of(KnownTypes.DURABLE, KnownTypes.SUPERVISED, KnownTypes.QUERYABLE);
+            List.of(KnownTypes.DURABLE, KnownTypes.SUPERVISED, KnownTypes.REQUEST_RETENTION, KnownTypes.QUERYABLE);
 
     private MisplacedAnnotationReader() {}
 

@@ -83,7 +83,15 @@ public enum Code {
     PRIVATE_TYPE("0509", "A type is inaccessible to generated code"),
     INDEX_NOT_PROVIDED("0510", "A named module doesn't provide its actor index"),
     INVALID_PREFIX("0511", "A @Prefix is not a valid class name"),
-    RETRY_OUT_OF_RANGE("0512", "A value of @Retry is out of range");
+    RETRY_OUT_OF_RANGE("0512", "A value of @Retry is out of range"),
+
+    CALLS_NEED_STATE("0721", "An actor that uses calls is not durable"),
+    INVALID_RESULT_HANDLER("0722", "An @OnResult method has an invalid signature"),
+    UNKNOWN_CALL("0723", "An @OnResult method doesn't match a message of an actor"),
+    RESULT_TYPE_DIFFERS("0724", "A result type doesn't match the receiver's reply"),
+    UNENCODABLE_CALL("0725", "A call or its reply is not serializable"),
+    TWO_RESULT_HANDLERS("0726", "A call has two @OnResult methods"),
+    RETENTION_OUT_OF_RANGE("0727", "A value of @RequestRetention is out of range");
 
     private final String number;
     private final String title;

@@ -5,6 +5,7 @@ import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.WildcardTypeName;
 import dev.casty.processor.model.ActorModel;
+import dev.casty.processor.model.CallModel;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Message;
 import dev.casty.processor.model.Migration;
@@ -24,6 +25,7 @@ import dev.casty.processor.model.type.TypeShape.TypedRecipient;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -58,6 +60,7 @@ public final class ActorFacts {
         var facts = new ActorFacts(actor, isClustered);
         if (actor.durability() instanceof Durable durable) {
             facts.addState(durable);
+            actor.calls().results().forEach(facts::addCall);
         }
         if (isClustered || actor.durability() instanceof Durable) {
             facts.addMessages();
@@ -121,6 +124,12 @@ public final class ActorFacts {
                 }
             }
         }
+    }
+
+    // shop.Trip calls shop.Hotel$Book: shop.Hotel
+    private void addCall(CallModel.ResultHandler handler) {
+        var receiver = Objects.requireNonNull(handler.receiver(), "receiver");
+        add(subject, Verb.CALLS, handler.message().orElseThrow().stableName(), Fact.escaped(receiver.stableName()));
     }
 
     /** Records void replies too, to distinguish them from a file that was written before the program was clustered. */

@@ -20,6 +20,8 @@ public enum Verb {
     TAKES,
     /** An actor replies to a message with a type. */
     ANSWERS,
+    /** A durable actor has an {@code @OnResult} method for a message. The type is the receiver's stable name. */
+    CALLS,
     /** An actor has a constructor. */
     NEEDS,
     /** A record has a component, or a behavior has a field. */

@@ -17,6 +17,7 @@ import dev.casty.processor.validate.actor.ProvidedParameterRule;
 import dev.casty.processor.validate.actor.SupervisionDurationRule;
 import dev.casty.processor.validate.actor.SupervisionRangeRule;
 import dev.casty.processor.validate.handler.AmbiguousHandlerRule;
+import dev.casty.processor.validate.handler.CallRule;
 import dev.casty.processor.validate.handler.DuplicateHandlerRule;
 import dev.casty.processor.validate.handler.ErasureClashRule;
 import dev.casty.processor.validate.handler.HandlerInProtocolRule;
@@ -70,6 +71,7 @@ public final class ActorValidator {
             new SupervisionRangeRule(),
             new RetryValueRule(),
             new RetryConflictRule(),
+            new CallRule(),
             new ExcludeRule(),
             new DurableFieldRule(),
             new StateMethodRule(),

@@ -14,6 +14,7 @@ import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.host.PendingAsk;
 import dev.casty.runtime.host.PermanentFailure;
+import dev.casty.runtime.host.RequestStatus;
 import dev.casty.runtime.host.StateLostException;
 import dev.casty.runtime.mailbox.Envelope;
 import dev.casty.runtime.telemetry.ObservedMessage;
@@ -306,7 +307,7 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
 
     /** Publishes a reply that can no longer reach the caller as a dead letter. */
     public final void reportLateReply(@Nullable Object reply) {
-        if (reply != null) {
+        if (reply != null && !(reply instanceof RequestStatus)) {
             var reason = hasCallerGivenUp()
                     ? "a reply to " + Descriptions.name(message()) + " of " + asked.path()
                             + ", but the asker has stopped waiting"

@@ -4,6 +4,7 @@ import dev.casty.MailboxFullException;
 import dev.casty.runtime.event.EventBus;
 import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.DeliveryPosition;
+import dev.casty.runtime.host.RequestTag;
 import dev.casty.runtime.retry.RetryPolicy;
 import dev.casty.spi.ActorType;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,8 @@ public final class DeliveredMessage extends Ask {
     private @Nullable ActorType<?, ?> handledBy;
 
     private volatile boolean isRefused;
+
+    private @Nullable RequestTag tag;
 
     /** Receives the outcome. */
     @FunctionalInterface
@@ -44,6 +47,17 @@ public final class DeliveredMessage extends Ask {
     @Override
     public DeliveryPosition delivery() {
         return delivery;
+    }
+
+    /** Makes this an attempt of a call, unless the tag is null. Must precede {@link #transmit}. */
+    public DeliveredMessage withTag(@Nullable RequestTag callTag) {
+        tag = callTag;
+        return this;
+    }
+
+    @Override
+    public @Nullable RequestTag tag() {
+        return tag;
     }
 
     public long sequence() {

@@ -8,6 +8,7 @@ import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.ask.Ask;
 import dev.casty.runtime.ask.DeliveredMessage;
+import dev.casty.runtime.ask.RequestAttempt;
 import dev.casty.runtime.behavior.BehaviorStack;
 import dev.casty.runtime.behavior.Stash;
 import dev.casty.runtime.dispatch.TaskRunner;
@@ -137,6 +138,7 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
         } else {
             switch (envelope) {
                 case DeliveredMessage delivered -> HandlerInvoker.handleDelivery(this, delivered);
+                case RequestAttempt attempt -> HandlerInvoker.handleRequest(this, attempt);
                 case Ask ask -> HandlerInvoker.process(this, ask.message(), ask, 0, ask.observed());
                 case EffectMessage effect -> HandlerInvoker.handleEffect(this, effect);
                 case ObservedMessage observed -> HandlerInvoker.process(this, observed.message(), null, 0, observed);

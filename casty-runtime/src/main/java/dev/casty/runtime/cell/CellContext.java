@@ -10,6 +10,7 @@ import dev.casty.runtime.ask.FutureAsk;
 import dev.casty.runtime.behavior.BehaviorStack;
 import dev.casty.runtime.effects.ActorEffects;
 import dev.casty.runtime.effects.EffectMessage;
+import dev.casty.runtime.host.StoredReplyTo;
 import dev.casty.runtime.spawn.SpawnRules;
 import dev.casty.runtime.timer.ReceiveTimeout;
 import dev.casty.runtime.timer.Timers;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * {@link Cell}. It is an interface of the cell rather than a separate object, so that it adds nothing to an actor's
  * size.
  */
-interface CellContext extends ActorCell {
+interface CellContext extends ActorCell, StoredReplyTo.Owner {
     Cell cell();
 
     /** The ref of a clustered actor addresses its name rather than this incarnation. */
@@ -273,6 +274,23 @@ interface CellContext extends ActorCell {
     default <C extends ActorRef> C deliverTo(C receiver) {
         Objects.requireNonNull(receiver, "receiver");
         return (C) CellEffects.deliveringRef(cell(), receiver);
+    }
+
+    @Override
+    default void call(ActorRef receiver, Object message, Duration timeout) {
+        CellEffects.call(cell(), receiver, message, timeout);
+    }
+
+    @Override
+    default boolean owesReply(StoredReplyTo request) {
+        var persistence = cell().isHolding() && cell().isAlive() ? cell().persistence() : null;
+        var parts = persistence == null ? null : persistence.state().partsIfAny();
+        return parts != null && parts.hasRequests() && parts.requests().pending(request) != null;
+    }
+
+    @Override
+    default void answerRequest(StoredReplyTo request, @Nullable Object reply, @Nullable Throwable failure) {
+        CellEffects.answerRequest(cell(), request, reply, failure);
     }
 
     @Override

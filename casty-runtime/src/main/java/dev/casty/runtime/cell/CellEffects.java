@@ -15,6 +15,7 @@ import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.Barrier;
 import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.runtime.host.HostedActor;
+import dev.casty.runtime.host.StoredReplyTo;
 import dev.casty.spi.ActorPlan;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.Target;
@@ -66,6 +67,25 @@ final class CellEffects implements EffectHost {
         forDelivery(sender);
         var ref = GeneratedRef.of(receiver);
         return ref.actorType().ref(new DeliveryTarget(sender, ref));
+    }
+
+    static void call(Cell cell, ActorRef receiver, Object message, Duration timeout) {
+        cell.checkAlive("call");
+        var effects = of(cell, requireDurable(cell, "its calls", "use askAsync with ctx.pipeToSelf"));
+        if (!cell.isHolding()) {
+            throw new IllegalStateException(cell.path() + " must use call only in its handlers and hooks");
+        }
+        effects.call(GeneratedRef.of(receiver), message, timeout);
+    }
+
+    /** Replies through a {@code ReplyTo} that was read from a state or a message. */
+    static void answerRequest(Cell cell, StoredReplyTo request, @Nullable Object reply, @Nullable Throwable failure) {
+        var persistence = cell.persistence();
+        if (persistence == null || !cell.isHolding() || !cell.isAlive()) {
+            throw new IllegalStateException("a stored ReplyTo of a once request or a call must be used in a handler of"
+                    + " the durable actor that received it, but was used by " + cell.path());
+        }
+        of(cell, persistence).answer(request, reply, failure);
     }
 
     private static ActorEffects forDelivery(Cell cell) {
@@ -199,6 +219,11 @@ final class CellEffects implements EffectHost {
             case RUNNING -> cell.instanceIfAny() == null ? Status.DORMANT : Status.RUNNING;
             default -> Status.SUSPENDED;
         };
+    }
+
+    @Override
+    public boolean isOnOwnThread() {
+        return cell.isOnOwnThread();
     }
 
     @Override

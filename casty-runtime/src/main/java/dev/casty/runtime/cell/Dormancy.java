@@ -2,6 +2,7 @@ package dev.casty.runtime.cell;
 
 import dev.casty.ActorSpec;
 import dev.casty.runtime.ask.DeliveredMessage;
+import dev.casty.runtime.ask.RequestAttempt;
 import dev.casty.runtime.host.Barrier;
 import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.runtime.host.ForwardingAddress;
@@ -43,6 +44,7 @@ final class Dormancy {
                     reviveFor(cell, delivered);
                 }
             }
+            case RequestAttempt attempt when isRepetition(cell, attempt) -> {}
             case Barrier barrier -> barrier.reach();
             case ReceiveTimeout timeout -> HandlerInvoker.handleInternal(cell, timeout);
             case StateMergeRequest versions -> cell.reject(versions);
@@ -55,6 +57,12 @@ final class Dormancy {
                 }
             }
         }
+    }
+
+    /** Answers a {@code once} request that the tombstone remembers. */
+    private static boolean isRepetition(Cell cell, RequestAttempt attempt) {
+        var persistence = cell.persistence();
+        return persistence != null && CellEffects.of(cell, persistence).receive(attempt) == null;
     }
 
     private static void reviveFor(Cell cell, Object element) {
@@ -83,6 +91,7 @@ final class Dormancy {
             return;
         } else if (cell.hasMessages()
                 || !Children.list(cell).isEmpty()
+                || parts != null && parts.isDeleted() && parts.hasOpenCalls()
                 || parts != null && parts.hasOutbox() && parts.outbox().hasUnfinishedWork()) {
             checkLater(cell, BUSY_CHECK_NANOS);
             return;

@@ -6,10 +6,13 @@ import dev.casty.UnhandledMessageException;
 import dev.casty.journal.JournalException;
 import dev.casty.runtime.ask.Ask;
 import dev.casty.runtime.ask.DeliveredMessage;
+import dev.casty.runtime.ask.RequestAttempt;
 import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.effects.EffectMessage;
+import dev.casty.runtime.effects.RequestMessage;
 import dev.casty.runtime.effects.TransientReceiver;
 import dev.casty.runtime.host.Barrier;
+import dev.casty.runtime.host.CallResult;
 import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.host.StateMergeRequest;
 import dev.casty.runtime.mailbox.Envelope;
@@ -99,7 +102,9 @@ final class HandlerInvoker {
     private static @Nullable Object invoke(Cell cell, Object message, @Nullable Ask ask) throws Throwable {
         var handlers = cell.currentHandlers();
         int index = handlers.numberOf(message);
-        var outcome = index < 0 ? Outcome.UNHANDLED : handlers.handle(cell.receiver(), index, message, cell.context());
+        var outcome = index < 0
+                ? invokeResult(cell, message)
+                : handlers.handle(cell.receiver(), index, message, cell.context());
         if (outcome == Outcome.ACKNOWLEDGED) {
             if (ask != null && !cell.isMarked(Marks.ANSWERED | Marks.STASHED)) {
                 Replier.answer(cell, ask, null);
@@ -108,6 +113,14 @@ final class HandlerInvoker {
             Replier.replyWithOutcome(cell, outcome, handlers, message, ask);
         }
         return outcome;
+    }
+
+    /** The result of a call goes to the actor itself, whatever its behavior. */
+    private static Outcome invokeResult(Cell cell, Object message) throws Throwable {
+        return message instanceof CallResult(var receiver, var type, var call, var result)
+                        && cell.type().handleResult(cell.instance(), receiver, type, call, result, cell.context())
+                ? Outcome.ACKNOWLEDGED
+                : Outcome.UNHANDLED;
     }
 
     private static void failOrStop(
@@ -200,6 +213,22 @@ final class HandlerInvoker {
         }
     }
 
+    /** Handles a {@code once} request, unless it is a repetition. A fake in a test handles every attempt. */
+    static void handleRequest(Cell cell, RequestAttempt attempt) {
+        var persistence = cell.plan().durable() ? cell.persistence() : null;
+        if (persistence != null) {
+            var effect = CellEffects.of(cell, persistence).receive(attempt);
+            if (effect != null) {
+                handleEffect(cell, effect);
+            }
+        } else if (cell.type().standsFor() != cell.type()) {
+            process(cell, attempt.message(), attempt, 0, attempt.observed());
+        } else {
+            var text = cell.path() + " must be durable to handle a once request, but was spawned with durable(false)";
+            attempt.fail(() -> new ActorFailedException(text, new IllegalStateException(text)));
+        }
+    }
+
     static void handleEffect(Cell cell, EffectMessage effect) {
         if (effect.begin()) {
             cell.cold().element = effect;
@@ -216,6 +245,9 @@ final class HandlerInvoker {
             var text = Replier.unhandledText(cell, cell.currentHandlers(), effect.message());
             effect.failed(new UnhandledMessageException(text));
             return;
+        }
+        if (outcome == Outcome.SILENT && effect instanceof RequestMessage request) {
+            request.leftUnanswered();
         }
         if (!cell.isMarked(Marks.STASHED)) {
             effect.complete(outcome instanceof Outcome ? null : outcome);

@@ -10,8 +10,10 @@ import dev.casty.runtime.ask.DeliveredMessage;
 import dev.casty.runtime.ask.FailureReply;
 import dev.casty.runtime.ask.RefusalReply;
 import dev.casty.runtime.ask.SuccessReply;
+import dev.casty.runtime.effects.RequestMessage;
 import dev.casty.runtime.event.EventBus;
 import dev.casty.runtime.host.AskFailure;
+import dev.casty.runtime.host.CallResult;
 import dev.casty.runtime.host.Descriptions;
 import dev.casty.spi.Handlers;
 import dev.casty.spi.Outcome;
@@ -88,6 +90,8 @@ final class Replier {
         var ask = cell.currentAsk();
         if (ask != null) {
             answer(cell, ask, reply);
+        } else if (cell.element() instanceof RequestMessage request) {
+            request.reply(reply);
         }
     }
 
@@ -100,6 +104,8 @@ final class Replier {
         }
         if (ask != null) {
             ask.fail(cause);
+        } else if (cell.element() instanceof RequestMessage request) {
+            request.refuse(cause);
         } else if (cell.isMarked(Marks.EFFECT)) {
             Objects.requireNonNull(cell.cold().effects, "effects").reportRejected(message, cause);
         }
@@ -107,6 +113,9 @@ final class Replier {
 
     private static Object unansweredMessage(Cell cell, String operation) {
         var message = cell.currentMessage(operation);
+        if (message instanceof CallResult) {
+            throw new IllegalStateException(cell.path() + " must not use " + operation + " in an @OnResult method");
+        }
         if (cell.isMarked(Marks.ANSWERED)) {
             throw new IllegalStateException(cell.path() + " has already answered " + Descriptions.name(message));
         }
@@ -130,6 +139,9 @@ final class Replier {
     @SuppressWarnings("unchecked") // the processor has checked the handler's reply type
     static <R extends @Nullable Object> ReplyTo<R> replyTo(Cell cell) {
         var ask = cell.currentAsk();
+        if (cell.element() instanceof RequestMessage request) {
+            return (ReplyTo<R>) (ReplyTo<?>) request.replyTo();
+        }
         if (ask == null) {
             var message = cell.currentMessage("replyTo");
             return new DeadLetterReplyTo<>(
@@ -153,6 +165,9 @@ final class Replier {
             return;
         } else if (cell.isMarked(Marks.EFFECT)) {
             throwIfFailed(cell, stage, message);
+            if (cell.element() instanceof RequestMessage request) {
+                request.replyWhenDone(stage);
+            }
             return;
         }
         var ask = cell.currentAsk();

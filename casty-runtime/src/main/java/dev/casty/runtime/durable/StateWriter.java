@@ -80,10 +80,17 @@ final class StateWriter {
 
     /** Writes the changes of the parts, without checking the fields. */
     void writeParts(StateTracker<Object> state) {
-        var payload = stored ? state.partChanges() : null;
+        // The refusal of a call must be stored even if it is the first thing that the actor does.
+        var payload = stored
+                        || state.partsIfAny() != null
+                                && state.parts().hasRequests()
+                                && !state.parts().requests().isEmpty()
+                ? state.partChanges()
+                : null;
         if (payload == null) {
             return;
         }
+        stored = true;
         snapshots.onChange(payload);
         appender.append(key, Entry.Kind.CHANGE, payload, List.of());
         if (state.isDeleted() && snapshots.isDue()) {

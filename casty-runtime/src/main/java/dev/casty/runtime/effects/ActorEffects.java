@@ -1,10 +1,13 @@
 package dev.casty.runtime.effects;
 
 import dev.casty.runtime.ask.DeliveredMessage;
+import dev.casty.runtime.ask.RequestAttempt;
 import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.host.Descriptions;
+import dev.casty.runtime.host.StoredReplyTo;
 import dev.casty.runtime.host.WakeUpPoller;
 import dev.casty.spi.GeneratedRef;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +22,7 @@ public final class ActorEffects {
     private @Nullable OutboxSender sender;
     private @Nullable DurableReceiver receiver;
     private @Nullable ReminderRunner reminders;
+    private @Nullable RequestReceiver requests;
     private boolean isClosed;
 
     /** Whether this child has reminders, as last reported to its top-level ancestor; null if never reported. */
@@ -43,6 +47,7 @@ public final class ActorEffects {
     public boolean isIdle() {
         return (sender == null || sender.isIdle())
                 && (reminders == null || reminders.isIdle())
+                && (requests == null || requests.isIdle())
                 && !activation.failures.hasFailing();
     }
 
@@ -63,7 +68,16 @@ public final class ActorEffects {
     // ---- for handlers
 
     public void deliver(GeneratedRef to, Object message) {
-        sender().deliver(to, message);
+        sender().deliver(to, message, 0);
+    }
+
+    public void call(GeneratedRef to, Object message, Duration timeout) {
+        sender().deliver(to, message, CallSender.millisOf(timeout));
+    }
+
+    /** Stores the deferred reply to a {@code once} request or a call. */
+    public void answer(StoredReplyTo request, @Nullable Object reply, @Nullable Throwable failure) {
+        requests().answer(request, new RequestReceiver.Answer(reply, failure));
     }
 
     public ReminderSchedule reminderSchedule() {
@@ -92,7 +106,14 @@ public final class ActorEffects {
 
     /** Returns the message to handle, or null if the delivery has been answered without a handler. */
     public @Nullable EffectMessage receive(DeliveredMessage delivered) {
-        return receiver().receive(delivered);
+        return delivered.tag() == null || delivered.isClosing()
+                ? receiver().receive(delivered)
+                : requests().receive(delivered);
+    }
+
+    /** Returns the message to handle, or null if the attempt needs no handler. */
+    public @Nullable EffectMessage receive(RequestAttempt attempt) {
+        return requests().receive(attempt);
     }
 
     /** Notes what a child is about to report to its ancestor, and returns whether that differs from its last report. */
@@ -116,6 +137,9 @@ public final class ActorEffects {
         if (activation.parts.hasMarks()) {
             receiver().removeExpiredMarks();
         }
+        if (activation.parts.hasRequests() && isCurrent()) {
+            requests().removeExpired();
+        }
         clockWasSetBack();
         wake();
     }
@@ -125,7 +149,7 @@ public final class ActorEffects {
         if (isCurrent()) {
             stashed.offer();
         }
-        if (isCurrent() && activation.parts.hasOutbox()) {
+        if (isCurrent() && (activation.parts.hasOutbox() || activation.parts.hasCalls())) {
             sender().resume();
         }
         if (isCurrent() && activation.parts.hasReminders()) {
@@ -149,6 +173,9 @@ public final class ActorEffects {
     /** The instance has ended, and its queued and stashed {@link EffectMessage}s are gone. */
     public void restarted() {
         stashed.restarted();
+        if (requests != null) {
+            requests.releaseAll();
+        }
         if (sender != null) {
             sender.restarted();
         }
@@ -160,6 +187,9 @@ public final class ActorEffects {
     /** Called within the deleting handler's change. A dormant activation completes any remaining work. */
     public void deleted() {
         stashed.deleted();
+        if (activation.parts.hasRequests()) {
+            requests().deleted();
+        }
         activation.failures.clearAll();
         end(false);
     }
@@ -177,6 +207,9 @@ public final class ActorEffects {
             isClosed = true;
             if (sender != null) {
                 sender.close(isMoving);
+            }
+            if (requests != null) {
+                requests.releaseAll();
             }
             activation.failures.close(isMoving);
             activation.close();
@@ -198,6 +231,13 @@ public final class ActorEffects {
             receiver = new DurableReceiver(activation, stashed);
         }
         return receiver;
+    }
+
+    private RequestReceiver requests() {
+        if (requests == null) {
+            requests = new RequestReceiver(activation, stashed);
+        }
+        return requests;
     }
 
     private ReminderRunner reminders() {

@@ -54,7 +54,8 @@ final class DeliveryAttempt implements DeferredEffect, DeliveredMessage.Sender, 
                 activation.generation);
         var receiver = destination.receiver;
         var own = ObservedMessage.followUp(content, receiver, ObservedMessage.unwrap(content));
-        message = new DeliveredMessage(own, receiver, number, activation.system.events(), this);
+        message = new DeliveredMessage(own, receiver, number, activation.system.events(), this)
+                .withTag(sender.tagOf(delivery));
         return this;
     }
 

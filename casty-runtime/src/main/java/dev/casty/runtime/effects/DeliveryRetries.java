@@ -13,6 +13,9 @@ import java.util.Objects;
 
 /** Applies the retry policy to the failed attempts of a {@link OutboxSender}. Confined to the actor's thread. */
 final class DeliveryRetries {
+    /** More than ten minutes, after which no copy of a call is still in transit to a receiver that is gone. */
+    private static final int MAX_WITHDRAWALS_IF_GONE = 40;
+
     private final EffectContext activation;
     private final OutboxSender sender;
 
@@ -38,6 +41,9 @@ final class DeliveryRetries {
         boolean isGone = failure instanceof ActorStoppedException && !destination.receiver.hasLastingPath();
         if (isGone || isHandlerFailure(failure)) {
             var policy = policy(destination, delivery, failure);
+            if (delivery.entry.message().isCall() && !isUndecodable(failure)) {
+                policy = policy.withoutLimits(); // its deadline is the limit
+            }
             var attempts = activation.failures.failed(subject, policy, isPermanent || isGone, failure);
             if (attempts.isExhausted()) {
                 delivery.finalFailure = failure;
@@ -46,6 +52,11 @@ final class DeliveryRetries {
         } else if (isCurrentRound) {
             var head = Objects.requireNonNull(destination.channel.head(), "head");
             var attempts = activation.failures.missed(Subject.of(head.entry, destination.receiver.path()), failure);
+            if (failure instanceof ActorStoppedException
+                    && attempts.misses() > MAX_WITHDRAWALS_IF_GONE
+                    && sender.isWithdrawn(head)) {
+                head.finalFailure = failure;
+            }
             backOff(destination, attempts);
         }
     }

@@ -26,6 +26,9 @@ public interface EffectHost {
 
     Status status();
 
+    /** Whether the current thread is running the actor's turn. Thread-safe. */
+    boolean isOnOwnThread();
+
     GeneratedRef self();
 
     ActorPlan plan();

@@ -9,6 +9,7 @@ import dev.casty.runtime.effects.DeliveryAttempt.Result;
 import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.runtime.host.Descriptions;
+import dev.casty.runtime.host.RequestTag;
 import dev.casty.runtime.telemetry.ObservedMessage;
 import dev.casty.spi.GeneratedRef;
 import java.util.ArrayList;
@@ -46,6 +47,8 @@ final class OutboxSender {
     private final Runnable endActivation;
 
     private @Nullable Destination recent;
+
+    private @Nullable CallSender calls;
     /** The destinations with deliveries of an earlier activation, until background work may start. */
     private List<Destination> recovered;
 
@@ -69,7 +72,7 @@ final class OutboxSender {
 
     /** Whether the actor may be passivated. */
     boolean isIdle() {
-        return outbox.pending() == 0 && closer.isIdle();
+        return outbox.pending() == 0 && closer.isIdle() && !activation.parts.hasOpenCalls();
     }
 
     /** Resumes sending after the actor has started or restarted. */
@@ -81,18 +84,24 @@ final class OutboxSender {
             activation.commitThen(() -> waiting.forEach(retries::resume)); // a merge may not be durable yet
         }
         replies.offerAll();
+        if (activation.parts.hasCalls()) {
+            calls().resume();
+        }
         throttle.update();
     }
 
     /** A restart has discarded the queued replies. */
     void restarted() {
         replies.restarted();
+        if (calls != null) {
+            calls.restarted();
+        }
     }
 
     // ---- sending
 
-    /** Adds a delivery to the running handler's change. */
-    void deliver(GeneratedRef to, Object message) {
+    /** Adds a delivery to the running handler's change. It is a call unless the timeout is zero. */
+    void deliver(GeneratedRef to, Object message, long timeoutMillis) {
         StoredMessage stored;
         try {
             stored = activation.encode(message, to.actorType());
@@ -101,7 +110,11 @@ final class OutboxSender {
                     Descriptions.name(message) + " can't be delivered to " + to + ": " + e.getMessage(), e);
         }
         var destination = destinationOf(to);
-        var delivery = new PendingDelivery(outbox.add(sequenceOf(destination, to), stored));
+        var delivery = new PendingDelivery(
+                outbox.add(sequenceOf(destination, to), timeoutMillis == 0 ? stored : stored.asCall()));
+        if (timeoutMillis > 0) {
+            calls().add(delivery.entry, stored, timeoutMillis);
+        }
         var content = receivers.observe(destination.receiver, message);
         delivery.content = content;
         long now = activation.nanoTime();
@@ -178,7 +191,7 @@ final class OutboxSender {
             var content = contentOf(destination, delivery);
             var handover = activation.system.attemptsInFlight();
             var inherited = handover.isEmpty() ? null : handover.take(handoverKey(delivery));
-            if (inherited == null) {
+            if (inherited == null || isWithdrawn(delivery)) {
                 attempt.withContent(content, activation).send();
             } else {
                 var unused = inherited.thenAccept(attempt::end);
@@ -206,7 +219,7 @@ final class OutboxSender {
         activation.host.runInTurn(attempt);
     }
 
-    void attemptEnded(DeliveryAttempt attempt, Result result) {
+    void attemptEnded(DeliveryAttempt attempt, Result outcome) {
         if (!activation.isCurrent()) {
             endActivation.run();
             return;
@@ -217,6 +230,7 @@ final class OutboxSender {
         if (isLatest) {
             delivery.lastAttempt = null;
         }
+        var result = delivery.entry.message().isCall() ? calls().attemptEnded(attempt, outcome) : outcome;
         var reply = result.reply();
         if (delivery.reply != null) {
             return; // an earlier attempt has brought the reply
@@ -239,7 +253,8 @@ final class OutboxSender {
     void advance(Destination destination) {
         for (var head = destination.channel.head(); head != null; head = destination.channel.head()) {
             var failure = head.finalFailure;
-            if (head.isHandled) {
+            // A call has a result in any case, so it is never kept as a dead letter.
+            if (head.isHandled || failure != null && head.entry.message().isCall()) {
                 outbox.confirm(head.entry);
                 removeHead(destination, head, !destination.channel.isPipelined());
             } else if (failure != null) {
@@ -300,6 +315,38 @@ final class OutboxSender {
     /** Re-evaluates backpressure after a reply has been handled. */
     void replyEnded() {
         throttle.update();
+    }
+
+    // ---- calls
+
+    private CallSender calls() {
+        if (calls == null) {
+            calls = new CallSender(activation, this::withdraw);
+        }
+        return calls;
+    }
+
+    /** Returns the tag for an attempt, or null unless the delivery is a call. */
+    @Nullable
+    RequestTag tagOf(PendingDelivery delivery) {
+        return delivery.entry.message().isCall() ? calls().tagOf(delivery.entry) : null;
+    }
+
+    boolean isWithdrawn(PendingDelivery delivery) {
+        return RequestTag.WITHDRAWAL.equals(tagOf(delivery));
+    }
+
+    /** Sends the withdrawal of a call at once, if the call's attempt or backoff is holding up a channel. */
+    private void withdraw(String id) {
+        for (var destination : destinations.values()) {
+            var head = destination.channel.head();
+            if (head != null
+                    && head.entry.message().isCall()
+                    && head.entry.id().equals(id)
+                    && (head.lastAttempt != null || destination.retry != null && destination.retry.isSet())) {
+                retries.resumeAfterDeadLetter(destination);
+            }
+        }
     }
 
     // ---- housekeeping

@@ -6,6 +6,7 @@ import dev.casty.runtime.ask.DeliveredMessage;
 import dev.casty.runtime.durable.parts.DeliverySequence;
 import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.DeliveryPosition;
+import dev.casty.runtime.host.RequestTag;
 import dev.casty.runtime.retry.AttemptHistory;
 import org.jspecify.annotations.Nullable;
 
@@ -60,7 +61,14 @@ final class SequenceCloser {
                             DeliveryPosition.closing(sequence.id(), activation.generation),
                             activation.system.events(),
                             (message, reply, failure) -> activation.runInTurn(() -> answered(receiver, failure)))
+                    .withTag(isCarriedByCall() ? RequestTag.WITHDRAWAL : null)
                     .transmit();
+        }
+
+        /** A node that predates deliveries would handle an untagged carrier as a message. */
+        private boolean isCarriedByCall() {
+            var last = sequence.lastConfirmed();
+            return last != null && last.message().isCall();
         }
 
         private @Nullable Object carrier() {

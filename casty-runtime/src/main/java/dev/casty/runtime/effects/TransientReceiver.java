@@ -1,6 +1,8 @@
 package dev.casty.runtime.effects;
 
 import dev.casty.runtime.ask.DeliveredMessage;
+import dev.casty.runtime.host.RequestStatus;
+import dev.casty.runtime.host.RequestTag;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +21,8 @@ public final class TransientReceiver {
      */
     private static final int MAX_REJECTIONS = 3;
 
+    private static final RequestStatus NO_REPLY = new RequestStatus(RequestStatus.Kind.NO_REPLY, "");
+
     private final SequencedMap<Long, Position> positions = new LinkedHashMap<>(4, 0.75f, true);
 
     private static final class Position {
@@ -33,6 +37,10 @@ public final class TransientReceiver {
 
     /** Whether the delivery should be handled. If not, it has been answered. */
     public boolean accepts(DeliveredMessage delivered) {
+        if (RequestTag.INQUIRY.equals(delivered.tag())) {
+            delivered.complete(NO_REPLY);
+            return false;
+        }
         var position = positions.computeIfAbsent(delivered.sequence(), any -> new Position());
         if (positions.size() > MAX_SEQUENCES) {
             positions.pollFirstEntry();
@@ -57,6 +65,10 @@ public final class TransientReceiver {
         position.rejections = 0;
         position.latest = delivered;
         position.owesReply = false;
+        if (RequestTag.WITHDRAWAL.equals(delivered.tag())) {
+            delivered.complete(NO_REPLY);
+            return false;
+        }
         return true;
     }
 

@@ -7,6 +7,8 @@
  * ActorEffects           one activation's entry point
  *   OutboxSender         sends the outbox through a DeliveryChannel per receiver
  *   DurableReceiver      deduplicates incoming deliveries
+ *   CallSender           takes each call to exactly one result
+ *   RequestReceiver      handles once requests and calls at most once, and repeats their replies
  *   StashedEffects       offers stashed deliveries and replies to their handlers again
  *   ReminderRunner       fires reminders, which ReminderSchedule sets
  * TransientReceiver      keeps deliveries to a non-durable actor in order

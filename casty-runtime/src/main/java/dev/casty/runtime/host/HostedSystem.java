@@ -97,6 +97,10 @@ public interface HostedSystem extends ActorSystem {
     /** Like {@link #receivedAsk}, for one attempt of a reliable delivery. */
     PendingAsk receivedDelivery(Object message, ActorEndpoint asked, RemoteCaller sender, DeliveryPosition number);
 
+    /** Creates the mailbox element for a {@code once} request from another node, or for a call if it has a position. */
+    PendingAsk receivedRequest(
+            Object message, ActorEndpoint asked, RemoteCaller asker, RequestTag tag, @Nullable DeliveryPosition number);
+
     /**
      * Runs a batch of deliveries, and defers the wake-ups that they cause until the batch ends. The deliveries must
      * therefore not block on anything that has yet to happen.

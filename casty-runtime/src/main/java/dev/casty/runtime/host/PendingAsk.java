@@ -18,6 +18,11 @@ public interface PendingAsk extends ReplyTo<Object> {
         return null;
     }
 
+    /** Returns the tag of a {@code once} request or a call, or null. */
+    default @Nullable RequestTag tag() {
+        return null;
+    }
+
     /** Returns the headers, such as the trace context, that accompany the message to another node. */
     default Map<String, String> headers() {
         return Map.of();

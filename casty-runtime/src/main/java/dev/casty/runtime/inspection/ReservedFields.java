@@ -23,7 +23,7 @@ public final class ReservedFields {
     public static final String INBOX = "@inbox";
 
     /** The outbox, the deduplication table, the stashed deliveries and the tombstone. */
-    public static final Set<String> KEYS = Set.of("@deliveries", "@arrivals", INBOX, TOMBSTONE);
+    public static final Set<String> KEYS = Set.of("@deliveries", "@arrivals", INBOX, TOMBSTONE, "@requests", "@calls");
 
     private static final String VERSION = "@version";
 
@@ -45,6 +45,9 @@ public final class ReservedFields {
     public static byte[] withPrefix(byte[] exported) {
         var snapshot = withVersionMarker(exported);
         var parts = StateParts.read(List.of(new Entry(Entry.Kind.SNAPSHOT, snapshot)));
+        if (parts.hasRequests() || parts.hasCalls()) {
+            snapshot = FormatGuard.addForCalls(snapshot);
+        }
         if (parts.needsFormatGuard()) {
             return FormatGuard.addTo(WakeTime.put(parts.wakeMillis(), snapshot));
         }

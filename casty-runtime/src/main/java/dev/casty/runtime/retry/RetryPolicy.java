@@ -58,6 +58,11 @@ public record RetryPolicy(
         return number < 0 ? this : with(type.standsFor().retry(number));
     }
 
+    /** Returns this policy with its backoff, but without a limit of attempts or time. */
+    public RetryPolicy withoutLimits() {
+        return new RetryPolicy(UNLIMITED, initialBackoffNanos, maxBackoffNanos, multiplier, FOREVER, abortOn);
+    }
+
     RetryPolicy with(RetrySettings settings) {
         long max = settings.maxBackoff().map(RetryPolicy::nanos).orElse(maxBackoffNanos);
         long initial = settings.initialBackoff().map(RetryPolicy::nanos).orElse(Math.min(initialBackoffNanos, max));

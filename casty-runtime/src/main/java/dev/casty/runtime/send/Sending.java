@@ -5,6 +5,7 @@ import dev.casty.MailboxFullException;
 import dev.casty.runtime.ask.Ask;
 import dev.casty.runtime.ask.BlockingAsk;
 import dev.casty.runtime.ask.FutureAsk;
+import dev.casty.runtime.ask.RetryingRequest;
 import dev.casty.runtime.dispatch.TaskRunner;
 import dev.casty.runtime.durable.EffectHolder;
 import dev.casty.runtime.host.ActorEndpoint;
@@ -12,6 +13,7 @@ import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.telemetry.ListenerEpoch;
 import dev.casty.runtime.telemetry.ObservedMessage;
+import dev.casty.spi.OnceKey;
 import dev.casty.telemetry.MessageInfo;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -72,6 +74,9 @@ public final class Sending {
     public static @Nullable Object ask(
             SenderSystem system, ActorEndpoint asked, Object message, @Nullable Duration timeout) {
         var limit = resolveTimeout(system, timeout);
+        if (message instanceof OnceKey.Keyed once) {
+            return ask(system, new RetryingRequest(system, asked, once, limit), once.message(), limit);
+        }
         var observed = observe(system, MessageInfo.Kind.ASK, asked, message);
         if (observed == null) {
             return await(new BlockingAsk(message, asked, system, limit), asked);
@@ -99,6 +104,9 @@ public final class Sending {
     public static <T extends @Nullable Object> CompletableFuture<T> askAsync(
             SenderSystem system, ActorEndpoint asked, Object message, @Nullable Duration timeout) {
         var limit = resolveTimeout(system, timeout);
+        if (message instanceof OnceKey.Keyed once) {
+            return askAsync(system, new RetryingRequest(system, asked, once, limit), once.message(), limit);
+        }
         var observed = observe(system, MessageInfo.Kind.ASK, asked, message);
         var ask = new FutureAsk(observed == null ? message : observed, asked, system);
         ask.timeOutAfter(limit, system.scheduler());

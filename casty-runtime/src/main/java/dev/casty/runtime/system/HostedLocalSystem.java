@@ -7,6 +7,7 @@ import dev.casty.SystemEvent;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.ask.DeliveredMessage;
 import dev.casty.runtime.ask.ReceivedAsk;
+import dev.casty.runtime.ask.RequestAttempt;
 import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.PathTarget;
 import dev.casty.runtime.dispatch.WakeUpBatch;
@@ -20,6 +21,7 @@ import dev.casty.runtime.host.PendingAsk;
 import dev.casty.runtime.host.PermanentFailure;
 import dev.casty.runtime.host.Platform;
 import dev.casty.runtime.host.RemoteCaller;
+import dev.casty.runtime.host.RequestTag;
 import dev.casty.runtime.host.SystemConfig;
 import dev.casty.runtime.host.SystemHost;
 import dev.casty.runtime.host.WakeUpPoller;
@@ -120,7 +122,19 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
     }
 
     @Override
-    public PendingAsk receivedDelivery(
+    public PendingAsk receivedRequest(
+            Object message,
+            ActorEndpoint asked,
+            RemoteCaller asker,
+            RequestTag tag,
+            @Nullable DeliveryPosition number) {
+        return number == null
+                ? RequestAttempt.received(message, asked, tag, environment.eventBus(), asker)
+                : receivedDelivery(message, asked, asker, number).withTag(tag);
+    }
+
+    @Override
+    public DeliveredMessage receivedDelivery(
             Object message, ActorEndpoint asked, RemoteCaller sender, DeliveryPosition number) {
         return new DeliveredMessage(
                 message,

@@ -10,6 +10,7 @@ import dev.casty.runtime.ask.Ask;
 import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.Environment;
 import dev.casty.runtime.cell.PathTarget;
+import dev.casty.runtime.host.StoredReplyTo;
 import dev.casty.runtime.spec.TypeIndex;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Addresses;
@@ -125,6 +126,8 @@ final class LocalAddresses implements Addresses {
         var ref = GeneratedRef.behind(recipient);
         if (ref != null) {
             packAnyActor(out, ref);
+        } else if (recipient instanceof StoredReplyTo request) {
+            request.write(out);
         } else if (recipient instanceof Ask ask) {
             out.packLong(askers.idOf(ask, environment.random()));
         } else {
@@ -138,6 +141,9 @@ final class LocalAddresses implements Addresses {
 
     @Override
     public Recipient<?> unpackRecipient(Unpacker in, Protocol protocol) {
+        if (in.nextType() == ValueType.MAP) {
+            return StoredReplyTo.read(in);
+        }
         if (in.nextType() == ValueType.BOOLEAN) {
             in.unpackBoolean();
             return deadLetterReplyTo();

@@ -20,7 +20,7 @@ public sealed interface Effect {
     /** The handler called {@code ask} or {@code askAsync} on the actor with the path {@code to}. */
     record Asked(String to, Object message) implements Effect {}
 
-    /** The handler sent a message with reliable delivery, through {@code ctx.deliverTo}. */
+    /** The handler sent a message with reliable delivery, through {@code ctx.deliverTo} or {@code ctx.call}. */
     record Delivered(String to, Object message) implements Effect {}
 
     /** The handler set a one-shot timer with {@code ctx.schedule}, and the timer hasn't been canceled. */

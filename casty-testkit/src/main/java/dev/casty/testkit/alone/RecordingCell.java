@@ -99,6 +99,11 @@ final class RecordingCell implements ActorCell {
     }
 
     @Override
+    public void call(ActorRef receiver, Object message, Duration timeout) {
+        log.add(new Effect.Delivered(receiver.path(), message));
+    }
+
+    @Override
     public Optional<String> deliveryId() {
         return Optional.empty();
     }

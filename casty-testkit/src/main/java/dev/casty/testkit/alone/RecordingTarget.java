@@ -1,6 +1,7 @@
 package dev.casty.testkit.alone;
 
 import dev.casty.ActorSystem;
+import dev.casty.spi.OnceKey;
 import dev.casty.spi.Target;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -16,14 +17,14 @@ record RecordingTarget(EffectLog log, String path, Supplier<ActorSystem> owner) 
 
     @Override
     public @Nullable Object ask(Object message, @Nullable Duration timeout) {
-        return log.ask(path, message);
+        return log.ask(path, message instanceof OnceKey.Keyed once ? once.message() : message);
     }
 
     @Override
     @SuppressWarnings({"unchecked", "NullAway"}) // the test's stub determines the reply
     public <T extends @Nullable Object> CompletableFuture<T> askAsync(Object message, @Nullable Duration timeout) {
         try {
-            return CompletableFuture.completedFuture((T) log.ask(path, message));
+            return CompletableFuture.completedFuture((T) ask(message, timeout));
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }

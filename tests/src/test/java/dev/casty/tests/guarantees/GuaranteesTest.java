@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.tests.guarantees.execution.Runner;
+import dev.casty.tests.guarantees.program.Feature;
 import dev.casty.tests.guarantees.program.Storage;
 import dev.casty.tests.guarantees.trace.Observation.Attempt;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -28,7 +30,7 @@ class GuaranteesTest {
     @ParameterizedTest
     @EnumSource
     void generatedProgramsKeepTheGuarantees(Storage storage) {
-        Seeds.forEach(Depth.scaled(storage == Storage.FILE ? 200 : 50), seed -> check(storage, seed));
+        Seeds.forEach(Depth.scaled(storage == Storage.FILE ? 200 : 50), seed -> check(checker, storage, seed));
     }
 
     @ParameterizedTest(name = "{2}")
@@ -42,10 +44,12 @@ class GuaranteesTest {
         "REPLICAS, 2599, two replicas of an empty shard without an owner leave one after the other"
     })
     void rareProgramsThatOnceFailedKeepTheGuarantees(Storage storage, long seed, String scenario) {
-        check(storage, seed);
+        // These seeds were found without calls, which would make them different programs.
+        var features = EnumSet.complementOf(EnumSet.of(Feature.INVOKE, Feature.ONCE));
+        check(new Checker(new Selection(features, Selection.ALL.faults(), Selection.ALL.kinds())), storage, seed);
     }
 
-    private void check(Storage storage, long seed) {
+    private static void check(Checker checker, Storage storage, long seed) {
         var program = checker.generate(storage, seed);
         var violations = checker.check(program);
         if (!violations.isEmpty()) {

@@ -8,12 +8,14 @@ import dev.casty.journal.tool.value.MessagePackFormatter;
 import dev.casty.journal.tool.value.PrintLimits;
 import dev.casty.runtime.inspection.ReservedFields;
 import dev.casty.runtime.inspection.StoredDeliveries;
+import dev.casty.runtime.inspection.StoredRequests;
 import dev.casty.runtime.inspection.StoredState;
 import dev.casty.runtime.signature.Signatures;
 import dev.casty.runtime.tracked.RawEdits;
 import io.netty.buffer.Unpooled;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -105,6 +107,7 @@ public final class ActorState {
         fields.remove(StoredDeliveries.KEY);
         fields.remove(ReservedFields.INBOX);
         fields.remove(ReservedFields.TOMBSTONE);
+        fields.keySet().removeAll(StoredRequests.KEYS);
         out.println(
                 state.isTombstone() ? "deleted; this is its tombstone" : fields.isEmpty() ? "no fields" : "fields:");
         fields.forEach((name, base) -> {
@@ -116,6 +119,15 @@ public final class ActorState {
         reminders.print(out, limits);
         PendingDeliveries.print(deliveries(), out, limits);
         PendingDeliveries.printStashed(state, out, limits);
+        print("open calls:", StoredRequests.calls(state), out);
+        print("remembered requests:", StoredRequests.requests(state), out);
+    }
+
+    private static void print(String title, List<String> lines, PrintStream out) {
+        if (!lines.isEmpty()) {
+            out.println(title);
+            lines.forEach(each -> out.println("  " + Text.printable(each)));
+        }
     }
 
     private static void print(byte[] base, byte[] edits, PrintStream out, PrintLimits limits) {

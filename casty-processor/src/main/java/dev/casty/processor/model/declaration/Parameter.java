@@ -20,6 +20,8 @@ public record Parameter(String name, TypeName type, Role role, MessageKind kind,
         FOREIGN_CONTEXT,
         /** A handler's {@code ReplyTo<R>}. */
         REPLY_TO,
+        /** The {@code Result<R>} of an {@code @OnResult} method. */
+        RESULT,
         /** A hook's {@code Throwable}. */
         CAUSE,
         /** The {@code Object} of a {@code @PreRestart} hook. */

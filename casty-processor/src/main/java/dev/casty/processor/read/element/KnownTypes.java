@@ -12,6 +12,8 @@ public final class KnownTypes {
     static final ClassName PREFIX = annotation("Prefix");
     public static final ClassName ON = annotation("On");
     public static final ClassName RETRY = annotation("Retry");
+    public static final ClassName ON_RESULT = annotation("OnResult");
+    public static final ClassName REQUEST_RETENTION = annotation("RequestRetention");
     public static final ClassName SUPERVISED = annotation("Supervised");
     public static final ClassName DURABLE = annotation("Durable");
     static final ClassName STABLE_NAME = annotation("StableName");
@@ -29,6 +31,7 @@ public final class KnownTypes {
     public static final ClassName RECIPIENT = ClassName.get("dev.casty", "Recipient");
     public static final ClassName REPLY_TO = ClassName.get("dev.casty", "ReplyTo");
     public static final ClassName REQUEST = ClassName.get("dev.casty", "Request");
+    public static final ClassName RESULT = ClassName.get("dev.casty", "Result");
     public static final ClassName UNION_REF = ClassName.get("dev.casty", "UnionRef");
 
     public static final ClassName CODEC = ClassName.get("dev.casty.codec", "Codec");

@@ -112,6 +112,8 @@ public final class StateTracker<A> {
                         EntryWriter.OUTBOX,
                         EntryWriter.MARKS,
                         EntryWriter.STASH,
+                        EntryWriter.REQUESTS,
+                        EntryWriter.CALLS,
                         EntryWriter.TOMBSTONE -> parts().load(key, in);
                 default -> {
                     checkType(writer);

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@value #OUTBOX}: the outbox, and {@value #MARKS}: the deduplication table
  *   <li>{@value #STASH}: the stashed deliveries, and {@value #TOMBSTONE}: the tombstone; both need the
  *       {@link FormatGuard}
+ *   <li>{@value #REQUESTS}: the stored replies, and {@value #CALLS}: the open calls; both need a second marker
  *   <li>{@value #ACTIVATION_RECORD}: the spec from which the actor is reactivated
  * </ul>
  *
@@ -41,9 +42,12 @@ public final class EntryWriter {
     public static final String MARKS = "@arrivals";
     public static final String STASH = "@inbox";
     public static final String TOMBSTONE = "@tombstone";
+    public static final String REQUESTS = "@requests";
+    public static final String CALLS = "@calls";
 
     /** The keys of the state's parts, in the order in which an entry contains them. */
-    public static final List<Key> PART_KEYS = Stream.of(ACTIVATION_RECORD, REMINDERS, OUTBOX, MARKS, STASH, TOMBSTONE)
+    public static final List<Key> PART_KEYS = Stream.of(
+                    ACTIVATION_RECORD, REMINDERS, OUTBOX, MARKS, STASH, TOMBSTONE, REQUESTS, CALLS)
             .map(Key::of)
             .toList();
     /** This part and all later ones require the {@link FormatGuard}. */

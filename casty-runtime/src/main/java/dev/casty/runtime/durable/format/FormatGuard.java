@@ -17,13 +17,17 @@ public final class FormatGuard {
     /** Follows the fields of a versioned state, which versions without migrations would misread. */
     private static final String VERSIONED = "(Casty with state migrations)";
 
-    private static final byte[] BYTES = encode();
+    /** Follows the first marker in an entry with requests or calls, which the versions that know that one would drop. */
+    private static final String CALLS = "(Casty with calls and idempotent requests)";
+
+    private static final byte[] BYTES = encode(NAME);
+    private static final byte[] CALLS_BYTES = encode(CALLS);
 
     private FormatGuard() {}
 
     /** Whether a stored class name is a format marker rather than the name of an actor class. */
     public static boolean isMarker(String type) {
-        return type.equals(WakeTime.AUTHOR) || type.equals(NAME) || type.equals(VERSIONED);
+        return type.equals(WakeTime.AUTHOR) || type.equals(NAME) || type.equals(VERSIONED) || type.equals(CALLS);
     }
 
     /** Whether an entry has the marker, which follows its wake time. */
@@ -41,6 +45,18 @@ public final class FormatGuard {
                 .array();
     }
 
+    /** Returns a snapshot without a prefix, with the marker for requests and calls before it. */
+    public static byte[] addForCalls(byte[] snapshot) {
+        return ByteBuffer.allocate(CALLS_BYTES.length + snapshot.length)
+                .put(CALLS_BYTES)
+                .put(snapshot)
+                .array();
+    }
+
+    static void writeForCalls(Packer out) {
+        out.buffer().writeBytes(CALLS_BYTES);
+    }
+
     static void write(Packer out) {
         out.buffer().writeBytes(BYTES);
     }
@@ -55,11 +71,11 @@ public final class FormatGuard {
     }
 
     /** The marker is a map of its own. */
-    private static byte[] encode() {
+    private static byte[] encode(String name) {
         var out = new Packer(Unpooled.buffer());
         out.packMapHeader(1);
         out.packString(EntryWriter.TYPE);
-        out.packString(NAME);
+        out.packString(name);
         return ByteBufUtil.getBytes(out.buffer());
     }
 }

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 public // never compared
 record PartChanges(byte[] @Nullable [] values, long wakeMillis, boolean needsEntry) {
     private static final byte[] NEVER = WakeTime.put(WakeTime.NEVER, new byte[0]);
+    private static final int REQUESTS = EntryWriter.partIndex(EntryWriter.REQUESTS);
+    private static final int CALLS = EntryWriter.partIndex(EntryWriter.CALLS);
 
     /** Returns the number of changed parts. */
     public int count() {
@@ -45,6 +47,9 @@ record PartChanges(byte[] @Nullable [] values, long wakeMillis, boolean needsEnt
         for (int part = EntryWriter.FIRST_GUARDED_PART; part < values.length; part++) {
             if (values[part] != null) {
                 FormatGuard.write(out);
+                if (values[REQUESTS] != null || values[CALLS] != null) {
+                    FormatGuard.writeForCalls(out);
+                }
                 return;
             }
         }

@@ -25,6 +25,8 @@ public final class StateParts {
     private static final int MARKS = EntryWriter.partIndex(EntryWriter.MARKS);
     private static final int STASH = EntryWriter.partIndex(EntryWriter.STASH);
     private static final int TOMBSTONE = EntryWriter.partIndex(EntryWriter.TOMBSTONE);
+    private static final int REQUESTS = EntryWriter.partIndex(EntryWriter.REQUESTS);
+    private static final int CALLS = EntryWriter.partIndex(EntryWriter.CALLS);
 
     private final @Nullable StatePart[] all = new StatePart[EntryWriter.PART_KEYS.size()];
 
@@ -82,6 +84,27 @@ public final class StateParts {
         return (DurableStash) part(STASH, DurableStash::new);
     }
 
+    public RequestTable requests() {
+        return (RequestTable) part(REQUESTS, RequestTable::new);
+    }
+
+    public CallTable calls() {
+        return (CallTable) part(CALLS, CallTable::new);
+    }
+
+    public boolean hasRequests() {
+        return all[REQUESTS] != null;
+    }
+
+    public boolean hasCalls() {
+        return all[CALLS] != null;
+    }
+
+    /** Whether the result of a call has yet to be handled. */
+    public boolean hasOpenCalls() {
+        return hasCalls() && !calls().isEmpty();
+    }
+
     private Tombstone tombstone() {
         return (Tombstone) part(TOMBSTONE, Tombstone::new);
     }
@@ -104,12 +127,12 @@ public final class StateParts {
 
     /** Whether the state has any part other than an activation record or a tombstone. */
     public boolean hasEffects() {
-        return hasReminders() || hasOutbox() || hasMarks() || hasStash();
+        return hasReminders() || hasOutbox() || hasMarks() || hasStash() || hasRequests() || hasCalls();
     }
 
     /** Whether a reminder is set or a delivery is pending. */
     public boolean hasPendingWork() {
-        return hasPendingReminder() || hasOutbox() && outbox().pending() > 0;
+        return hasPendingReminder() || hasOpenCalls() || hasOutbox() && outbox().pending() > 0;
     }
 
     public boolean hasPendingReminder() {
@@ -122,6 +145,12 @@ public final class StateParts {
         outbox().merge(base.outbox(), theirs.outbox());
         marks().merge(base.marks(), theirs.marks());
         stash().merge(base.stash(), theirs.stash());
+        if (theirs.hasRequests()) {
+            requests().merge(theirs.requests());
+        }
+        if (theirs.hasCalls() || base.hasCalls()) {
+            calls().merge(base.calls(), theirs.calls());
+        }
     }
 
     // ---- deletion
@@ -143,6 +172,9 @@ public final class StateParts {
         all[STASH] = null;
         activationRecord().set(storedSpec);
         outbox().wakeAt(0);
+        if (hasCalls()) {
+            calls().orphanAll();
+        }
         tombstone().delete(permanently, outbox().sequences());
     }
 
@@ -156,8 +188,8 @@ public final class StateParts {
     }
 
     private long tombstoneExpiryMillis() {
-        return isDeleted() && !tombstone().isPermanent() && outbox().sequences().isEmpty()
-                ? marks().emptyAtMillis()
+        return isDeleted() && !tombstone().isPermanent() && outbox().sequences().isEmpty() && !hasOpenCalls()
+                ? Math.max(marks().emptyAtMillis(), hasRequests() ? requests().emptyAtMillis() : 0)
                 : WakeTime.NEVER;
     }
 
@@ -186,6 +218,8 @@ public final class StateParts {
             case EntryWriter.MARKS -> marks();
             case EntryWriter.STASH -> stash();
             case EntryWriter.TOMBSTONE -> tombstone();
+            case EntryWriter.REQUESTS -> requests();
+            case EntryWriter.CALLS -> calls();
             default -> null;
         };
         if (part == null) {

@@ -17,6 +17,18 @@ import io.netty.buffer.Unpooled;
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record StoredMessage(String type, String signature, byte[] bytes) {
+    /** Precedes the type of a call in the outbox, so that older versions can't send it as a plain delivery. */
+    private static final String CALL = "@call:";
+
+    /** Returns this message as the outbox stores a call. */
+    public StoredMessage asCall() {
+        return new StoredMessage(CALL + type, signature, bytes);
+    }
+
+    public boolean isCall() {
+        return type.startsWith(CALL);
+    }
+
     /**
      * Decodes the message as one that actors of the given type accept.
      *
@@ -24,7 +36,7 @@ public record StoredMessage(String type, String signature, byte[] bytes) {
      */
     public Object decode(ActorType<?, ?> receiver, Surroundings surroundings) {
         var codecs = receiver.codecs();
-        int number = MessageCodecs.numberOfStored(receiver, type);
+        int number = MessageCodecs.numberOfStored(receiver, isCall() ? type.substring(CALL.length()) : type);
         if (number < 0) {
             throw new CodecException(receiver.name() + " no longer accepts " + type + " messages");
         }

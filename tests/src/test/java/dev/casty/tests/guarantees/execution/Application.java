@@ -3,12 +3,16 @@ package dev.casty.tests.guarantees.execution;
 import dev.casty.ActorSpec;
 import dev.casty.ActorSystem;
 import dev.casty.Mailbox;
+import dev.casty.RequestConflictException;
 import dev.casty.Supervision;
 import dev.casty.cluster.ClusterScope;
+import dev.casty.tests.guarantees.program.Action;
 import dev.casty.tests.guarantees.program.Command;
 import dev.casty.tests.guarantees.program.Program;
 import dev.casty.tests.guarantees.program.Setup;
 import dev.casty.tests.guarantees.program.Storage;
+import dev.casty.tests.guarantees.trace.Observation.Answered;
+import dev.casty.tests.guarantees.trace.Observation.Identified;
 import dev.casty.tests.guarantees.trace.Observation.Released;
 import dev.casty.tests.guarantees.trace.Observation.Spawned;
 import java.time.Duration;
@@ -16,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /** The code that a user would write around the actors: it spawns them and sends them requests. */
@@ -51,6 +56,27 @@ final class Application {
                 .thenAccept(attempt -> recorder.add(new Released(recorder.now(), attempt)));
     }
 
+    /** Creates a request with an id, and returns the task that sends it through another node each time. */
+    Runnable once(Action.AskOnce ask) {
+        var name = ask.actor();
+        int request = recorder.create(0, "application", name, new Command.Deliver(name, ask.commands()));
+        recorder.add(new Identified(recorder.now(), request));
+        var next = new AtomicInteger(ask.node());
+        return () -> {
+            var node = node(next.getAndIncrement());
+            var workers = new TreeMap<String, WorkerRef>();
+            spawnReceivers(node, ask.commands(), workers);
+            var message = new Worker.Request(request, new Peers(workers, gateway(node)));
+            var once = worker(node, name).once("request " + request);
+            var unused = submit(node, name, () -> once.askAsync(message, ASK_TIMEOUT))
+                    .whenComplete((attempt, failure) -> {
+                        if (failure == null || failure.getCause() instanceof RequestConflictException) {
+                            recorder.add(new Answered(recorder.now(), request, failure == null ? attempt : 0));
+                        }
+                    });
+        };
+    }
+
     /** Starts an ask without blocking the main thread, which must stay free to end the fault that fills a mailbox. */
     <T> CompletableFuture<T> submit(ActorSystem node, String name, Supplier<CompletableFuture<T>> ask) {
         var start = new CompletableFuture<Void>();
@@ -72,6 +98,9 @@ final class Application {
         for (var command : commands) {
             if (command instanceof Command.Deliver deliver) {
                 workers.computeIfAbsent(deliver.receiver(), name -> worker(node, name));
+            }
+            if (command instanceof Command.Invoke invoke) {
+                workers.computeIfAbsent(invoke.receiver(), name -> worker(node, name));
             }
             if (command instanceof Command.WithBody outer) {
                 spawnReceivers(node, outer.body(), workers);

@@ -72,6 +72,7 @@ final class Interpreter {
             case Command.Change change -> worker.changes.add(begin.id());
             case Command.Deliver deliver ->
                 deliver(deliver, deliver.receiver(), peers.workers().get(deliver.receiver()));
+            case Command.Invoke invoke -> invoke(invoke);
             case Command.Spawn spawn -> deliver(spawn, worker.name + "/" + Program.CHILD, worker.child(ctx));
             case Command.Call call -> call(call);
             case Command.Remind remind -> remind(remind);
@@ -98,6 +99,18 @@ final class Interpreter {
 
     private void deliver(Command.WithBody command, String name, WorkerRef receiver) {
         ctx.deliverTo(receiver).send(new Worker.Delivery(create(name, command), peers));
+    }
+
+    private void invoke(Command.Invoke invoke) {
+        int id = create(invoke.receiver(), invoke);
+        var receiver = peers.workers().get(invoke.receiver());
+        var timeout = Duration.ofMillis(invoke.millis());
+        worker.openCalls.add(id);
+        if (invoke.isDeferred()) {
+            ctx.call(receiver, new Worker.DeferredInvocation(id, peers), timeout);
+        } else {
+            ctx.call(receiver, new Worker.Invocation(id, peers), timeout);
+        }
     }
 
     private void call(Command.Call call) {

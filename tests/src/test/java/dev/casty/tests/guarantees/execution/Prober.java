@@ -7,6 +7,7 @@ import dev.casty.tests.guarantees.program.Command;
 import dev.casty.tests.guarantees.program.Program;
 import dev.casty.tests.guarantees.trace.Observation.Effect;
 import dev.casty.tests.guarantees.trace.Observation.Inspected;
+import dev.casty.tests.guarantees.trace.Observation.OpenCalls;
 import dev.casty.tests.guarantees.trace.Observation.Parked;
 import dev.casty.tests.guarantees.trace.Observation.Snapshot;
 import dev.casty.tests.guarantees.trace.Observation.Spawned;
@@ -56,6 +57,7 @@ final class Prober {
             var state = ask(name, () -> actor.askAsync(new Worker.Read(), Application.ASK_TIMEOUT));
             boolean current = !name.equals(Program.topLevel(name)) || state.version() == deployment.version();
             recorder.add(new Snapshot(state.at(), name, state.head(), state.changes(), current));
+            recorder.add(new OpenCalls(state.at(), name, state.openCalls()));
             inspect(name, actor);
         });
     }

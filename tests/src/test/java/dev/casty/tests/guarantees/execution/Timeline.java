@@ -20,6 +20,9 @@ final class Timeline {
     private final World world;
     private final List<Active> active = new ArrayList<>();
 
+    /** The tasks that send the {@code once} requests again. */
+    private final List<Runnable> repetitions = new ArrayList<>();
+
     Timeline(Deployment deployment, Application application, World world) {
         this.deployment = deployment;
         this.application = application;
@@ -32,6 +35,7 @@ final class Timeline {
         while (!active.isEmpty()) {
             endNextFault();
         }
+        repetitions.forEach(Runnable::run);
     }
 
     private void perform(Action action) {
@@ -39,6 +43,10 @@ final class Timeline {
             case Action.Ask ask -> {
                 var node = application.node(ask.node());
                 var unused = application.ask(node, ask.actor(), application.worker(node, ask.actor()), ask.commands());
+            }
+            case Action.AskOnce ask -> {
+                repetitions.add(application.once(ask));
+                repetitions.forEach(Runnable::run);
             }
             case Action.Query query -> application.query(application.node(query.node()));
             case Action.Wait wait -> advanceTo(now() + wait.millis());

@@ -1,22 +1,30 @@
 package dev.casty.tests.guarantees.execution;
 
 import dev.casty.Behavior;
+import dev.casty.ReplyTo;
+import dev.casty.Result;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
+import dev.casty.annotation.OnResult;
 import dev.casty.annotation.OnStart;
 import dev.casty.annotation.Provided;
+import dev.casty.annotation.RequestRetention;
 import dev.casty.tests.guarantees.program.Command;
 import dev.casty.tests.guarantees.program.Program;
 import dev.casty.tests.guarantees.trace.Moment;
+import dev.casty.tests.guarantees.trace.Observation;
 import dev.casty.tests.guarantees.trace.Observation.Spawned;
 import dev.casty.tests.guarantees.trace.Observation.Started;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** The durable actor of all programs. It passes the commands of each message to an {@link Interpreter}. */
 @Actor
 @Durable
+@RequestRetention(time = "90m") // more than two opposite clock jumps
 final class Worker {
     record Request(int effect, Peers peers) {}
 
@@ -29,11 +37,15 @@ final class Worker {
     /** A repeating reminder that was set by the start hook. */
     record Tick(int effect) implements Tracked {}
 
+    record Invocation(int effect, Peers peers) {}
+
+    record DeferredInvocation(int effect, Peers peers) {}
+
     record Read() {}
 
     record FindChild() {}
 
-    record State(Moment at, int head, List<Integer> changes, int version) {}
+    record State(Moment at, int head, List<Integer> changes, int version, List<Integer> openCalls) {}
 
     final String name;
     private final int version;
@@ -46,6 +58,12 @@ final class Worker {
     boolean hasUnstashed;
     boolean isDeaf;
     boolean hasChild;
+
+    /** The calls that wait for their results. */
+    List<Integer> openCalls = new ArrayList<>();
+
+    /** The deferred replies, by the attempt that handled the call. */
+    Map<Integer, ReplyTo<Integer>> owed = new LinkedHashMap<>();
 
     Worker(String name, int version, @Provided World world) {
         this.name = name;
@@ -73,7 +91,41 @@ final class Worker {
     /** Replies with the id of the attempt. */
     @On
     int request(Request request, WorkerContext ctx) {
+        owed.forEach((attempt, replyTo) -> replyTo.send(attempt));
+        owed.clear();
         return new Interpreter(this, ctx, world, request.effect(), request.peers()).run();
+    }
+
+    @On
+    int invocation(Invocation call, WorkerContext ctx) {
+        return new Interpreter(this, ctx, world, call.effect(), call.peers()).run();
+    }
+
+    @On
+    void deferredInvocation(DeferredInvocation call, ReplyTo<Integer> replyTo, WorkerContext ctx) {
+        int attempt = new Interpreter(this, ctx, world, call.effect(), call.peers()).run();
+        var body = world.recorder().effect(call.effect()).command().body();
+        boolean isStashed = body.contains(new Command.Stash()) && !hasUnstashed;
+        if (head == attempt && !isStashed) {
+            owed.put(attempt, replyTo);
+        }
+    }
+
+    @OnResult(Worker.class)
+    void invoked(Invocation call, Result<Integer> result) {
+        resolved(call.effect(), result);
+    }
+
+    @OnResult(Worker.class)
+    void invokedDeferred(DeferredInvocation call, Result<Integer> result) {
+        resolved(call.effect(), result);
+    }
+
+    private void resolved(int effect, Result<Integer> result) {
+        int reply = result instanceof Result.Done<Integer> done ? done.reply() : 0;
+        boolean wasOpen = openCalls.remove(Integer.valueOf(effect));
+        var now = world.recorder().now();
+        world.recorder().add(new Observation.Resolved(now, effect, reply, result instanceof Result.Refused, wasOpen));
     }
 
     @On
@@ -98,7 +150,7 @@ final class Worker {
 
     @On
     State read(Read query) {
-        return new State(world.recorder().now(), head, List.copyOf(changes), version);
+        return new State(world.recorder().now(), head, List.copyOf(changes), version, List.copyOf(openCalls));
     }
 
     @On

@@ -3,6 +3,7 @@ package dev.casty.tests.guarantees.oracle;
 import static java.util.stream.Collectors.groupingBy;
 
 import dev.casty.tests.guarantees.program.Command;
+import dev.casty.tests.guarantees.trace.Observation;
 import dev.casty.tests.guarantees.trace.Observation.Attempt;
 import dev.casty.tests.guarantees.trace.Observation.Called;
 import dev.casty.tests.guarantees.trace.Observation.Effect;
@@ -101,6 +102,8 @@ final class Commits {
         for (var each : trace.observations()) {
             switch (each) {
                 case Released output -> release(output.attempt(), each.id(), Kind.COMMITTED_CHANGE_LOST);
+                case Observation.Resolved result -> release(result.reply(), each.id(), Kind.COMMITTED_CHANGE_LOST);
+                case Observation.Answered answer -> release(answer.reply(), each.id(), Kind.COMMITTED_CHANGE_LOST);
                 case Called call -> release(effects.get(call.effect()).origin(), each.id(), Kind.EFFECT_WITHOUT_COMMIT);
                 case Attempt attempt
                 when attempt.effect() != 0 -> {

@@ -91,7 +91,10 @@ final class History {
     /** Returns the committed deliveries and calls, in the order of their creation. */
     List<Effect> promised() {
         return effects.values().stream()
-                .filter(each -> !each.isReminder() && commits.isCommitted(each.origin()) && !isVoidedByImport(each))
+                .filter(each -> !each.isReminder()
+                        && !each.isInvocation()
+                        && commits.isCommitted(each.origin())
+                        && !isVoidedByImport(each))
                 .toList();
     }
 

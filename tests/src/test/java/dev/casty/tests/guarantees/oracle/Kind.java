@@ -35,6 +35,18 @@ public enum Kind {
     HANDLED_AGAIN_BY_SUCCESSOR(3),
     REPLY_HANDLED_TWICE(3),
 
+    /** A {@code once} request was committed twice. */
+    REQUEST_HANDLED_TWICE(3),
+    /** A repeated request got another reply than the first, or was taken for a different message. */
+    REPLY_CHANGED(3),
+    /** A result reached a state that had no such call, or had already handled its result. */
+    UNEXPECTED_RESULT(3),
+    /** A result contradicts what the receiver did. */
+    WRONG_RESULT(2),
+    RESULT_LOST(2),
+
+    /** A call was handled after a later message from the same sender. */
+    CALL_OVERTAKEN(4),
     OUT_OF_ORDER(4),
     /** A delivery overtook one that an earlier incarnation of its sender had made. */
     OUT_OF_ORDER_ACROSS_INCARNATIONS(4),
@@ -91,7 +103,7 @@ public enum Kind {
     OLD_ARGUMENTS_WIN(14),
 
     READ_LEAVES_RECORD(15),
-    /** The journal has a record of an actor an hour after all actors deleted their state. */
+    /** The journal has a record of an actor three hours after all actors deleted their state. */
     RECORD_REMAINS(15);
 
     private final int rule;

@@ -52,6 +52,7 @@ public final class Oracle {
             return violations;
         }
         violations.addAll(Channels.check(history));
+        violations.addAll(Calls.check(history));
         violations.addAll(Retries.check(history));
         violations.addAll(Lifecycle.check(history));
         history.commits()

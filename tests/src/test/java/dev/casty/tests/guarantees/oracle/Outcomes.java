@@ -38,6 +38,7 @@ final class Outcomes {
         if (!open.isEmpty()) {
             return open;
         }
+        open.addAll(Calls.open(history));
         // Only the first open effect of a channel is reported, because it holds up the others.
         for (var channel : history.channels()) {
             channel.stream()

@@ -7,6 +7,9 @@ public sealed interface Action {
     /** Spawns an actor and all actors that the commands mention, and asks it without waiting for the reply. */
     record Ask(int node, String actor, List<Command> commands) implements Action {}
 
+    /** Like {@link Ask}, with an id. It is repeated with each later request of its kind, and when all faults have ended. */
+    record AskOnce(int node, String actor, List<Command> commands) implements Action {}
+
     /** Queries an actor that never changes. */
     record Query(int node) implements Action {}
 

@@ -38,6 +38,14 @@ public sealed interface Command {
         }
     }
 
+    /** Calls a durable top-level actor with a timeout. A deferred reply is given by the receiver's next request. */
+    record Invoke(String receiver, int millis, boolean isDeferred, List<Command> body) implements WithBody {
+        @Override
+        public Invoke with(List<Command> changed) {
+            return new Invoke(receiver, millis, isDeferred, changed);
+        }
+    }
+
     /** Spawns the actor's durable child unless it is running, and delivers a message to it. */
     record Spawn(List<Command> body) implements WithBody {
         @Override

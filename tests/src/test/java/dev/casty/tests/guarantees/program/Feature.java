@@ -26,5 +26,9 @@ public enum Feature {
     /** Queries to an actor that never changes. */
     READ_ONLY,
     /** Restarts of a single node after which the application passes different constructor arguments. */
-    NEW_ARGUMENTS
+    NEW_ARGUMENTS,
+    /** {@code ctx.call} to durable actors. */
+    INVOKE,
+    /** Requests with an id, which the application repeats. */
+    ONCE
 }

@@ -24,6 +24,7 @@ public final class Generator {
         double featureShare = random.nextDouble(0.15, 0.7);
         features = permittedFeatures.stream()
                 .sorted()
+                .filter(each -> !CallGenerator.FEATURES.contains(each))
                 .filter(each -> random.nextDouble() < (isEffect(each) ? 0.7 : featureShare))
                 .toList();
         double faultShare = random.nextInt(5) == 0 ? 0 : random.nextDouble(0.1, 0.6);
@@ -40,7 +41,8 @@ public final class Generator {
         var generator = new Generator(storage, seed, features, faults);
         boolean newArguments = storage == Storage.FILE && generator.features.contains(Feature.NEW_ARGUMENTS);
         var actors = generator.names.stream().map(generator::setup).toList();
-        return new Program(storage, seed, newArguments, actors, generator.actions());
+        return new Program(
+                storage, seed, newArguments, actors, new CallGenerator(seed, features).rewrite(generator.actions()));
     }
 
     private static boolean isEffect(Feature feature) {

@@ -70,6 +70,8 @@ public final class Shrinker {
         return switch (action) {
             case Action.Ask ask ->
                 smallerBodies(ask.commands()).map(each -> new Action.Ask(ask.node(), ask.actor(), each));
+            case Action.AskOnce ask ->
+                smallerBodies(ask.commands()).map(each -> new Action.AskOnce(ask.node(), ask.actor(), each));
             case Action.Inject inject
             when inject.millis() > 1_000 -> Stream.of(new Action.Inject(inject.fault(), inject.target(), 1_000));
             default -> Stream.empty();

@@ -30,6 +30,11 @@ public sealed interface Observation {
             return command instanceof Command.Call;
         }
 
+        /** Whether this is a {@code ctx.call}, which also counts as a delivery. */
+        public boolean isInvocation() {
+            return command instanceof Command.Invoke;
+        }
+
         public boolean isReminder() {
             return command instanceof Command.Remind;
         }
@@ -90,6 +95,23 @@ public sealed interface Observation {
 
     /** A dead letter was reported. The effect is 0 if the report names only the class of the message. */
     record DeadLetter(Moment at, String receiver, int effect) implements Observation {}
+
+    /**
+     * The result handler of a call ran. This does not mean that it was committed.
+     *
+     * @param reply the id of the attempt that the reply names, or 0 unless the call is done
+     * @param wasOpen whether the caller's state listed the call as waiting for its result
+     */
+    record Resolved(Moment at, int effect, int reply, boolean isRefused, boolean wasOpen) implements Observation {}
+
+    /** An actor replied with the calls that are waiting for their results. */
+    record OpenCalls(Moment at, String actor, List<Integer> effects) implements Observation {}
+
+    /** A {@code once} request was answered with the id of an attempt, or with 0 for a conflict. */
+    record Answered(Moment at, int effect, int reply) implements Observation {}
+
+    /** A request was sent with an id. */
+    record Identified(Moment at, int effect) implements Observation {}
 
     /** Supervision stopped an actor. */
     record GaveUp(Moment at, String actor, boolean becauseOfEffect) implements Observation {}
