@@ -31,7 +31,8 @@ final class RefWriter {
             RefWriter::addCodec,
             RefWriter::addType,
             RefWriter::addSendsOfSupertypes,
-            RefWriter::addMessages);
+            RefWriter::addMessages,
+            OnceWriter::emit);
 
     private RefWriter() {}
 

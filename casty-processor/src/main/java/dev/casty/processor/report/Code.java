@@ -88,7 +88,15 @@ public enum Code {
     KEYED_CONSTRUCTORS("0702", "A keyed actor has several constructors"),
     INVALID_KEYED("0703", "A value of @Keyed is invalid"),
     PREFIX_COLLISION("0704", "Two keyed actors have overlapping prefixes"),
-    CHANGED_KEY("0705", "A prefix or key type has changed");
+    CHANGED_KEY("0705", "A prefix or key type has changed"),
+
+    CALLS_NEED_STATE("0721", "An actor that uses calls is not durable"),
+    INVALID_RESULT_HANDLER("0722", "An @OnResult method has an invalid signature"),
+    UNKNOWN_CALL("0723", "An @OnResult method doesn't match a message of an actor"),
+    RESULT_TYPE_DIFFERS("0724", "A result type doesn't match the receiver's reply"),
+    UNENCODABLE_CALL("0725", "A call or its reply is not serializable"),
+    TWO_RESULT_HANDLERS("0726", "A call has two @OnResult methods"),
+    RETENTION_OUT_OF_RANGE("0727", "A value of @RequestRetention is out of range");
 
     private final String number;
     private final String title;

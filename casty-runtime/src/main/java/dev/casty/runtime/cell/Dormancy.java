@@ -2,6 +2,7 @@ package dev.casty.runtime.cell;
 
 import dev.casty.ActorSpec;
 import dev.casty.runtime.ask.DeliveredMessage;
+import dev.casty.runtime.ask.RequestAttempt;
 import dev.casty.runtime.host.Barrier;
 import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.runtime.host.ForwardingAddress;
@@ -45,6 +46,7 @@ final class Dormancy {
                     reviveFor(cell, delivered);
                 }
             }
+            case RequestAttempt attempt when isRepetition(cell, attempt) -> {}
             case Barrier barrier -> barrier.reach();
             case ReceiveTimeout timeout -> HandlerInvoker.handleInternal(cell, timeout);
             case StateMergeRequest versions -> cell.reject(versions);
@@ -62,6 +64,12 @@ final class Dormancy {
     /** Timers, notices and continuations belong to the previous incarnation. */
     private static boolean isMessage(Object element) {
         return !(element instanceof Envelope) || element instanceof PendingAsk || element instanceof ObservedMessage;
+    }
+
+    /** Answers a {@code once} request that the tombstone remembers. */
+    private static boolean isRepetition(Cell cell, RequestAttempt attempt) {
+        var persistence = cell.persistence();
+        return persistence != null && CellEffects.of(cell, persistence).receive(attempt) == null;
     }
 
     private static void reviveFor(Cell cell, Object element) {
@@ -91,6 +99,7 @@ final class Dormancy {
         } else if (cell.hasMessages()
                 || cell.isKeyed() && DeathWatch.isInUse(cell)
                 || !Children.list(cell).isEmpty()
+                || parts != null && parts.isDeleted() && parts.hasOpenCalls()
                 || parts != null && parts.hasOutbox() && parts.outbox().hasUnfinishedWork()) {
             checkLater(cell, BUSY_CHECK_NANOS);
             return;

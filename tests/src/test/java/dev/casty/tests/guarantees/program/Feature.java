@@ -28,5 +28,9 @@ public enum Feature {
     /** Restarts of a single node after which the application passes different constructor arguments. */
     NEW_ARGUMENTS,
     /** Actors that are addressed by their key instead of being spawned. */
-    KEYS
+    KEYS,
+    /** {@code ctx.call} to durable actors. */
+    INVOKE,
+    /** Requests with an id, which the application repeats. */
+    ONCE
 }
