@@ -56,8 +56,11 @@ public final class EventEmitter {
         return new IllegalArgumentException(activation.path + " can't emit " + Descriptions.name(event) + ": " + reason);
     }
 
-    /** Ends the stream after the deleting handler's events. */
+    /** Ends the stream after the deleting handler's events. An actor without events and readers needs no tombstone. */
     void deleted() {
+        if (log.position().number() == 0 && !activation.system.eventWatches().isOpen(activation.path)) {
+            return;
+        }
         log.end(activation.wallMillis(), activation::newId);
         activation.system.eventWatches().end(activation.path);
     }

@@ -152,7 +152,8 @@ void leave() {
         } else if (missing != Step.Missing.NEWER_EVENTS || page == null) {
             var after = missing == Step.Missing.OLDER_EVENTS ? LogPosition.START : mirror == null ? position : mirror.end();
             readsSent++;
-            read = new FeedAsk(new EventRequest.Read(after), emitter, context, this::onRead).send();
+            var request = new EventRequest.Read(after, stoppedNanos > 0);
+ read = new FeedAsk(request, emitter, context, this::onRead).send();
         } else if (wait == null || !wait.message().equals(page.renewal())) {
             cancelWait();
             wait = new FeedAsk(page.renewal(), page.isLocal() ? context.watches() : emitter, context, this::onWait).send();

@@ -20,7 +20,7 @@ public final class EventReads {
      * @param persistence null if the actor is not durable
      */
     public static void answer(Ask ask, String path, @Nullable Persistence persistence, EventWatches watches) {
-        if (!(ask.message() instanceof EventRequest.Read(var after))) {
+        if (!(ask.message() instanceof EventRequest.Read read)) {
             watches.deliver(ask);
         } else if (persistence == null) {
             ask.fail(() -> new UnhandledMessageException(
@@ -31,7 +31,7 @@ public final class EventReads {
         } else {
             var parts = persistence.state().partsIfAny();
             var log = (parts != null && parts.hasEvents() ? parts : new StateParts()).events();
-            persistence.effects().whenDurable(ask.replyEffect(EventPage.of(log.window(), after, watches.open(path))));
+            persistence.effects().whenDurable(ask.replyEffect(EventPage.of(log.window(), read.after(), watches.open(path))));
         }
     }
 }

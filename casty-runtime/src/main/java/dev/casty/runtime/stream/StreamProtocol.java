@@ -58,18 +58,19 @@ public final class StreamProtocol {
     }
 
     private static final class ReadCodec implements Codec<Read> {
-        private static final int LENGTH = 3;
+        private static final int LENGTH = 4;
 
         @Override
         public void write(Packer out, Read read) {
             out.packArrayHeader(LENGTH);
             read.after().write(out);
+ out.packBoolean(read.createsActor());
         }
 
         @Override
         public Read read(Unpacker in) {
             expectArray(LENGTH, in);
-            return new Read(LogPosition.read(in));
+            return new Read(LogPosition.read(in), in.unpackBoolean());
         }
     }
 

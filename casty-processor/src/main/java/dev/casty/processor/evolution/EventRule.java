@@ -1,0 +1,48 @@
+package dev.casty.processor.evolution;
+
+import dev.casty.processor.model.EventModel;
+import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.report.Violation;
+import dev.casty.processor.schema.Fact;
+import dev.casty.processor.schema.SchemaType;
+import dev.casty.processor.schema.Verb;
+import java.util.stream.Stream;
+
+/** Checks that the events that journals keep for readers can still be read. */
+final class EventRule {
+    private final Evolution evolution;
+    private final TypeComparison types;
+
+    EventRule(Evolution evolution, TypeComparison types) {
+        this.evolution = evolution;
+        this.types = types;
+    }
+
+    Stream<Violation> check() {
+        return evolution.recorded().parts(evolution.subject(), Verb.EMITS).stream()
+                .flatMap(this::check);
+    }
+
+    private Stream<Violation> check(Fact known) {
+        var subject = evolution.subject();
+        var label = SchemaType.parse(known.name()).label();
+        var current = evolution.current().part(subject, Verb.EMITS, known.name());
+        if (current.isEmpty()) {
+            return Stream.of(RemovalError.of(
+                    evolution,
+                    known,
+                    evolution.added(subject, subject, Verb.EMITS),
+                    origin(),
+                    evolution.label() + " no longer emits " + label + ", but journals may still have such events"));
+        }
+        var use = evolution.isClustered() ? TypeComparison.Use.SENT : TypeComparison.Use.STORED;
+        current.forEach(now -> types.compare(known, now.type(), label, origin(), use));
+        return Stream.empty();
+    }
+
+    private Origin origin() {
+        return evolution.actor().emits() instanceof EventModel.Emits emits
+                ? emits.type().origin()
+                : evolution.origin();
+    }
+}

@@ -1,0 +1,49 @@
+package dev.casty.tests.guarantees.program;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/** Adds events and their readers to a program. It has its own random numbers, so the rest of the program is unchanged. */
+final class EventGenerator {
+    private final SplittableRandom random;
+
+    private EventGenerator(long seed) {
+        random = new SplittableRandom(seed);
+    }
+
+    /** Selects three seeds in ten, which exclude those of the regression tests. */
+    static Program addTo(Program program) {
+        boolean isSelected = Math.floorMod(program.seed(), 5) == 1 || Math.floorMod(program.seed(), 10) == 2;
+        return isSelected ? program.withActions(new EventGenerator(program.seed()).actions(program)) : program;
+    }
+
+    private List<Action> actions(Program program) {
+        var actions = new ArrayList<Action>();
+        for (var action : program.actions()) {
+            if (action instanceof Action.Ask(int node, var actor, var commands)) {
+                actions.add(new Action.Ask(node, actor, withEvents(commands)));
+                if (random.nextBoolean()) {
+                    actions.add(new Action.Follow(random.nextInt(3), actor));
+                }
+            } else {
+                actions.add(action);
+            }
+        }
+        return List.copyOf(actions);
+    }
+
+    /** Ticks emit nothing, so that no reader can fall behind. */
+    private List<Command> withEvents(List<Command> body) {
+        var commands = new ArrayList<Command>();
+        for (var command : body) {
+            boolean isPlain = command instanceof Command.Remind remind && remind.repeats()
+                    || command instanceof Command.Call call && call.style() == Command.Style.ONE_WAY;
+            commands.add(command instanceof Command.WithBody outer && !isPlain ? outer.with(withEvents(outer.body())) : command);
+        }
+        for (int left = random.nextInt(3); left > 0; left--) {
+            commands.add(random.nextInt(commands.size() + 1), new Command.Emit());
+        }
+        return List.copyOf(commands);
+    }
+}
