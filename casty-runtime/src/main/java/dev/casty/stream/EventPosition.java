@@ -29,7 +29,8 @@ public record EventPosition(String text) {
     public EventPosition {
         if (!FORM.matcher(Objects.requireNonNull(text, "text")).matches()) {
             throw new IllegalArgumentException(
-                    "an event position must be the text of an earlier position, or 0, but was \"" + quoted(text) + "\"");
+                    "an event position must be the text of an earlier position, or 0, but was \"" + quoted(text)
+                            + "\"");
         }
     }
 

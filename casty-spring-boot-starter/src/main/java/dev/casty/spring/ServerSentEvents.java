@@ -36,8 +36,9 @@ public final class ServerSentEvents {
      * @param after where to start if the request has no {@code Last-Event-ID} header
      * @throws ResponseStatusException with the status 400 if that header is not a position
      */
-    public <E> SseEmitter stream(Function<EventPosition, Flow.Publisher<Emitted<E>>> events, EventPosition after, WebRequest request) {
- var publisher = events.apply(resumePosition(request, Objects.requireNonNull(after, "after")));
+    public <E> SseEmitter stream(
+            Function<EventPosition, Flow.Publisher<Emitted<E>>> events, EventPosition after, WebRequest request) {
+        var publisher = events.apply(resumePosition(request, Objects.requireNonNull(after, "after")));
         var connection = new SseConnection(connections::remove);
         connections.add(connection);
         if (isClosed) {
@@ -47,7 +48,7 @@ public final class ServerSentEvents {
     }
 
     private static EventPosition resumePosition(WebRequest request, EventPosition otherwise) {
- var header = request.getHeader("Last-Event-ID");
+        var header = request.getHeader("Last-Event-ID");
         try {
             return header == null || header.isEmpty() ? otherwise : new EventPosition(header);
         } catch (IllegalArgumentException e) {

@@ -146,6 +146,7 @@ class ServerSentEventsTest {
     private static List<String> fields(HttpResponse<Stream<String>> response, int max) {
         try (var lines = response.body()) {
             return lines.filter(each -> !each.isEmpty() && !each.startsWith(":"))
+                    .map(each -> each.replaceFirst("^data: ", "data:"))
                     .limit(max)
                     .toList();
         }
@@ -160,7 +161,11 @@ class ServerSentEventsTest {
         assertThat(response.headers().firstValue("Content-Type")).hasValue("text/event-stream");
         assertThat(fields(response, 10))
                 .containsExactly(
-                        "id:" + position, "event:Posted", "data:{\"text\":\"a\\nb\"}", "event:casty-complete", "data:{}");
+                        "id:" + position,
+                        "event:Posted",
+                        "data:{\"text\":\"a\\nb\"}",
+                        "event:casty-complete",
+                        "data:{}");
     }
 
     @Test
@@ -168,7 +173,8 @@ class ServerSentEventsTest {
         var first = board("resumed").ask(new Board.Post("one"));
         var second = board("resumed").ask(new Board.Post("two"));
 
-        assertThat(fields(get("/boards/resumed/events?after=0", first.text()), 1)).containsExactly("id:" + second);
+        assertThat(fields(get("/boards/resumed/events?after=0", first.text()), 1))
+                .containsExactly("id:" + second);
     }
 
     @Test

@@ -29,9 +29,11 @@ final class EventWriter {
     // }
     static void addToRef(ActorModel actor, TypeSpec.Builder ref) {
         if (actor.emits() instanceof Emits emits) {
-            var element = ParameterizedTypeName.get(EMITTED, emits.type().value().box());
+            var element =
+                    ParameterizedTypeName.get(EMITTED, emits.type().value().box());
             ref.addMethod(MethodSpec.methodBuilder("events")
-                    .addJavadoc("Returns a publisher of the committed events after a position. Each subscriber gets them\n")
+                    .addJavadoc(
+                            "Returns a publisher of the committed events after a position. Each subscriber gets them\n")
                     .addJavadoc("in order and without gaps or duplicates, also through a failover, or else an\n")
                     .addJavadoc("{@code EventPositionException}. The stream completes when the state is deleted.\n")
                     .addModifiers(modifiers(actor, emits))
@@ -71,7 +73,9 @@ final class EventWriter {
     private static MethodSpec emit(ActorModel actor, Emits emits) {
         var method = MethodSpec.methodBuilder("emit")
                 .addJavadoc("Adds an event to the running handler's change, and delivers it to the followers.\n")
-                .addJavadoc("\n@throws IllegalArgumentException if the event exceeds 64 KiB, or a follower's key is invalid\n")
+                .addJavadoc("\n"
+                        + "@throws IllegalArgumentException if the event exceeds 64 KiB, or a follower's key is"
+                        + " invalid\n")
                 .addModifiers(modifiers(actor, emits))
                 .addParameter(emits.type().value(), "event");
         for (var event : emits.events()) {
@@ -102,7 +106,10 @@ final class EventWriter {
             method.addStatement("var key = emitterKey()");
         }
         for (int index = 0; index <= last; index++) {
-            method.addCode("var part$L = $L;\n", index, KeyWriter.read(List.of(actor.keyParts().get(index))));
+            method.addCode(
+                    "var part$L = $L;\n",
+                    index,
+                    KeyWriter.read(List.of(actor.keyParts().get(index))));
         }
     }
 
@@ -116,7 +123,8 @@ final class EventWriter {
         for (int index = 0; index < deliveries.size(); index++) {
             var each = deliveries.get(index);
             var key = each.route().key().stream().map(EventWriter::argument).collect(CodeBlock.joining(""));
-            method.addStatement("var follower$L = $T.of(this$L)", index, each.follower().ref(), key);
+            method.addStatement(
+                    "var follower$L = $T.of(this$L)", index, each.follower().ref(), key);
         }
         method.addStatement("emitEvent(event)");
         for (int index = 0; index < deliveries.size(); index++) {
@@ -132,7 +140,8 @@ final class EventWriter {
         return switch (source) {
             case KeySource.Component(var accessor) -> CodeBlock.of(", matched.$L", accessor);
             case KeySource.EmitterKey(int index) -> CodeBlock.of(", part$L", index);
-            case KeySource.Missing missing -> throw new IllegalStateException("validation should have rejected " + missing);
+            case KeySource.Missing missing ->
+                throw new IllegalStateException("validation should have rejected " + missing);
         };
     }
 }

@@ -47,7 +47,12 @@ public sealed interface EventModel {
      * @param unhandled the events that it neither handles nor ignores
      */
     record Follower(
-            TypeName name, TypeName ref, Origin origin, String problem, List<Route> routes, List<ClassName> unhandled) {}
+            TypeName name,
+            TypeName ref,
+            Origin origin,
+            String problem,
+            List<Route> routes,
+            List<ClassName> unhandled) {}
 
     /**
      * How one event class reaches a follower.

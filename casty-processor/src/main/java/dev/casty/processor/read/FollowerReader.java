@@ -108,7 +108,8 @@ record FollowerReader(
 
     /** A handler for the event's own class takes precedence over one for {@code Emitted}. */
     private static Optional<TypeName> message(ActorModel follower, ClassName event, TypeHierarchy hierarchy) {
-        var accepted = follower.protocol().messages().stream().map(Message::type).toList();
+        var accepted =
+                follower.protocol().messages().stream().map(Message::type).toList();
         return accepted.contains(event)
                 ? Optional.of(event)
                 : accepted.stream()
@@ -149,7 +150,8 @@ record FollowerReader(
     private Optional<KeySource> emitterKey(Parameter part) {
         var own = Annotations.has(emitter, KeyReader.KEYED) ? keyOf(constructors) : List.<Parameter>of();
         return IntStream.range(0, own.size())
-                .filter(index -> matches(part, own.get(index).name(), own.get(index).type()))
+                .filter(index ->
+                        matches(part, own.get(index).name(), own.get(index).type()))
                 .<KeySource>mapToObj(KeySource.EmitterKey::new)
                 .findFirst();
     }

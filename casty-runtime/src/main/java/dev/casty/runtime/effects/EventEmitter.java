@@ -41,9 +41,14 @@ public final class EventEmitter {
         }
         byte[] bytes;
         try {
-            bytes = activation.host.persistence().state().encode(out -> codecs.message(number).write(out, event));
+            bytes = activation
+                    .host
+                    .persistence()
+                    .state()
+                    .encode(out -> codecs.message(number).write(out, event));
         } catch (CodecException e) {
-            throw new IllegalArgumentException(cannotEmit(event, String.valueOf(e.getMessage())).getMessage(), e);
+            throw new IllegalArgumentException(
+                    cannotEmit(event, String.valueOf(e.getMessage())).getMessage(), e);
         }
         if (bytes.length > MAX_EVENT_BYTES) {
             throw cannotEmit(
@@ -53,7 +58,8 @@ public final class EventEmitter {
     }
 
     private IllegalArgumentException cannotEmit(Object event, String reason) {
-        return new IllegalArgumentException(activation.path + " can't emit " + Descriptions.name(event) + ": " + reason);
+        return new IllegalArgumentException(
+                activation.path + " can't emit " + Descriptions.name(event) + ": " + reason);
     }
 
     /** Ends the stream after the deleting handler's events. An actor without events and readers needs no tombstone. */

@@ -90,10 +90,12 @@ final class EventFeed {
         }
 
         boolean isFailed() {
- synchronized (EventFeed.this) { return failure != null; }
-}
+            synchronized (EventFeed.this) {
+                return failure != null;
+            }
+        }
 
-void leave() {
+        void leave() {
             if (remove(this)) {
                 onUnused.accept(EventFeed.this);
             }
@@ -150,13 +152,15 @@ void leave() {
         if (read != null || retry != null) {
             return; // either ends by waking the blocked readers
         } else if (missing != Step.Missing.NEWER_EVENTS || page == null) {
-            var after = missing == Step.Missing.OLDER_EVENTS ? LogPosition.START : mirror == null ? position : mirror.end();
+            var after =
+                    missing == Step.Missing.OLDER_EVENTS ? LogPosition.START : mirror == null ? position : mirror.end();
             readsSent++;
             var request = new EventRequest.Read(after, stoppedNanos > 0);
- read = new FeedAsk(request, emitter, context, this::onRead).send();
+            read = new FeedAsk(request, emitter, context, this::onRead).send();
         } else if (wait == null || !wait.message().equals(page.renewal())) {
             cancelWait();
-            wait = new FeedAsk(page.renewal(), page.isLocal() ? context.watches() : emitter, context, this::onWait).send();
+            wait = new FeedAsk(page.renewal(), page.isLocal() ? context.watches() : emitter, context, this::onWait)
+                    .send();
         }
     }
 
@@ -187,7 +191,9 @@ void leave() {
             return;
         }
         wait = null;
-        if (!Boolean.FALSE.equals(hasEnded) && caughtUp != null && caughtUp.renewal().equals(ask.message())) {
+        if (!Boolean.FALSE.equals(hasEnded)
+                && caughtUp != null
+                && caughtUp.renewal().equals(ask.message())) {
             caughtUp = null;
         }
         if (!blocked.isEmpty()) {
@@ -219,7 +225,8 @@ void leave() {
                     .warn(
                             type.actorClass(),
                             "The events of " + emitter.path() + " have been unreadable for at least a minute; "
-                                    + readers.size() + " readers keep waiting. Last cause: " + Descriptions.describe(cause));
+                                    + readers.size() + " readers keep waiting. Last cause: "
+                                    + Descriptions.describe(cause));
         }
     }
 

@@ -60,7 +60,8 @@ final class EventMirror {
         } else if (index < 0) {
             return outside(position);
         } else if (index < window.size()) {
-            return new Step.Next(window.positionAfter(index + 1), window.get(index).message());
+            return new Step.Next(
+                    window.positionAfter(index + 1), window.get(index).message());
         }
         return window.incarnation().isDeleted() && isCaughtUp() ? new Step.Complete() : Step.Missing.NEWER_EVENTS;
     }
@@ -84,7 +85,8 @@ final class EventMirror {
         } else if (number > window.end().number() && number <= latest.newest().number()) {
             return Step.Missing.NEWER_EVENTS;
         }
-        return invalid(position, "the actor's state doesn't have that event, probably because it was restored or overwritten");
+        return invalid(
+                position, "the actor's state doesn't have that event, probably because it was restored or overwritten");
     }
 
     private Step invalid(LogPosition position, String reason) {

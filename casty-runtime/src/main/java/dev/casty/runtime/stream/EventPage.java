@@ -15,7 +15,7 @@ import java.util.List;
  * @param renewal the request that waits for events after {@code newest}
  * @param isLocal whether the actor is in the reader's system
  */
-public record EventPage(
+record EventPage(
         Incarnation incarnation,
         int keep,
         LogPosition from,
@@ -26,7 +26,7 @@ public record EventPage(
         boolean isLocal) {
     private static final int MAX_BYTES = 32 << 10;
 
-    public static EventPage of(EventWindow log, LogPosition after, EventRequest.Wait renewal) {
+    static EventPage of(EventWindow log, LogPosition after, EventRequest.Wait renewal) {
         int index = Math.max(0, log.indexAfter(after));
         return new EventPage(
                 log.incarnation(),

@@ -24,14 +24,18 @@ public final class EventReads {
             watches.deliver(ask);
         } else if (persistence == null) {
             ask.fail(() -> new UnhandledMessageException(
-                    path + " has no events, because it is not durable: it is a fake, or was spawned with durable(false)",
+                    path
+                            + " has no events, because it is not durable: it is a fake, or was spawned with"
+                            + " durable(false)",
                     false));
         } else if (!persistence.isLoaded()) {
             ask.fail(() -> new ActorStoppedException(path + " has no state in memory", null, false));
         } else {
             var parts = persistence.state().partsIfAny();
             var log = (parts != null && parts.hasEvents() ? parts : new StateParts()).events();
-            persistence.effects().whenDurable(ask.replyEffect(EventPage.of(log.window(), read.after(), watches.open(path))));
+            persistence
+                    .effects()
+                    .whenDurable(ask.replyEffect(EventPage.of(log.window(), read.after(), watches.open(path))));
         }
     }
 }

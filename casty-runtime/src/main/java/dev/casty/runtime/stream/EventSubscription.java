@@ -48,7 +48,8 @@ final class EventSubscription implements Flow.Subscription, Runnable {
     @Override
     public void request(long count) {
         if (count <= 0) {
-            invalidRequest = new IllegalArgumentException("the requested count must be positive (§3.9), but was " + count);
+            invalidRequest =
+                    new IllegalArgumentException("the requested count must be positive (§3.9), but was " + count);
         } else {
             demand.accumulateAndGet(count, (before, more) -> before + more < 0 ? Long.MAX_VALUE : before + more);
         }

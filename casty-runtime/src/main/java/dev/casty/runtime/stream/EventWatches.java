@@ -58,7 +58,8 @@ public final class EventWatches implements ActorEndpoint {
         if (watch == null) {
             // A simulation repeats its random numbers after a restart.
             long id = platform.random().nextLong() + platform.clock().nanoTime();
-            watch = new Watch(new Wait(path, id), ownership(path), platform.clock().nanoTime());
+            watch = new Watch(
+                    new Wait(path, id), ownership(path), platform.clock().nanoTime());
             watches.put(path, watch);
             scheduleSweep();
         }

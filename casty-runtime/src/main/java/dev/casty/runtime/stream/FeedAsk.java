@@ -4,8 +4,8 @@ import dev.casty.AskException;
 import dev.casty.AskTimeoutException;
 import dev.casty.Cancellable;
 import dev.casty.runtime.ask.Ask;
-import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.event.EventBus;
+import dev.casty.runtime.host.ActorEndpoint;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 

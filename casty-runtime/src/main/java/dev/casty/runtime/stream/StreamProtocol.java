@@ -26,8 +26,8 @@ public final class StreamProtocol {
     private static final String READ_NAME = "(read events)";
 
     /** The requests alone. */
-    public static final Protocol REQUESTS =
-            addTo(new Protocol(MessageSet.builder().build(), MessageCodecs.builder().build()));
+    public static final Protocol REQUESTS = addTo(
+            new Protocol(MessageSet.builder().build(), MessageCodecs.builder().build()));
 
     private StreamProtocol() {}
 
@@ -64,7 +64,7 @@ public final class StreamProtocol {
         public void write(Packer out, Read read) {
             out.packArrayHeader(LENGTH);
             read.after().write(out);
- out.packBoolean(read.createsActor());
+            out.packBoolean(read.createsActor());
         }
 
         @Override

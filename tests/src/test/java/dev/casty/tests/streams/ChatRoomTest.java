@@ -43,7 +43,9 @@ class ChatRoomTest {
         void reconnectIfRestarted() {
             if (connectedTo != nodes.get(node)) {
                 stream.received().forEach(each -> screen.add(each.text()));
-                position = stream.positions().isEmpty() ? position : stream.positions().getLast();
+                position = stream.positions().isEmpty()
+                        ? position
+                        : stream.positions().getLast();
                 connectedTo = nodes.get(node);
                 stream = nodes.follow(lobby(connectedTo).events(position));
             }

@@ -203,7 +203,10 @@ class EventStreamTest {
                     .toList();
             nodes.advance(Duration.ofSeconds(15)); // a new cluster first spreads its shards
             var changes = new ArrayList<String>();
-            IntStream.range(0, Nodes.COUNT).mapToObj(nodes::get).distinct().forEach(each -> each.listen(record(changes)));
+            IntStream.range(0, Nodes.COUNT)
+                    .mapToObj(nodes::get)
+                    .distinct()
+                    .forEach(each -> each.listen(record(changes)));
 
             nodes.advance(Duration.ofSeconds(70));
             assertThat(changes).isEmpty();
@@ -232,7 +235,9 @@ class EventStreamTest {
             var readers = topics.stream()
                     .map(each -> cluster.follow(each.events(each.ask(new Topic.Publish("a")))))
                     .toList();
-            numbers(12).forEach(each -> cluster.follow(TopicRef.of(cluster.node(3), each).events(START)));
+            numbers(12)
+                    .forEach(each ->
+                            cluster.follow(TopicRef.of(cluster.node(3), each).events(START)));
             cluster.advance(Duration.ofSeconds(5));
 
             var start = cluster.now();
@@ -260,7 +265,10 @@ class EventStreamTest {
             cluster.advance(Duration.ofSeconds(20));
             var second = topic.ask(new Topic.Publish("b"));
 
-            assertThat(second).isNotEqualTo(lost).extracting(EventPosition::number).isEqualTo(2L);
+            assertThat(second)
+                    .isNotEqualTo(lost)
+                    .extracting(EventPosition::number)
+                    .isEqualTo(2L);
             assertThat(waiting.expectError(EventPositionException.class)).hasMessageContaining("restored");
             cluster.follow(topic.events(kept)).expect("b");
         });
@@ -281,7 +289,8 @@ class EventStreamTest {
 
             reader.expect("b");
             reader.expectCompletion();
-            assertThat(simulation.events().received(SystemEvent.DeadLetter.class)).isEmpty();
+            assertThat(simulation.events().received(SystemEvent.DeadLetter.class))
+                    .isEmpty();
         });
     }
 
@@ -289,10 +298,12 @@ class EventStreamTest {
     void anActorWithoutReplicasCanBeReadFromEveryNode() {
         ClusterSimulation.run(1, 3, cluster -> {
             var topics = IntStream.range(0, 3)
-                    .mapToObj(node ->
-                            cluster.node(node).actor("plain", TopicRef.spec("plain").scope(ClusterScope.cluster())))
+                    .mapToObj(node -> cluster.node(node)
+                            .actor("plain", TopicRef.spec("plain").scope(ClusterScope.cluster())))
                     .toList();
-            var readers = topics.stream().map(each -> cluster.follow(each.events(START))).toList();
+            var readers = topics.stream()
+                    .map(each -> cluster.follow(each.events(START)))
+                    .toList();
             cluster.advance(Duration.ofSeconds(1));
 
             topics.getFirst().send(new Topic.PublishAndDelete(List.of("a")));
@@ -321,7 +332,9 @@ class EventStreamTest {
 
             var report = simulation.await(simulation.system().inspector().actor("/topic-news"));
 
-            assertThat(report.orElseThrow().state()).extracting(StateField::name).containsExactly("@events");
+            assertThat(report.orElseThrow().state())
+                    .extracting(StateField::name)
+                    .containsExactly("@events");
             assertThat(report.toString()).contains(position.text()).doesNotContain("secret");
         });
     }

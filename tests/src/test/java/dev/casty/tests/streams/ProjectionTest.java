@@ -77,7 +77,8 @@ class ProjectionTest {
 
             assertThat(PopularityRef.of(simulation.system(), "tea").ask(new Popularity.Pieces()))
                     .isEqualTo(2);
-            assertThat(simulation.events().received(SystemEvent.DeadLetter.class)).isEmpty();
+            assertThat(simulation.events().received(SystemEvent.DeadLetter.class))
+                    .isEmpty();
         });
     }
 

@@ -22,7 +22,8 @@ enum Storage {
         Seeds.forEach(seeds, seed -> {
             Consumer<ClusterSimulation> inCluster = cluster -> test.accept(new Nodes.Cluster(cluster));
             switch (this) {
-                case FILE -> Simulation.run(seed, new MemoryJournal(), simulation -> test.accept(new Nodes.Single(simulation)));
+                case FILE ->
+                    Simulation.run(seed, new MemoryJournal(), simulation -> test.accept(new Nodes.Single(simulation)));
                 case REPLICAS -> ClusterSimulation.run(seed, Nodes.COUNT, inCluster);
                 case SHARED -> ClusterSimulation.runWithSharedJournal(seed, Nodes.COUNT, inCluster);
             }

@@ -136,7 +136,8 @@ class SubscriptionTest {
 
             assertThat(simulation.await(new Recorder(topic, any -> {}).request(0).end))
                     .isInstanceOf(IllegalArgumentException.class);
-            assertThatNullPointerException().isThrownBy(() -> topic.events(START).subscribe(null));
+            assertThatNullPointerException()
+                    .isThrownBy(() -> topic.events(START).subscribe(null));
         });
     }
 

@@ -1,8 +1,8 @@
 package dev.casty.journal.tool.state;
 
+import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.value.MessagePackFormatter;
 import dev.casty.journal.tool.value.PrintLimits;
-import dev.casty.journal.tool.console.Text;
 import dev.casty.runtime.inspection.StoredEvents;
 import dev.casty.runtime.inspection.StoredState;
 import java.io.PrintStream;

@@ -22,7 +22,8 @@ public final class EventTypeWriter {
     //     private static final EventType TYPE = EventType.of(
     //             MessageSet.builder().message(Cart.Added.class, void.class).build(),
     //             MessageCodecs.builder()
-    //                     .message("demo.Cart$Added", Encoding.CART_ADDED, "(sku:T)", MessageCodecs.ACKNOWLEDGEMENT, ".")
+    //                     .message("demo.Cart$Added", Encoding.CART_ADDED, "(sku:T)", MessageCodecs.ACKNOWLEDGEMENT,
+    // ".")
     //                     .build(),
     //             1000,
     //             Popularity.class);
@@ -49,7 +50,8 @@ public final class EventTypeWriter {
                 .addStatement("return $T.TYPE", holder)
                 .build());
         dispatch.addType(SourceFile.nestedClass(holder.simpleName())
-                .addField(SourceFile.constant(EVENT_TYPE, "TYPE", code.add(")$<$<").build()))
+                .addField(SourceFile.constant(
+                        EVENT_TYPE, "TYPE", code.add(")$<$<").build()))
                 .build());
     }
 }

@@ -28,7 +28,9 @@ public final class EmitsRule implements Rule<ActorModel> {
         return actor.durability() instanceof Durable
                 ? Stream.empty()
                 : Stream.of(Violation.of(
-                                Code.EVENTS_WITHOUT_STATE, emits.type().origin(), label + " emits events, but is not durable")
+                                Code.EVENTS_WITHOUT_STATE,
+                                emits.type().origin(),
+                                label + " emits events, but is not durable")
                         .because("events are committed with the actor's state")
                         .help("annotate " + label + " with @Durable"));
     }

@@ -24,7 +24,9 @@ public final class FollowerRule implements Rule<ActorModel> {
         var label = actor.formatter().label(follower.name());
         if (!follower.problem().isEmpty()) {
             return Stream.of(Violation.of(
-                            Code.INVALID_FOLLOWER, follower.origin(), label + " cannot be a follower: " + follower.problem())
+                            Code.INVALID_FOLLOWER,
+                            follower.origin(),
+                            label + " cannot be a follower: " + follower.problem())
                     .help("list each follower once, and make it an accessible @Actor class with @Keyed"));
         }
         return Stream.concat(

@@ -67,7 +67,8 @@ public final class EventLog implements StatePart {
     public void add(StoredMessage event, int keep, LongSupplier newId) {
         var incarnation = window.incarnation();
         if (replacement == null && (incarnation.isDeleted() || incarnation.id() == 0)) {
-            replacement = emptyWindow((incarnation.isDeleted() ? successor() : incarnation).withId(newId.getAsLong()), keep);
+            replacement =
+                    emptyWindow((incarnation.isDeleted() ? successor() : incarnation).withId(newId.getAsLong()), keep);
         } else if (replacement == null && keep != window.keep()) {
             newKeep = keep;
         }

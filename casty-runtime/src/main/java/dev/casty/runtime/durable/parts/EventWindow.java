@@ -65,7 +65,8 @@ public final class EventWindow {
         long number = baseNumber + count;
         return number == 0
                 ? incarnation.start()
-                : new LogPosition(incarnation.id(), count == 0 ? baseRun : get(count - 1).run(), number);
+                : new LogPosition(
+                        incarnation.id(), count == 0 ? baseRun : get(count - 1).run(), number);
     }
 
     /** Returns the index of the event that follows a position, up to {@link #size}, or -1 if the window lacks it. */

@@ -55,7 +55,8 @@ final class EventReader implements Flow.Subscriber<Emitted<Worker.Happened>> {
     public void onNext(Emitted<Worker.Happened> item) {
         var event = item.event();
         var position = item.position();
-        recorder.add(new EventRead(recorder.now(), id, event.attempt(), event.index(), position.text(), position.number()));
+        recorder.add(
+                new EventRead(recorder.now(), id, event.attempt(), event.index(), position.text(), position.number()));
         recorder.add(new Released(recorder.now(), event.attempt()));
         subscription.join().request(1);
     }

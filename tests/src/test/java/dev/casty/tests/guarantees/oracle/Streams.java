@@ -59,15 +59,19 @@ final class Streams {
 
     private boolean isPatient() {
         long end = history.trace().end().millis();
-        return history.all(Probing.class).stream().allMatch(each -> end - each.at().millis() < PATIENCE_MILLIS);
+        return history.all(Probing.class).stream()
+                .allMatch(each -> end - each.at().millis() < PATIENCE_MILLIS);
     }
 
     private Optional<Violation> checkOrder(Subscribed reader) {
         var reads = readsOf(reader);
-        var expected = reads.isEmpty() ? List.<Event>of() : eventsUpTo(reads.getLast().attempt());
+        var expected =
+                reads.isEmpty() ? List.<Event>of() : eventsUpTo(reads.getLast().attempt());
         for (int index = 0; index < reads.size(); index++) {
             var read = reads.get(index);
-            if (read.number() != index + 1 || index >= expected.size() || !expected.get(index).equals(eventOf(read))) {
+            if (read.number() != index + 1
+                    || index >= expected.size()
+                    || !expected.get(index).equals(eventOf(read))) {
                 return Optional.of(Violation.of(Kind.EVENT_OUT_OF_ORDER, "expected %s, but got %s", expected, reads));
             }
         }
@@ -81,8 +85,11 @@ final class Streams {
                 .toList();
         return endingOf(reader)
                 .filter(ended -> switch (ended.how()) {
-                    case COMPLETED -> deletions.stream().noneMatch(each -> eventsUpTo(each.id()).equals(read));
-                    case INVALID_POSITION -> deletions.isEmpty() && history.all(Rewound.class).isEmpty();
+                    case COMPLETED ->
+                        deletions.stream()
+                                .noneMatch(each -> eventsUpTo(each.id()).equals(read));
+                    case INVALID_POSITION ->
+                        deletions.isEmpty() && history.all(Rewound.class).isEmpty();
                     case UNAVAILABLE -> false;
                 })
                 .map(ended -> Violation.of(Kind.STREAM_ENDS_WRONGLY, "%s after %s", ended, read));
@@ -90,7 +97,8 @@ final class Streams {
 
     /** Returns the open readers that lack an event of the actor's last state that was emitted before the probing. */
     private List<Subscribed> lagging() {
-        int probing = history.all(Probing.class).stream().mapToInt(Probing::id).min().orElse(0);
+        int probing =
+                history.all(Probing.class).stream().mapToInt(Probing::id).min().orElse(0);
         var heads = new HashMap<String, Integer>();
         history.all(Snapshot.class).forEach(each -> heads.put(each.actor(), each.head()));
         return history.all(Subscribed.class).stream()
@@ -108,7 +116,8 @@ final class Streams {
     private List<Event> eventsUpTo(int tip) {
         var events = new ArrayList<Event>();
         for (var each = attempts.get(tip); each != null; each = attempts.get(each.parent())) {
-            int count = each.result() == Result.HANDLED ? Collections.frequency(each.commands(), new Command.Emit()) : 0;
+            int count =
+                    each.result() == Result.HANDLED ? Collections.frequency(each.commands(), new Command.Emit()) : 0;
             for (int index = count - 1; index >= 0; index--) {
                 events.add(new Event(each.id(), index));
             }
@@ -117,11 +126,15 @@ final class Streams {
     }
 
     private List<EventRead> readsOf(Subscribed reader) {
-        return history.all(EventRead.class).stream().filter(each -> each.reader() == reader.id()).toList();
+        return history.all(EventRead.class).stream()
+                .filter(each -> each.reader() == reader.id())
+                .toList();
     }
 
     private Optional<StreamEnded> endingOf(Subscribed reader) {
-        return history.all(StreamEnded.class).stream().filter(each -> each.reader() == reader.id()).findFirst();
+        return history.all(StreamEnded.class).stream()
+                .filter(each -> each.reader() == reader.id())
+                .findFirst();
     }
 
     private static Event eventOf(EventRead read) {

@@ -39,7 +39,10 @@ final class EventGenerator {
         for (var command : body) {
             boolean isPlain = command instanceof Command.Remind remind && remind.repeats()
                     || command instanceof Command.Call call && call.style() == Command.Style.ONE_WAY;
-            commands.add(command instanceof Command.WithBody outer && !isPlain ? outer.with(withEvents(outer.body())) : command);
+            commands.add(
+                    command instanceof Command.WithBody outer && !isPlain
+                            ? outer.with(withEvents(outer.body()))
+                            : command);
         }
         for (int left = random.nextInt(3); left > 0; left--) {
             commands.add(random.nextInt(commands.size() + 1), new Command.Emit());
