@@ -9,6 +9,7 @@ import dev.casty.annotation.Emits;
 import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
 import dev.casty.annotation.Prefix;
+import dev.casty.depth.Slow;
 import dev.casty.journal.Journal;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.stream.EventPosition;
@@ -41,6 +42,7 @@ import org.springframework.web.context.request.WebRequest;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
 /** Reads the events of actors over HTTP, as a browser does. */
+@Slow
 @Timeout(120)
 @Execution(ExecutionMode.SAME_THREAD)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

@@ -26,7 +26,7 @@ public sealed interface EventModel {
     record Emits(
             Value<TypeName> type,
             Visibility visibility,
-            @Override List<Event> events,
+            List<Event> events,
             Value<Integer> keep,
             List<Follower> followers)
             implements EventModel {

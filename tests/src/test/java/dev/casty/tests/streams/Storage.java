@@ -1,5 +1,7 @@
 package dev.casty.tests.streams;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.journal.MemoryJournal;
@@ -13,8 +15,9 @@ enum Storage {
     REPLICAS,
     SHARED;
 
-    /** Runs the test with one seed, and with a few in a deep build. */
+    /** Runs the test with a few seeds. A quick build skips the clusters. */
     void run(Consumer<Nodes> test) {
+        assumeTrue(this == FILE || Depth.hasSlowTests(), "a cluster is slow to simulate");
         run(Depth.of(1, this == FILE ? 5 : 1, 50), test);
     }
 
