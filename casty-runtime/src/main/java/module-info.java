@@ -15,6 +15,7 @@ module dev.casty {
     exports dev.casty.inspect;
     exports dev.casty.journal;
     exports dev.casty.spi;
+    exports dev.casty.stream;
     exports dev.casty.telemetry;
     exports dev.casty.runtime.dispatch to
             dev.casty.testkit;
@@ -39,6 +40,8 @@ module dev.casty {
     exports dev.casty.runtime.spec to
             dev.casty.cluster,
             dev.casty.testkit;
+    exports dev.casty.runtime.stream to
+            dev.casty.cluster;
     exports dev.casty.runtime.system to
             dev.casty.testkit;
     exports dev.casty.runtime.telemetry to

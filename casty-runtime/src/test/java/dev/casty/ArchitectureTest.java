@@ -46,6 +46,8 @@ class ArchitectureTest {
             "dev.casty.runtime.inspection.StoredReminders",
             "dev.casty.runtime.inspection.StoredRequests",
             "dev.casty.runtime.inspection.StoredState",
+            "dev.casty.runtime.stream.StreamProtocol",
+            "dev.casty.runtime.stream.EmitterLocator",
             "dev.casty.runtime.journal.offline.StagedJournal",
             "dev.casty.runtime.journal.offline.FileJournalStates",
             "dev.casty.runtime.journal.TargetJournalKind",

@@ -6,6 +6,7 @@ import dev.casty.ActorSystem;
 import dev.casty.Behavior;
 import dev.casty.Cancellable;
 import dev.casty.ReplyTo;
+import dev.casty.stream.EventPosition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -100,4 +101,14 @@ public interface ActorCell {
 
     /** Replies to the current message when the stage completes. A null stage fails the handler. */
     Outcome replyWhenDone(@Nullable CompletionStage<?> stage);
+
+    /** Adds an event to the running handler's change. */
+    default void emit(Object event) {
+        throw new UnsupportedOperationException("this cell does not support events");
+    }
+
+    /** Returns the position of the actor's newest event. */
+    default EventPosition eventPosition() {
+        return EventPosition.START;
+    }
 }

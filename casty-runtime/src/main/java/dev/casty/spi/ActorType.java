@@ -174,6 +174,11 @@ public abstract class ActorType<A, R extends ActorRef> {
         return state() != null;
     }
 
+    /** Returns the descriptor of the class's events, or null if it has no {@code @Emits}. */
+    public @Nullable EventType events() {
+        return null;
+    }
+
     /** Calls the {@code @OnStart} hook. */
     public void start(A actor, GeneratedContext<?> context) throws Throwable {}
 

@@ -7,6 +7,7 @@ import dev.casty.ActorSystem;
 import dev.casty.Behavior;
 import dev.casty.Cancellable;
 import dev.casty.MessageHasNoCodecException;
+import dev.casty.stream.EventPosition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -224,5 +225,21 @@ public abstract class GeneratedContext<R extends ActorRef> implements ActorConte
     /** Implements {@code replace}: replaces the current behavior. */
     protected final <B extends Behavior> void replaceBehavior(B behavior, Handlers<B> handlers) {
         cell.replace(behavior, handlers);
+    }
+
+    /** Implements {@code emit}: adds an event to the running handler's change. */
+    protected final void emitEvent(Object event) {
+        cell.emit(Objects.requireNonNull(event, "event"));
+    }
+
+    /** Implements {@code position}. */
+    protected final EventPosition eventPosition() {
+        return cell.eventPosition();
+    }
+
+    /** Returns a reader for the actor's own key, from which {@code emit} takes the keys of followers. */
+    protected final KeyReader emitterKey() {
+        var key = Objects.requireNonNull(GeneratedRef.of(self).actorType().key(), "key");
+        return key.reader(self.path().substring(self.path().lastIndexOf('/') + 1));
     }
 }

@@ -3,10 +3,13 @@ package dev.casty.spi;
 import dev.casty.ActorRef;
 import dev.casty.Recipient;
 import dev.casty.UnionRef;
+import dev.casty.stream.Emitted;
+import dev.casty.stream.EventPosition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Flow;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -127,6 +130,16 @@ public abstract class GeneratedRef implements ActorRef {
     /** Implements {@code askAsync} with an explicit timeout. */
     protected final <T extends @Nullable Object> CompletableFuture<T> askLater(Object message, Duration timeout) {
         return target.askAsync(Objects.requireNonNull(message, "message"), Objects.requireNonNull(timeout, "timeout"));
+    }
+
+    /** Implements {@code events}. */
+    @SuppressWarnings("unchecked") // the actor's type decodes only events of the declared type
+    protected final <E> Flow.Publisher<Emitted<E>> eventsAfter(EventPosition after) {
+        if (!(target.system() instanceof EventSource source)) {
+            throw new UnsupportedOperationException("the events of " + this + " can only be read in a running system");
+        }
+        return (Flow.Publisher<Emitted<E>>)
+                (Flow.Publisher<?>) source.eventsOf(this, Objects.requireNonNull(after, "after"));
     }
 
     @Override

@@ -113,4 +113,13 @@ public final class KeyType<R extends ActorRef> {
         throw new UnsupportedOperationException(
                 "the system '" + system.name() + "' has no stored states to search: in a test, use a Simulation");
     }
+
+    /** Returns a reader for the key in a name. */
+    KeyReader reader(String name) {
+        if (parse(name) == null) {
+            throw new IllegalStateException("the name of a " + type.name() + " must be '" + prefix
+                    + "' and a key, from which its followers get their keys, but was '" + name + "'");
+        }
+        return new KeyReader(name.substring(prefix.length()), parts);
+    }
 }

@@ -3,6 +3,7 @@ package dev.casty.testkit;
 import dev.casty.ActorRef;
 import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterSystem;
+import dev.casty.stream.Emitted;
 import dev.casty.testkit.ClusterStorage.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -169,6 +171,16 @@ public final class ClusterSimulation implements AutoCloseable {
      */
     public <M> Probe<M> probe(int number, Class<M> type) {
         return fakesOf(number).probe(type, node(number));
+    }
+
+    /**
+     * Subscribes a probe to an actor's events, as returned by {@code ref.events(after)}. It reads on the ref's node, and
+     * gets nothing more once that node is killed.
+     *
+     * @since 0.1.0
+     */
+    public <E> EventProbe<E> follow(Flow.Publisher<Emitted<E>> events) {
+        return EventProbe.subscribe(new SimulationDriver(scheduler), events);
     }
 
     /**

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * @param <M> the message type
  * @since 0.1.0
  */
-public abstract sealed class Inbox<M> permits Probe, Fake, EventInbox {
+public abstract sealed class Inbox<M> permits Probe, EventProbe, Fake, EventInbox {
     /** The default timeout, which equals the simulation's ask timeout. */
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
 

@@ -10,12 +10,14 @@ import dev.casty.journal.Journal;
 import dev.casty.runtime.host.Platform;
 import dev.casty.runtime.host.SystemConfig;
 import dev.casty.runtime.system.LocalSystem;
+import dev.casty.stream.Emitted;
 import dev.casty.telemetry.SystemListener;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -228,6 +230,16 @@ public final class Simulation implements AutoCloseable {
     /** Creates a probe, a recipient that records messages of the given type. */
     public <M> Probe<M> probe(Class<M> type) {
         return fakes.probe(type, system);
+    }
+
+    /**
+     * Subscribes a probe to an actor's events, as returned by {@code ref.events(after)}. It gets nothing more after a
+     * {@link #crash}.
+     *
+     * @since 0.1.0
+     */
+    public <E> EventProbe<E> follow(Flow.Publisher<Emitted<E>> events) {
+        return EventProbe.subscribe(new SimulationDriver(scheduler), events);
     }
 
     /**

@@ -15,12 +15,15 @@ import dev.casty.cluster.link.ActorNameCache;
 import dev.casty.cluster.link.DeliveryTrailer;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.link.TypeExchange;
+import dev.casty.cluster.placement.StableHash;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Unpacker;
 import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.Barrier;
 import dev.casty.runtime.host.HostedActor;
 import dev.casty.runtime.host.PendingAsk;
+import dev.casty.runtime.stream.EventRequest;
+import dev.casty.runtime.stream.StreamProtocol;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Addresses;
 import dev.casty.telemetry.MessageInfo;
@@ -35,6 +38,8 @@ import java.util.function.Predicate;
  * class runs on the event loop and never blocks.
  */
 public final class InboundMessages {
+    private static final long WAIT_FOR_EVENTS = StableHash.of(StreamProtocol.WAIT_NAME);
+
     private final NodeAddress self;
     private final LocalActorLookup actors;
     private final Addresses addresses;
@@ -84,6 +89,13 @@ public final class InboundMessages {
      * is notified when there may be capacity.
      */
     boolean deliver(InboundMessage inbound) {
+        if (inbound.messageId() == WAIT_FOR_EVENTS && inbound.isAsk()) {
+            var watches = replies.local().eventWatches();
+            return handOver(inbound, watches, MessageTable.of(StreamProtocol.REQUESTS), element -> {
+                watches.deliver(element);
+                return true;
+            });
+        }
         var cell = actors.find(inbound.to());
         if (cell != null && (!cell.isStopped() || cell.hasPassivated())) {
             var older = actors.backlogForwarder(cell);
@@ -156,7 +168,10 @@ public final class InboundMessages {
 
     private boolean handOver(
             InboundMessage inbound, ActorEndpoint to, ActorType<?, ?> type, Predicate<Object> delivery) {
-        var table = MessageTable.of(type);
+        return handOver(inbound, to, MessageTable.of(type), delivery);
+    }
+
+    private boolean handOver(InboundMessage inbound, ActorEndpoint to, MessageTable table, Predicate<Object> delivery) {
         if (inbound.messageId() == TaggedAsks.MESSAGE_ID && inbound.isAsk()) {
             return handOverTagged(inbound, to, table, delivery);
         }
@@ -223,7 +238,7 @@ public final class InboundMessages {
     /** Returns the message, wrapped if a message listener is observing it. */
     private Object observe(InboundMessage inbound, ActorEndpoint to, Object message) {
         var watch = replies.local().listeners().messages();
-        if (watch == null) {
+        if (watch == null || message instanceof EventRequest) {
             return message;
         }
         boolean isAsk = inbound.isAsk() && DeliveryTrailer.read(inbound.payload()) == null;

@@ -4,6 +4,7 @@ import dev.casty.cluster.link.SentType;
 import dev.casty.cluster.placement.StableHash;
 import dev.casty.codec.Codec;
 import dev.casty.codec.CodecException;
+import dev.casty.runtime.stream.StreamProtocol;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.MessageCodecs;
 import dev.casty.spi.MessageSet;
@@ -41,6 +42,10 @@ public final class MessageTable {
     }
 
     public static MessageTable of(ActorType<?, ?> type) {
+        if (type.standsFor().events() != null) {
+            return KNOWN.computeIfAbsent(
+                    type.codecs(), any -> new MessageTable(StreamProtocol.addTo(type.protocol()), type.stableName()));
+        }
         return of(type.protocol(), type.stableName());
     }
 

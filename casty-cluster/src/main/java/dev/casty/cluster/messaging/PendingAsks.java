@@ -4,6 +4,7 @@ import dev.casty.cluster.link.ActorAddress;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.codec.Codec;
 import dev.casty.runtime.host.PendingAsk;
+import dev.casty.runtime.stream.EventRequest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -96,10 +97,10 @@ public final class PendingAsks {
         return lastNumber.get();
     }
 
-    /** Returns whether all asks up to and including this id have completed. */
+    /** Returns whether all asks up to and including this id have completed, except those of event readers. */
     public boolean isAnswered(long last) {
         var waits = new boolean[1];
-        newest.forEach(each -> waits[0] |= each.number <= last);
+        newest.forEach(each -> waits[0] |= each.number <= last && !(each.ask.message() instanceof EventRequest));
         return !waits[0];
     }
 

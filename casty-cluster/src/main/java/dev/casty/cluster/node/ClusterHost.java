@@ -142,4 +142,9 @@ final class ClusterHost implements SystemHost {
                     .execute(() -> wiring.directory().lookup().wake(names.getFirst(), names.subList(1, names.size())));
         }
     }
+
+    @Override
+    public @Nullable Object ownership(String path) {
+        return ReplicatedName.isKey(path) ? wiring.replication().ownership(path) : this;
+    }
 }

@@ -18,21 +18,26 @@ import dev.casty.runtime.host.Platform;
 import dev.casty.runtime.host.SystemConfig;
 import dev.casty.runtime.spec.DependencyCheck;
 import dev.casty.runtime.spec.TypeIndex;
+import dev.casty.spi.EventSource;
+import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.KeyType;
 import dev.casty.spi.KeyedSystem;
 import dev.casty.spi.Target;
+import dev.casty.stream.Emitted;
+import dev.casty.stream.EventPosition;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.SystemListener;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Flow;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The implementation of {@link ClusterSystem}, which creates a {@link ClusterNode} from the configuration and joins it. */
-public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem {
+public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, EventSource {
     /** How long to wait for the members' actor constructors. A member that has just failed never sends them. */
     private static final int COMPATIBILITY_WAIT_PERIODS = 5;
 
@@ -268,6 +273,11 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem {
     @Override
     public InstantSource clock() {
         return node.local().clock();
+    }
+
+    @Override
+    public Flow.Publisher<Emitted<Object>> eventsOf(GeneratedRef emitter, EventPosition after) {
+        return node.local().eventsOf(emitter, after);
     }
 
     @Override

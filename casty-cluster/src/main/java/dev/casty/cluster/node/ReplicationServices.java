@@ -189,6 +189,13 @@ public final class ReplicationServices {
         }
     }
 
+    /** See {@link ReplicationStrategy#ownership}. */
+    @Nullable
+    Object ownership(String key) {
+        var name = ReplicatedName.parse(key);
+        return strategyOf(name).ownership(key, name);
+    }
+
     private ReplicationStrategy strategyOf(ReplicatedName name) {
         return name.consistency() == Consistency.ONE ? eventual : coordinated;
     }

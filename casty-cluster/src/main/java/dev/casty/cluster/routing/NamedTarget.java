@@ -22,6 +22,7 @@ import dev.casty.runtime.host.HostedActor;
 import dev.casty.runtime.host.PendingAsk;
 import dev.casty.runtime.host.Watchable;
 import dev.casty.runtime.host.Watcher;
+import dev.casty.runtime.stream.EventRequest;
 import dev.casty.runtime.telemetry.ObservedMessage;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.OnceKey;
@@ -244,6 +245,9 @@ public final class NamedTarget implements Target, ActorEndpoint, Watchable, Forw
             case ActorCommand command ->
                 command instanceof ActorCommand.Watch || command instanceof ActorCommand.WatchLocal;
             case Barrier barrier -> false;
+            case PendingAsk ask
+            when ask.message() instanceof EventRequest request ->
+                request instanceof EventRequest.Read read && read.createsActor();
             case PendingAsk ask -> ask.delivery() == null || ask.delivery().number() != 0;
             default -> true;
         };

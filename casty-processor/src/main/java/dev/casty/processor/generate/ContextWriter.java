@@ -26,7 +26,7 @@ final class ContextWriter {
             ContextWriter::addConstructor,
             ContextWriter::addMessages,
             ContextWriter::addBehaviors,
-            CallWriter::addCalls);
+            CallWriter::addCalls, EventWriter::addToContext);
 
     private ContextWriter() {}
 

@@ -9,6 +9,7 @@ import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
 import dev.casty.processor.generate.codec.CodecTable;
+import dev.casty.processor.generate.codec.EventTypeWriter;
 import dev.casty.processor.generate.codec.ExceptionsWriter;
 import dev.casty.processor.generate.codec.KotlinDefaults;
 import dev.casty.processor.generate.codec.MessageCodecsWriter;
@@ -258,6 +259,7 @@ final class DispatchWriter {
         ArgumentsWriter.emit(actor, codecs, dispatch);
         if (actor.durability() instanceof Durable durable) {
             StateWriter.emit(actor, durable, codecs, nested(actor, "State"), dispatch);
+            EventTypeWriter.emit(actor, codecs, nested(actor, "Emissions"), dispatch);
         }
         MessageCodecsWriter.emit(actor, exceptions, codecs, dispatch);
         codecs.emit(dispatch);

@@ -10,6 +10,7 @@ import dev.casty.processor.model.BehaviorModel.Choice;
 import dev.casty.processor.model.BehaviorModel.Handled;
 import dev.casty.processor.model.BehaviorModel.Unhandled;
 import dev.casty.processor.model.Durability.Transient;
+import dev.casty.processor.model.EventModel;
 import dev.casty.processor.model.Hook;
 import dev.casty.processor.model.Message;
 import dev.casty.processor.model.Message.ReplySource;
@@ -70,6 +71,7 @@ final class ErrorRecovery {
                 actor.calls(),
                 isReadable(actor.supervision()) ? actor.supervision() : new Unspecified(),
                 actor.key(),
+                emits(),
                 // User code never refers to the generated state and codec classes, so they can be omitted.
                 isValid ? actor.durability() : new Transient(),
                 isValid ? actor.exceptions() : List.of(),
@@ -80,6 +82,13 @@ final class ErrorRecovery {
                 warnings(),
                 actor.mayShareNames(),
                 actor.kotlinProblems());
+    }
+
+    private EventModel emits() {
+        if (isValid || !(actor.emits() instanceof EventModel.Emits emits)) {
+            return actor.emits();
+        }
+        return emits.visibility() == Visibility.PRIVATE ? new EventModel.Silent() : emits.withoutFollowers();
     }
 
     private Protocol protocol() {

@@ -79,7 +79,7 @@ final class KeyWriter {
                         .noneMatch(each -> each.shape() instanceof KeyShape.Unsupported);
     }
 
-    private static CodeBlock read(List<KeyShape.Part> parts) {
+    static CodeBlock read(List<KeyShape.Part> parts) {
         return parts.stream().map(each -> read(each.shape())).collect(CodeBlock.joining(", "));
     }
 

@@ -32,7 +32,7 @@ final class RefWriter {
             RefWriter::addType,
             RefWriter::addSendsOfSupertypes,
             RefWriter::addMessages,
-            OnceWriter::emit);
+            OnceWriter::emit, EventWriter::addToRef);
 
     private RefWriter() {}
 

@@ -47,6 +47,7 @@ public record ActorModel(
         CallModel calls,
         SupervisionModel supervision,
         KeyModel key,
+        EventModel emits,
         Durability durability,
         List<ExceptionModel> exceptions,
         TypeTable types,

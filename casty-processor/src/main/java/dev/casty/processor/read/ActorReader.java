@@ -3,6 +3,7 @@ package dev.casty.processor.read;
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.CallModel;
+import dev.casty.processor.model.EventModel;
 import dev.casty.processor.model.Protocol;
 import dev.casty.processor.model.Protocol.Member;
 import dev.casty.processor.model.declaration.MessageKind;
@@ -69,7 +70,8 @@ public final class ActorReader {
         return new ActorReader(compilation, actor).read(true);
     }
 
-    private ActorModel read(boolean withCalls) {
+    /** Without {@code withPeers}, omits the parts that refer to other actors, which may in turn refer to this one. */
+    private ActorModel read(boolean withPeers) {
         types.recordUse(actor);
         if (!hierarchy.isResolved()) {
             types.markUnresolved();
@@ -84,7 +86,7 @@ public final class ActorReader {
         var protocol = new Protocol(!values.isEmpty(), values, matcher.messages(), messages.supertypes());
         var constructors = new ConstructorReader(types, table).read(actor);
         var hooks = new HookReader(methods).read(members);
-        var calls = withCalls
+        var calls = withPeers
                 ? new CallReader(compilation, types, methods, each -> new ActorReader(compilation, each).read(false))
                         .read(actor, members)
                 : CallModel.NONE;
@@ -93,7 +95,15 @@ public final class ActorReader {
         var durability =
                 new DurabilityReader(compilation, types, actor, table).read(hierarchy, behaviors, members, methods);
         var exceptions = new ExceptionReader(compilation, types, table, actor).read(hierarchy, behaviors);
+        var events = new EventReader(compilation, types, table, actor);
         var shapes = table.read();
+        var followers = new FollowerReader(
+                compilation,
+                types,
+                actor,
+                shapes,
+                constructors,
+                each -> new ActorReader(compilation, each).read(false));
         return new ActorModel(
                 Declarations.read(actor, types.origin(actor)),
                 StableNames.of(actor, name.reflectionName()),
@@ -108,6 +118,7 @@ public final class ActorReader {
                 calls,
                 supervision,
                 KeyReader.read(types, actor),
+                withPeers ? events.read(followers) : new EventModel.Silent(),
                 durability,
                 exceptions,
                 shapes,

@@ -49,8 +49,13 @@ public final class MisplacedAnnotationReader {
             .flatMap(List::stream)
             .toList();
 
-    private static final List<ClassName> REQUIRE_ACTOR =
-            List.of(KnownTypes.DURABLE, KnownTypes.SUPERVISED, KnownTypes.REQUEST_RETENTION, KnownTypes.QUERYABLE, KeyReader.KEYED);
+    private static final List<ClassName> REQUIRE_ACTOR = List.of(
+            KnownTypes.DURABLE,
+            KnownTypes.SUPERVISED,
+            KnownTypes.REQUEST_RETENTION, KnownTypes.QUERYABLE,
+            KeyReader.KEYED,
+            EventReader.EMITS,
+            FollowerReader.IGNORES);
 
     private MisplacedAnnotationReader() {}
 

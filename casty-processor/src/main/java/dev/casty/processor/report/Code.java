@@ -96,7 +96,14 @@ public enum Code {
     RESULT_TYPE_DIFFERS("0724", "A result type doesn't match the receiver's reply"),
     UNENCODABLE_CALL("0725", "A call or its reply is not serializable"),
     TWO_RESULT_HANDLERS("0726", "A call has two @OnResult methods"),
-    RETENTION_OUT_OF_RANGE("0727", "A value of @RequestRetention is out of range");
+    RETENTION_OUT_OF_RANGE("0727", "A value of @RequestRetention is out of range"),
+
+    EVENTS_WITHOUT_STATE("0741", "An actor that emits events is not durable"),
+    INVALID_EVENT("0742", "A type is not a valid event"),
+    KEEP_OUT_OF_RANGE("0743", "The number of events to keep is out of range"),
+    INVALID_FOLLOWER("0744", "A class cannot be a follower"),
+    UNHANDLED_EVENT("0745", "A follower has no handler for an event"),
+    MISSING_FOLLOWER_KEY("0746", "An event cannot supply a follower's key");
 
     private final String number;
     private final String title;

@@ -64,6 +64,9 @@ public final class ActorFacts {
             facts.addState(durable);
             facts.addKey();
             actor.calls().results().forEach(facts::addCall);
+            actor.emits()
+                    .events()
+                    .forEach(each -> facts.add(facts.subject, Verb.EMITS, each.stableName(), facts.text(each.name())));
         }
         if (isClustered || actor.durability() instanceof Durable) {
             facts.addMessages();

@@ -22,6 +22,8 @@ public enum Verb {
     ANSWERS,
     /** A durable actor has an {@code @OnResult} method for a message. The type is the receiver's stable name. */
     CALLS,
+    /** A durable actor emits an event. */
+    EMITS,
     /** An actor has a constructor. */
     NEEDS,
     /** A record has a component, or a behavior has a field. */

@@ -33,7 +33,9 @@ import dev.casty.processor.validate.handler.RetryValueRule;
 import dev.casty.processor.validate.rule.Rule;
 import dev.casty.processor.validate.state.DurableBehaviorRule;
 import dev.casty.processor.validate.state.DurableFieldRule;
+import dev.casty.processor.validate.state.EmitsRule;
 import dev.casty.processor.validate.state.ExcludeRule;
+import dev.casty.processor.validate.state.FollowerRule;
 import dev.casty.processor.validate.state.MigrationMethodRule;
 import dev.casty.processor.validate.state.QueryableRule;
 import dev.casty.processor.validate.state.StableNameRule;
@@ -79,6 +81,8 @@ public final class ActorValidator {
             new StateMethodRule(),
             new MigrationMethodRule(),
             new QueryableRule(),
+            new EmitsRule(),
+            new FollowerRule(),
             new StableNameRule(),
             new DurableBehaviorRule());
 

@@ -28,6 +28,7 @@ import dev.casty.runtime.mailbox.QueueNode;
 import dev.casty.runtime.send.ReceivingCell;
 import dev.casty.runtime.spawn.Reactivation;
 import dev.casty.runtime.spawn.SpawnRules;
+import dev.casty.runtime.stream.EventRequest;
 import dev.casty.runtime.telemetry.ObservedMessage;
 import dev.casty.runtime.timer.Timers;
 import dev.casty.spi.ActorType;
@@ -141,6 +142,7 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
             switch (envelope) {
                 case DeliveredMessage delivered -> HandlerInvoker.handleDelivery(this, delivered);
                 case RequestAttempt attempt -> HandlerInvoker.handleRequest(this, attempt);
+                case Ask ask when ask.message() instanceof EventRequest -> CellEffects.answerEventRequest(this, ask);
                 case Ask ask -> HandlerInvoker.process(this, ask.message(), ask, 0, ask.observed());
                 case EffectMessage effect -> HandlerInvoker.handleEffect(this, effect);
                 case ObservedMessage observed -> HandlerInvoker.process(this, observed.message(), null, 0, observed);

@@ -19,6 +19,7 @@ import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.Handlers;
 import dev.casty.spi.Outcome;
 import dev.casty.spi.Target;
+import dev.casty.stream.EventPosition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -342,5 +343,17 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
     default long skipMissedTicks() {
         cell().currentMessage("skipMissedTicks");
         return ActorEffects.skipMissedTicks(cell().element());
+    }
+
+    @Override
+    default void emit(Object event) {
+        cell().checkAlive("emit");
+        CellEffects.emitter(cell()).emit(event);
+    }
+
+    @Override
+    default EventPosition eventPosition() {
+        cell().checkAlive("position");
+        return CellEffects.emitter(cell()).position();
     }
 }

@@ -4,11 +4,13 @@ import dev.casty.ActorRef;
 import dev.casty.ActorSystem;
 import dev.casty.codec.Surroundings;
 import dev.casty.journal.OpenJournal;
+import dev.casty.runtime.ask.Ask;
 import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.durable.PersistentActor;
 import dev.casty.runtime.effects.ActorEffects;
 import dev.casty.runtime.effects.EffectHost;
 import dev.casty.runtime.effects.EffectMessage;
+import dev.casty.runtime.effects.EventEmitter;
 import dev.casty.runtime.effects.ReceiverLocator;
 import dev.casty.runtime.effects.ReminderSchedule;
 import dev.casty.runtime.host.ActorEndpoint;
@@ -16,6 +18,7 @@ import dev.casty.runtime.host.Barrier;
 import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.runtime.host.HostedActor;
 import dev.casty.runtime.host.StoredReplyTo;
+import dev.casty.runtime.stream.EventReads;
 import dev.casty.spi.ActorPlan;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.Target;
@@ -117,6 +120,17 @@ final class CellEffects implements EffectHost {
         return of(cell, persistence).reminderSchedule();
     }
 
+    static EventEmitter emitter(Cell cell) {
+        var persistence = requireDurable(cell, "its events", "send them as messages");
+        return of(cell, persistence).emitter();
+    }
+
+    static void answerEventRequest(Cell cell, Ask ask) {
+        var persistence = cell.plan().durable() ? cell.persistence() : null;
+        EventReads.answer(
+                ask, cell.path(), persistence, cell.environment().effects().eventWatches());
+    }
+
     /** Continues the work that the state contains, after a start, a restart or a merge. */
     static void start(Cell cell) {
         var persistence = cell.persistence();
@@ -147,6 +161,9 @@ final class CellEffects implements EffectHost {
 
     static PersistentActor.TombstoneData beforeDeletion(Cell cell) {
         var cold = cell.cold();
+        if (cell.type().events() != null && cell.plan().durable()) {
+            emitter(cell); // creates the effects, which end the stream
+        }
         if (cold.effects != null) {
             cold.effects.deleted();
         }

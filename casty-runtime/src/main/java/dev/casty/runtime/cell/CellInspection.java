@@ -6,6 +6,7 @@ import dev.casty.inspect.ActorSummary;
 import dev.casty.inspect.StateField;
 import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.inspection.StateDisplay;
+import dev.casty.runtime.inspection.StoredEvents;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,7 @@ public record CellInspection(
         var cold = actor.coldIfAny();
         var instance = actor.instanceIfAny();
         var type = actor.type().state();
+        var persistence = actor.persistence();
         var timers = cold == null ? null : cold.timers;
         var stash = cold == null ? null : cold.stash;
         return new CellInspection(
@@ -59,7 +61,9 @@ public record CellInspection(
                 timers == null ? List.of() : timers.report(),
                 type == null || instance == null
                         ? List.of()
-                        : StateDisplay.of(type, instance, actor.type().sensitive()),
+                        : StoredEvents.addTo(
+                                StateDisplay.of(type, instance, actor.type().sensitive()),
+                                persistence == null ? null : persistence.state().partsIfAny()),
                 stateNoteOf(actor, instance));
     }
 

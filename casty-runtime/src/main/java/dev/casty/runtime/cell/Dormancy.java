@@ -1,6 +1,7 @@
 package dev.casty.runtime.cell;
 
 import dev.casty.ActorSpec;
+import dev.casty.runtime.ask.Ask;
 import dev.casty.runtime.ask.DeliveredMessage;
 import dev.casty.runtime.ask.RequestAttempt;
 import dev.casty.runtime.host.Barrier;
@@ -11,6 +12,7 @@ import dev.casty.runtime.host.StateMergeRequest;
 import dev.casty.runtime.host.Watcher;
 import dev.casty.runtime.mailbox.Envelope;
 import dev.casty.runtime.spawn.Reactivation;
+import dev.casty.runtime.stream.EventRequest;
 import dev.casty.runtime.telemetry.ObservedMessage;
 import dev.casty.runtime.timer.ReceiveTimeout;
 import dev.casty.spi.ActorType;
@@ -47,6 +49,7 @@ final class Dormancy {
                 }
             }
             case RequestAttempt attempt when isRepetition(cell, attempt) -> {}
+            case Ask ask when ask.message() instanceof EventRequest -> CellEffects.answerEventRequest(cell, ask);
             case Barrier barrier -> barrier.reach();
             case ReceiveTimeout timeout -> HandlerInvoker.handleInternal(cell, timeout);
             case StateMergeRequest versions -> cell.reject(versions);

@@ -16,6 +16,7 @@ import dev.casty.runtime.host.CallResult;
 import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.host.StateMergeRequest;
 import dev.casty.runtime.mailbox.Envelope;
+import dev.casty.runtime.stream.EventRequest;
 import dev.casty.runtime.telemetry.MessageCounterTable;
 import dev.casty.runtime.telemetry.ObservedMessage;
 import dev.casty.runtime.timer.ReceiveTimeout;
@@ -341,7 +342,9 @@ final class HandlerInvoker {
             return last;
         }
         var message = envelope instanceof Continuation<?, ?> ? envelope : envelope.message();
-        return message instanceof SystemMessage ? last : counters.add(type, message.getClass());
+        return message instanceof SystemMessage || message instanceof EventRequest
+                ? last
+                : counters.add(type, message.getClass());
     }
 
     // ---- stopped actors

@@ -166,6 +166,7 @@ final class Lifecycle {
                 }
             });
             versions.done(null);
+            cell.environment().effects().eventWatches().end(cell.path());
             CellEffects.start(cell);
         } catch (Throwable e) {
             versions.done(e);

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Locates and reactivates the receivers of reliable deliveries in this process. The cluster finds remote ones. */
-record LocalReceivers(Environment environment) implements ReceiverLocator {
+public record LocalReceivers(Environment environment) implements ReceiverLocator {
     @Override
     public byte @Nullable [] storedSpecOf(ActorEndpoint receiver) {
         var actor = receiver instanceof PathTarget stored ? stored.cell() : receiver;

@@ -11,6 +11,7 @@ import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.host.HostedPath;
 import dev.casty.runtime.host.Watcher;
 import dev.casty.runtime.send.Sending;
+import dev.casty.runtime.stream.EventRequest;
 import dev.casty.runtime.telemetry.ObservedMessage;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.KeyType;
@@ -118,6 +119,8 @@ public final class PathTarget implements HostedPath {
         var cell = resolve();
         if (cell != null) {
             cell.deliver(element);
+        } else if (isKeyed && element instanceof Ask ask && ask.message() instanceof EventRequest) {
+            environment.reactivate(names, type, null, () -> activateFor(element)); // without state, it stays dormant
         } else if (isKeyed) {
             activateFor(element);
         } else {

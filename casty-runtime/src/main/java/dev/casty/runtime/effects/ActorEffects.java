@@ -23,6 +23,7 @@ public final class ActorEffects {
     private @Nullable DurableReceiver receiver;
     private @Nullable ReminderRunner reminders;
     private @Nullable RequestReceiver requests;
+    private @Nullable EventEmitter emitter;
     private boolean isClosed;
 
     /** Whether this child has reminders, as last reported to its top-level ancestor; null if never reported. */
@@ -78,6 +79,13 @@ public final class ActorEffects {
     /** Stores the deferred reply to a {@code once} request or a call. */
     public void answer(StoredReplyTo request, @Nullable Object reply, @Nullable Throwable failure) {
         requests().answer(request, new RequestReceiver.Answer(reply, failure));
+    }
+
+    public EventEmitter emitter() {
+        if (emitter == null) {
+            emitter = new EventEmitter(activation);
+        }
+        return emitter;
     }
 
     public ReminderSchedule reminderSchedule() {
@@ -146,6 +154,11 @@ public final class ActorEffects {
 
     /** Runs all work that is due. */
     public void wake() {
+        if (isCurrent()
+                && activation.parts.hasEvents()
+                && activation.parts.events().removeExpired(activation.wallMillis())) {
+            activation.commit();
+        }
         if (isCurrent()) {
             stashed.offer();
         }
@@ -189,6 +202,9 @@ public final class ActorEffects {
         stashed.deleted();
         if (activation.parts.hasRequests()) {
             requests().deleted();
+        }
+        if (activation.type().events() != null) {
+            emitter().deleted();
         }
         activation.failures.clearAll();
         end(false);

@@ -44,7 +44,9 @@ final class DeliveryRetries {
             if (delivery.entry.message().isCall() && !isUndecodable(failure)) {
                 policy = policy.withoutLimits(); // its deadline is the limit
             }
-            var attempts = activation.failures.failed(subject, policy, isPermanent || isGone, failure);
+            var attempts = activation.isEvent(destination, delivery)
+                    ? activation.failures.failed(subject, policy.neverGivingUp(), false, failure)
+                    : activation.failures.failed(subject, policy, isPermanent || isGone, failure);
             if (attempts.isExhausted()) {
                 delivery.finalFailure = failure;
             }

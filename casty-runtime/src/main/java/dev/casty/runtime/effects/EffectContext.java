@@ -11,6 +11,7 @@ import dev.casty.runtime.retry.RetryPolicy;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Addresses;
 import dev.casty.spi.GeneratedRef;
+import dev.casty.stream.Emitted;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -126,8 +127,12 @@ final class EffectContext {
     }
 
     /** A simulation repeats its random numbers after a restart, so the journal position and the time are mixed in. */
+    long newId() {
+        return system.random().nextLong() + (host.persistence().lastChange() + wallMillis()) * SPREAD;
+    }
+
     DeliverySequence openSequence(GeneratedRef receiver, byte @Nullable [] storedSpec) {
-        long id = system.random().nextLong() + (host.persistence().lastChange() + wallMillis()) * SPREAD;
+        long id = newId();
         var address = host.persistence()
                 .state()
                 .encode(out -> Addresses.of(host.surroundings()).packAnyActor(out, receiver));
@@ -152,6 +157,16 @@ final class EffectContext {
         var codec = codecs.message(number);
         var bytes = host.persistence().state().encode(out -> codec.write(out, message));
         return new StoredMessage(codecs.stableName(number), codecs.signature(number), bytes);
+    }
+
+    /** Whether a delivery takes one of this actor's events to a follower. */
+    boolean isEvent(Destination destination, PendingDelivery delivery) {
+        var events = type().events();
+        var message = delivery.entry.message().type();
+        return events != null
+                && events.followers().contains(destination.type.actorClass())
+                && (message.equals(Emitted.class.getName())
+                        || events.protocol().codecs().numberOf(message) >= 0);
     }
 
     /** Returns the policy for a delivery or a reply that this actor handles. */

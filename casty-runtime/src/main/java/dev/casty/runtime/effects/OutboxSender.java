@@ -234,7 +234,10 @@ final class OutboxSender {
         var reply = result.reply();
         if (delivery.reply != null) {
             return; // an earlier attempt has brought the reply
-        } else if (reply != null && delivery == destination.channel.head() && replies.accepts(destination, reply)) {
+        } else if (reply != null
+                && delivery == destination.channel.head()
+                && replies.accepts(destination, reply)
+                && !activation.isEvent(destination, delivery)) {
             replies.received(destination, delivery, reply);
         } else {
             boolean isCurrentRound = destination.channel.attemptEnded(attempt.round);

@@ -6,6 +6,7 @@ import dev.casty.runtime.event.EventBus;
 import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.host.Platform;
 import dev.casty.runtime.host.WakeUpGate;
+import dev.casty.runtime.stream.EventWatches;
 import dev.casty.runtime.time.Clock;
 import dev.casty.runtime.time.Scheduler;
 import dev.casty.spi.ActorType;
@@ -39,6 +40,7 @@ public final class SystemEffects {
     private final Platform platform;
     private final EventBus events;
     private final WakeUpGate wakeControl;
+    private final EventWatches eventWatches;
     private final FailureRegistry registry;
     private final HandoverCache<CompletableFuture<DeliveryAttempt.Result>> attemptsInFlight;
     private final Set<List<Class<?>>> discardedResults = ConcurrentHashMap.newKeySet();
@@ -47,7 +49,8 @@ public final class SystemEffects {
     private volatile @Nullable Instant heldTooLongSince;
     private final ClockCorrectionWatch clockWatch = new ClockCorrectionWatch();
 
-    public SystemEffects(Platform platform, EventBus events, WakeUpGate wakeControl) {
+    public SystemEffects(Platform platform, EventBus events, WakeUpGate wakeControl, EventWatches eventWatches) {
+        this.eventWatches = eventWatches;
         this.platform = platform;
         this.events = events;
         this.wakeControl = wakeControl;
@@ -82,6 +85,10 @@ public final class SystemEffects {
 
     public WakeUpGate wakeControl() {
         return wakeControl;
+    }
+
+    public EventWatches eventWatches() {
+        return eventWatches;
     }
 
     FailureRegistry registry() {

@@ -8,6 +8,7 @@ import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.system.HostedLocalSystem;
 import dev.casty.runtime.telemetry.SystemListeners;
 import dev.casty.spi.ActorType;
+import dev.casty.spi.EventSource;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * The local actor system inside a cluster node, with the extra operations that the node ({@link SystemHost}) needs.
  * Thread-safe.
  */
-public interface HostedSystem extends ActorSystem {
+public interface HostedSystem extends ActorSystem, EventSource {
     /** Starts the local system of a node. */
     static HostedSystem start(SystemConfig config, Platform platform, SystemHost host) {
         return HostedLocalSystem.start(config, platform, host);
@@ -122,6 +123,9 @@ public interface HostedSystem extends ActorSystem {
     void unpark(Thread thread);
 
     SystemListeners listeners();
+
+    /** Returns the receiver of the requests that wait for an event, which must not activate the actor. */
+    ActorEndpoint eventWatches();
 
     /** Publishes an event to the log and the subscribers. */
     void publish(SystemEvent event);

@@ -57,4 +57,12 @@ public interface SystemHost {
 
     /** Called on an actor's thread before it replaces its state with a tombstone and releases its reply. */
     void leavesTombstone(HostedActor actor);
+
+    /**
+     * Returns a token that stays the same object while this node owns the actor at this path without interruption, even if
+     * the actor is passivated. Returns null if the node doesn't own it now. Thread-safe.
+     */
+    default @Nullable Object ownership(String path) {
+        return this;
+    }
 }

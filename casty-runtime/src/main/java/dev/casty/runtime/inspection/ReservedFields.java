@@ -23,7 +23,7 @@ public final class ReservedFields {
     public static final String INBOX = "@inbox";
 
     /** The outbox, the deduplication table, the stashed deliveries and the tombstone. */
-    public static final Set<String> KEYS = Set.of("@deliveries", "@arrivals", INBOX, TOMBSTONE, "@requests", "@calls");
+    public static final Set<String> KEYS = Set.of("@deliveries", "@arrivals", INBOX, TOMBSTONE, "@requests", "@calls", StoredEvents.KEY);
 
     private static final String VERSION = "@version";
 
@@ -47,6 +47,9 @@ public final class ReservedFields {
         var parts = StateParts.read(List.of(new Entry(Entry.Kind.SNAPSHOT, snapshot)));
         if (parts.hasRequests() || parts.hasCalls()) {
             snapshot = FormatGuard.addForCalls(snapshot);
+        }
+        if (parts.hasEvents()) {
+            snapshot = StoredEvents.withMarker(snapshot);
         }
         if (parts.needsFormatGuard()) {
             return FormatGuard.addTo(WakeTime.put(parts.wakeMillis(), snapshot));

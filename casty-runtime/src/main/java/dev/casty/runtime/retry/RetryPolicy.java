@@ -63,6 +63,11 @@ public record RetryPolicy(
         return new RetryPolicy(UNLIMITED, initialBackoffNanos, maxBackoffNanos, multiplier, FOREVER, abortOn);
     }
 
+    /** Returns a policy with the same backoff that never gives up. */
+    public RetryPolicy neverGivingUp() {
+        return new RetryPolicy(UNLIMITED, initialBackoffNanos, maxBackoffNanos, multiplier, FOREVER, List.of());
+    }
+
     RetryPolicy with(RetrySettings settings) {
         long max = settings.maxBackoff().map(RetryPolicy::nanos).orElse(maxBackoffNanos);
         long initial = settings.initialBackoff().map(RetryPolicy::nanos).orElse(Math.min(initialBackoffNanos, max));

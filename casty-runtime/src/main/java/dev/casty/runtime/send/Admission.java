@@ -9,6 +9,7 @@ import dev.casty.runtime.dispatch.TaskRunner;
 import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.mailbox.BoundedQueue;
 import dev.casty.runtime.mailbox.Envelope;
+import dev.casty.runtime.stream.EventRequest;
 import dev.casty.runtime.telemetry.ObservedMessage;
 
 /**
@@ -31,6 +32,10 @@ public final class Admission {
 
     /** Returns whether the element was enqueued. If not, it was rejected, has timed out, or is a deferred delivery. */
     public boolean offer(Object element) {
+        if (element instanceof Ask ask && ask.message() instanceof EventRequest) {
+            cell.enqueue(element); // a reader must not evict a message
+            return false;
+        }
         if (element instanceof DeliveredMessage delivery && whenFull != Mailbox.WhenFull.FAIL) {
             return offerDelivery(delivery);
         }

@@ -9,6 +9,7 @@ import dev.casty.runtime.ask.Ask;
 import dev.casty.runtime.cell.ActorTree;
 import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.Environment;
+import dev.casty.runtime.cell.LocalReceivers;
 import dev.casty.runtime.cell.TopLevelActors;
 import dev.casty.runtime.dispatch.Dispatcher;
 import dev.casty.runtime.effects.ActorEffects;
@@ -23,6 +24,7 @@ import dev.casty.runtime.host.WakeUpPoller;
 import dev.casty.runtime.spawn.Reactivation;
 import dev.casty.runtime.spawn.SpawnRules;
 import dev.casty.runtime.spec.TypeIndex;
+import dev.casty.runtime.stream.EventStreams;
 import dev.casty.runtime.telemetry.SystemListeners;
 import dev.casty.runtime.time.Clock;
 import dev.casty.runtime.time.Scheduler;
@@ -57,6 +59,7 @@ final class CellEnvironment implements Environment {
     private final LocalAddresses addresses;
     private final TopLevelSpawner spawner;
     private final SystemEffects effects;
+    private final EventStreams streams;
     private final Reactivator reactivator;
     private final @Nullable WakeUpPoller wakeUpPoller;
     private final AtomicLong lastNumber = new AtomicLong();
@@ -90,13 +93,23 @@ final class CellEnvironment implements Environment {
                 platform.clock(),
                 !config.holdsBackgroundWork(),
                 () -> platform.callbacks().execute(this::clockWasSetBack));
-        effects = new SystemEffects(platform, events, gate);
+        streams = new EventStreams(
+                platform,
+                events,
+                host,
+                (stopped, type, found) -> new LocalReceivers(this).locateForBookkeeping(stopped, type, null, found),
+                this::surroundings);
+        effects = new SystemEffects(platform, events, gate, streams.watches());
         reactivator = new Reactivator(this, actors, gate);
         wakeUpPoller = journal == null ? null : newWakeUpPoller(journal, this::wake);
     }
 
     SystemShutdown shutdown() {
         return shutdown;
+    }
+
+    EventStreams streams() {
+        return streams;
     }
 
     TopLevelSpawner spawner() {

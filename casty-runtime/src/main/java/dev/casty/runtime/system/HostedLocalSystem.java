@@ -193,4 +193,9 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
     public void publish(SystemEvent event) {
         environment.eventBus().publish(event);
     }
+
+    @Override
+    public ActorEndpoint eventWatches() {
+        return environment.streams().watches();
+    }
 }

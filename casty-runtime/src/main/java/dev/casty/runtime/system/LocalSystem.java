@@ -23,10 +23,13 @@ import dev.casty.runtime.keys.BlockingReads;
 import dev.casty.runtime.spawn.SpawnRules;
 import dev.casty.runtime.spec.DependencyCheck;
 import dev.casty.runtime.telemetry.SystemListeners;
+import dev.casty.spi.EventSource;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.KeyType;
 import dev.casty.spi.KeyedSystem;
 import dev.casty.spi.Target;
+import dev.casty.stream.Emitted;
+import dev.casty.stream.EventPosition;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.SystemListener;
 import java.time.InstantSource;
@@ -34,6 +37,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Flow;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * The single-process actor system that {@link ActorSystem#create} returns. This class implements the public API; the
  * services for its actors are in {@link CellEnvironment}.
  */
-public sealed class LocalSystem implements ActorSystem, KeyedSystem permits HostedLocalSystem {
+public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource permits HostedLocalSystem {
     private final SystemConfig config;
     private final Platform platform;
     private final @Nullable OpenJournal journal;
@@ -152,6 +156,11 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem permits Host
     }
 
     @Override
+    public final Flow.Publisher<Emitted<Object>> eventsOf(GeneratedRef emitter, EventPosition after) {
+        return environment.streams().publisher(emitter, after);
+    }
+
+    @Override
     public final void startBackgroundWork() {
         environment.startBackgroundWork();
     }
@@ -225,6 +234,7 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem permits Host
 
     private void stopWakeUps() {
         environment.effects().close();
+        environment.streams().close();
         var poller = ownWakeUpPoller();
         if (poller != null) {
             poller.stop();

@@ -247,4 +247,9 @@ final class RecordingCell implements ActorCell {
     public void unbecome() {
         called("unbecome");
     }
+
+    @Override
+    public void emit(Object event) {
+        called("emit(" + event + ")");
+    }
 }

@@ -9,6 +9,7 @@ import dev.casty.journal.tool.value.PrintLimits;
 import dev.casty.runtime.inspection.ReservedFields;
 import dev.casty.runtime.inspection.StoredDeliveries;
 import dev.casty.runtime.inspection.StoredRequests;
+import dev.casty.runtime.inspection.StoredEvents;
 import dev.casty.runtime.inspection.StoredState;
 import dev.casty.runtime.signature.Signatures;
 import dev.casty.runtime.tracked.RawEdits;
@@ -108,6 +109,7 @@ public final class ActorState {
         fields.remove(ReservedFields.INBOX);
         fields.remove(ReservedFields.TOMBSTONE);
         fields.keySet().removeAll(StoredRequests.KEYS);
+        fields.remove(StoredEvents.KEY);
         out.println(
                 state.isTombstone() ? "deleted; this is its tombstone" : fields.isEmpty() ? "no fields" : "fields:");
         fields.forEach((name, base) -> {
@@ -119,6 +121,7 @@ public final class ActorState {
         reminders.print(out, limits);
         PendingDeliveries.print(deliveries(), out, limits);
         PendingDeliveries.printStashed(state, out, limits);
+        KeptEvents.print(state, out, limits);
         print("open calls:", StoredRequests.calls(state), out);
         print("remembered requests:", StoredRequests.requests(state), out);
     }

@@ -114,6 +114,7 @@ public final class StateTracker<A> {
                         EntryWriter.STASH,
                         EntryWriter.REQUESTS,
                         EntryWriter.CALLS,
+                        EntryWriter.EVENTS,
                         EntryWriter.TOMBSTONE -> parts().load(key, in);
                 default -> {
                     checkType(writer);

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@value #STASH}: the stashed deliveries, and {@value #TOMBSTONE}: the tombstone; both need the
  *       {@link FormatGuard}
  *   <li>{@value #REQUESTS}: the stored replies, and {@value #CALLS}: the open calls; both need a second marker
+ *   <li>{@value #EVENTS}: the newest events, which need a marker of their own
  *   <li>{@value #ACTIVATION_RECORD}: the spec from which the actor is reactivated
  * </ul>
  *
@@ -44,15 +45,17 @@ public final class EntryWriter {
     public static final String TOMBSTONE = "@tombstone";
     public static final String REQUESTS = "@requests";
     public static final String CALLS = "@calls";
+    public static final String EVENTS = "@events";
 
     /** The keys of the state's parts, in the order in which an entry contains them. */
     public static final List<Key> PART_KEYS = Stream.of(
-                    ACTIVATION_RECORD, REMINDERS, OUTBOX, MARKS, STASH, TOMBSTONE, REQUESTS, CALLS)
+                    ACTIVATION_RECORD, REMINDERS, OUTBOX, MARKS, STASH, TOMBSTONE, REQUESTS, CALLS, EVENTS)
             .map(Key::of)
             .toList();
     /** This part and all later ones require the {@link FormatGuard}. */
     public static final int FIRST_GUARDED_PART = partIndex(STASH);
 
+    private static final int EVENTS_PART = partIndex(EVENTS);
     private static final Key TYPE_KEY = Key.of(TYPE);
     private static final Key SIGNATURES_KEY = Key.of(SIGNATURES);
     private static final Key EDITS_KEY = Key.of(EDITS);
@@ -79,6 +82,7 @@ public final class EntryWriter {
         return encoder.encode(out -> {
             if (parts != null) {
                 parts.writePrefix(out);
+                FormatGuard.writeIfEvents(parts.values()[EVENTS_PART] != null, out);
             }
             out.packMapHeader(count(changes, false) + reservedKeys);
             if (delta.hasType()) {

@@ -17,6 +17,9 @@ public final class FormatGuard {
     /** Follows the fields of a versioned state, which versions without migrations would misread. */
     private static final String VERSIONED = "(Casty with state migrations)";
 
+    /** Precedes a map with events, which versions without events would drop. */
+    private static final String EVENTS = "(Casty with events)";
+
     /** Follows the first marker in an entry with requests or calls, which the versions that know that one would drop. */
     private static final String CALLS = "(Casty with calls and idempotent requests)";
 
@@ -27,7 +30,7 @@ public final class FormatGuard {
 
     /** Whether a stored class name is a format marker rather than the name of an actor class. */
     public static boolean isMarker(String type) {
-        return type.equals(WakeTime.AUTHOR) || type.equals(NAME) || type.equals(VERSIONED) || type.equals(CALLS);
+        return type.equals(WakeTime.AUTHOR) || type.equals(NAME) || type.equals(VERSIONED) || type.equals(CALLS) || type.equals(EVENTS);
     }
 
     /** Whether an entry has the marker, which follows its wake time. */
@@ -55,6 +58,15 @@ public final class FormatGuard {
 
     static void writeForCalls(Packer out) {
         out.buffer().writeBytes(CALLS_BYTES);
+    }
+
+    /** Writes the marker for events, as a map of its own, if the next map has any. */
+    public static void writeIfEvents(boolean hasEvents, Packer out) {
+        if (hasEvents) {
+            out.packMapHeader(1);
+            out.packString(EntryWriter.TYPE);
+            out.packString(EVENTS);
+        }
     }
 
     static void write(Packer out) {

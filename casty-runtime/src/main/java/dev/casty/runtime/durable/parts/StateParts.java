@@ -27,6 +27,7 @@ public final class StateParts {
     private static final int TOMBSTONE = EntryWriter.partIndex(EntryWriter.TOMBSTONE);
     private static final int REQUESTS = EntryWriter.partIndex(EntryWriter.REQUESTS);
     private static final int CALLS = EntryWriter.partIndex(EntryWriter.CALLS);
+    private static final int EVENTS = EntryWriter.partIndex(EntryWriter.EVENTS);
 
     private final @Nullable StatePart[] all = new StatePart[EntryWriter.PART_KEYS.size()];
 
@@ -105,6 +106,14 @@ public final class StateParts {
         return hasCalls() && !calls().isEmpty();
     }
 
+    public EventLog events() {
+        return (EventLog) part(EVENTS, EventLog::new);
+    }
+
+    public boolean hasEvents() {
+        return all[EVENTS] != null;
+    }
+
     private Tombstone tombstone() {
         return (Tombstone) part(TOMBSTONE, Tombstone::new);
     }
@@ -127,7 +136,7 @@ public final class StateParts {
 
     /** Whether the state has any part other than an activation record or a tombstone. */
     public boolean hasEffects() {
-        return hasReminders() || hasOutbox() || hasMarks() || hasStash() || hasRequests() || hasCalls();
+        return hasReminders() || hasOutbox() || hasMarks() || hasStash() || hasRequests() || hasCalls() || hasEvents();
     }
 
     /** Whether a reminder is set or a delivery is pending. */
@@ -150,6 +159,9 @@ public final class StateParts {
         }
         if (theirs.hasCalls() || base.hasCalls()) {
             calls().merge(base.calls(), theirs.calls());
+        }
+        if (theirs.hasEvents()) {
+            events().merge(theirs.events());
         }
     }
 
@@ -180,6 +192,9 @@ public final class StateParts {
 
     public void beginIncarnation() {
         tombstone().beginIncarnation();
+        if (hasEvents()) {
+            events().beginIncarnation();
+        }
     }
 
     /** Whether this is a tombstone with nothing left to keep. */
@@ -188,6 +203,9 @@ public final class StateParts {
     }
 
     private long tombstoneExpiryMillis() {
+        if (hasEvents() && events().wakeMillis() != WakeTime.NEVER) {
+            return WakeTime.NEVER; // the last events expire first
+        }
         return isDeleted() && !tombstone().isPermanent() && outbox().sequences().isEmpty() && !hasOpenCalls()
                 ? Math.max(marks().emptyAtMillis(), hasRequests() ? requests().emptyAtMillis() : 0)
                 : WakeTime.NEVER;
@@ -220,6 +238,7 @@ public final class StateParts {
             case EntryWriter.TOMBSTONE -> tombstone();
             case EntryWriter.REQUESTS -> requests();
             case EntryWriter.CALLS -> calls();
+            case EntryWriter.EVENTS -> events();
             default -> null;
         };
         if (part == null) {

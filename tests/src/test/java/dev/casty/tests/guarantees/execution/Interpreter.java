@@ -17,6 +17,7 @@ final class Interpreter {
     private final int effect;
     private final @Nullable Peers peers;
     private final Moment begin;
+    private int emitted;
 
     Interpreter(Worker worker, WorkerContext ctx, World world, int effect, @Nullable Peers peers) {
         this.worker = worker;
@@ -89,6 +90,7 @@ final class Interpreter {
                 }
             }
             case Command.Block block -> world.block(ctx.system(), block.millis());
+            case Command.Emit emit -> ctx.emit(new Worker.Happened(begin.id(), emitted++));
             case Command.Stop stop -> ctx.stop();
             case Command.Delete delete -> ctx.deleteState();
             case Command.Send send -> {}

@@ -19,6 +19,7 @@ final class Timeline {
     private final Application application;
     private final World world;
     private final List<Active> active = new ArrayList<>();
+    private final List<EventReader> readers = new ArrayList<>();
 
     /** The tasks that send the {@code once} requests again. */
     private final List<Runnable> repetitions = new ArrayList<>();
@@ -36,6 +37,12 @@ final class Timeline {
             endNextFault();
         }
         repetitions.forEach(Runnable::run);
+        readers.forEach(each -> each.endUnlessOn(deployment.nodes()));
+    }
+
+    private EventReader follow(Action.Follow follow) {
+        var node = application.node(follow.node());
+        return EventReader.follow(world.recorder(), node, follow.actor(), application.worker(node, follow.actor()));
     }
 
     private void perform(Action action) {
@@ -49,6 +56,7 @@ final class Timeline {
                 repetitions.forEach(Runnable::run);
             }
             case Action.Query query -> application.query(application.node(query.node()));
+            case Action.Follow follow -> readers.add(follow(follow));
             case Action.Wait wait -> advanceTo(now() + wait.millis());
             case Action.Inject inject -> inject(inject);
         }

@@ -6,6 +6,7 @@ import dev.casty.Result;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.Keyed;
+import dev.casty.annotation.Emits;
 import dev.casty.annotation.On;
 import dev.casty.annotation.OnResult;
 import dev.casty.annotation.OnStart;
@@ -27,6 +28,7 @@ import java.util.Map;
 @Durable
 @Keyed(value = "worker", idle = "3s")
 @RequestRetention(time = "90m") // more than two opposite clock jumps
+@Emits(Worker.Happened.class)
 final class Worker {
     record Request(int effect, Peers peers) {}
 
@@ -46,6 +48,8 @@ final class Worker {
     record Read() {}
 
     record FindChild() {}
+
+    record Happened(int attempt, int index) {}
 
     record State(Moment at, int head, List<Integer> changes, int version, List<Integer> openCalls) {}
 

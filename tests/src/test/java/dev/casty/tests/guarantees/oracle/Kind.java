@@ -26,6 +26,10 @@ public enum Kind {
     CANCELED_REMINDER_FIRED(2),
     REMINDER_FIRED_TWICE(2),
     ACTOR_UNRESPONSIVE(2),
+    /** A reader whose stream is still open never got a committed event. */
+    READER_STALLED(2),
+    /** A stream completed before the last event of a deleted actor, or failed although its position was valid. */
+    STREAM_ENDS_WRONGLY(2),
     /** Handlers or start hooks run in an endless loop. */
     NEVER_SETTLES(2),
     /** The simulation failed, or an unexpected exception reached the application. */
@@ -48,6 +52,8 @@ public enum Kind {
     /** A call was handled after a later message from the same sender. */
     CALL_OVERTAKEN(4),
     OUT_OF_ORDER(4),
+    /** A reader skipped or repeated an event, or mixed two histories. */
+    EVENT_OUT_OF_ORDER(4),
     /** A delivery overtook one that an earlier incarnation of its sender had made. */
     OUT_OF_ORDER_ACROSS_INCARNATIONS(4),
 
@@ -71,6 +77,7 @@ public enum Kind {
 
     DELIVERY_ID_REUSED(9),
     DELIVERY_ID_CHANGED(9),
+    POSITION_REUSED(9),
     /** A new delivery of an actor whose state was imported from a backup has no outcome. */
     IMPORTED_SENDER_IGNORED(9),
 

@@ -54,6 +54,7 @@ public final class Oracle {
         violations.addAll(Channels.check(history));
         violations.addAll(Calls.check(history));
         violations.addAll(Retries.check(history));
+        violations.addAll(new Streams(history).check());
         violations.addAll(Lifecycle.check(history));
         history.commits()
                 .incarnations()
@@ -84,6 +85,9 @@ public final class Oracle {
     /** Whether further probing can't change the verdict about the given kinds of violation. */
     public static boolean hasSettled(Trace trace, Set<Kind> kinds) {
         var history = new History(trace);
+        if (new Streams(history).expectsEvents()) {
+            return false;
+        }
         var since = history.lastProgress(trace.all(Probing.class).getFirst().at(), trace.end());
         return isLongAfter(since, trace.end())
                 || !history.commits().violations().isEmpty()

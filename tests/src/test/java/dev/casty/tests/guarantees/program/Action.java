@@ -13,6 +13,9 @@ public sealed interface Action {
     /** Queries an actor that never changes. */
     record Query(int node) implements Action {}
 
+    /** Spawns an actor, and reads its events from the start for the rest of the run. */
+    record Follow(int node, String actor) implements Action {}
+
     /** Advances virtual time. With zero, a single node runs only some of its pending work. */
     record Wait(int millis) implements Action {}
 

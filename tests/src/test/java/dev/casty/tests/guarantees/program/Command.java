@@ -94,6 +94,9 @@ public sealed interface Command {
 
     record Block(int millis) implements Command {}
 
+    /** Emits an event. */
+    record Emit() implements Command {}
+
     record Stop() implements Command {}
 
     record Delete() implements Command {}

@@ -20,6 +20,8 @@ public enum Feature {
     DELETE,
     CHILD,
     BURST,
+    /** Events, and readers that follow them. */
+    EVENTS,
     MAILBOX,
     SUPERVISION,
     PASSIVATION,

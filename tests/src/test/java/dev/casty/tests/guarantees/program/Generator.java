@@ -24,6 +24,7 @@ public final class Generator {
         double featureShare = random.nextDouble(0.15, 0.7);
         features = permittedFeatures.stream()
                 .filter(each -> each != Feature.KEYS)
+                .filter(each -> each != Feature.EVENTS)
                 .sorted()
                 .filter(each -> !CallGenerator.FEATURES.contains(each))
                 .filter(each -> random.nextDouble() < (isEffect(each) ? 0.7 : featureShare))
@@ -44,8 +45,9 @@ public final class Generator {
         var generator = new Generator(storage, seed, features, faults);
         boolean newArguments = storage == Storage.FILE && generator.features.contains(Feature.NEW_ARGUMENTS);
         var actors = generator.names.stream().map(generator::setup).toList();
-        return new Program(
+        var program = new Program(
                 storage, seed, newArguments, actors, new CallGenerator(seed, features).rewrite(generator.actions()));
+        return features.contains(Feature.EVENTS) ? EventGenerator.addTo(program) : program;
     }
 
     private static boolean isEffect(Feature feature) {

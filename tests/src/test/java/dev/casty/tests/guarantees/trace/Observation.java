@@ -154,4 +154,21 @@ public sealed interface Observation {
 
     /** The journal still had a record of an actor long after all actors had deleted their state. */
     record Leftover(Moment at, String actor) implements Observation {}
+
+    /** A reader began to follow an actor's events from the start. The id of this observation identifies the reader. */
+    record Subscribed(Moment at, String actor) implements Observation {}
+
+    /** A reader got the event with this index among those of an attempt. */
+    record EventRead(Moment at, int reader, int attempt, int index, String position, long number)
+            implements Observation {}
+
+    /** How a stream ended. */
+    enum Ending {
+        COMPLETED,
+        INVALID_POSITION,
+        /** The actor stayed stopped, or the reader's node is gone. */
+        UNAVAILABLE
+    }
+
+    record StreamEnded(Moment at, int reader, Ending how) implements Observation {}
 }
