@@ -282,7 +282,7 @@ public final class Codecs {
     /** Returns a codec that reads the elements into an {@code ArrayList}. */
     public static <E> Codec<SequencedCollection<E>> sequencedCollection(Codec<E> element) {
         return of(
-                (out, value) -> Sequences.writeAny(out, value, element),
+                (out, value) -> Sequences.writeSequenced(out, value, element),
                 in -> Sequences.readAny(in, element, ArrayList::new));
     }
 

@@ -25,6 +25,7 @@ public final class Packer {
     private final Surroundings surroundings;
     private int depth;
     private boolean isOfField;
+    private boolean isForComparison;
 
     /**
      * Creates a packer that appends at the buffer's writer index, with a nesting limit of {@link Unpacker#MAX_DEPTH}.
@@ -69,6 +70,22 @@ public final class Packer {
     /** Returns whether the next value is an actor's field itself, rather than a value nested in it. */
     boolean isOfField() {
         return isOfField && depth == 0;
+    }
+
+    /**
+     * Declares that the output is only compared and never read, and returns this packer. A collection whose order has no
+     * meaning, such as a set, is then written as a map from its elements to nil, so that every array is ordered. For use
+     * by the runtime.
+     *
+     * @hidden
+     */
+    public Packer forComparison() {
+        isForComparison = true;
+        return this;
+    }
+
+    boolean isForComparison() {
+        return isForComparison;
     }
 
     /** Returns the underlying buffer. */

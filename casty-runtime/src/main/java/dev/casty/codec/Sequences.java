@@ -1,6 +1,7 @@
 package dev.casty.codec;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
@@ -8,6 +9,7 @@ import java.util.Deque;
 import java.util.LinkedList;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -25,11 +27,24 @@ final class Sequences {
     }
 
     static <E> void write(Packer out, Collection<E> value, Codec<E> element) {
-        write(out, value, element, false);
+        if (out.isForComparison() && value instanceof Set) {
+            writeUnordered(out, value, element);
+        } else {
+            write(out, value, element, false);
+        }
     }
 
     /** Writes a collection whose declared type is unsorted, but which may be sorted at run time. */
     static <E> void writeAny(Packer out, Collection<E> value, Codec<E> element) {
+        if (out.isForComparison()) {
+            writeUnordered(out, value, element);
+        } else {
+            writeSequenced(out, value, element);
+        }
+    }
+
+    /** Like {@link #writeAny}, for a declared type whose order has a meaning. */
+    static <E> void writeSequenced(Packer out, Collection<E> value, Codec<E> element) {
         boolean isMarked = value instanceof SortedSet<E> sorted
                 ? Order.isMarked(out, sorted, sorted.size(), sorted.comparator(), element)
                 : Order.isMarkedView(value, element);
@@ -52,6 +67,18 @@ final class Sequences {
         if (left != 0) {
             throw new CodecException("a collection was modified by another thread while it was being serialized");
         }
+    }
+
+    /** See {@link Packer#forComparison}. */
+    private static <E> void writeUnordered(Packer out, Collection<E> value, Codec<E> element) {
+        var elements = new ArrayList<>(value);
+        out.packMapHeader(elements.size());
+        out.enter();
+        for (E each : elements) {
+            out.packNullable(each, element);
+            out.packNil();
+        }
+        out.leave();
     }
 
     /**
@@ -119,7 +146,11 @@ final class Sequences {
 
     static <E> void writeSorted(
             Packer out, Collection<E> value, @Nullable Comparator<? super E> comparator, Codec<E> element) {
-        write(out, value, element, Order.isMarked(value, value.size(), comparator));
+        if (out.isForComparison()) {
+            writeUnordered(out, value, element); // equal priority queues may iterate in different orders
+        } else {
+            write(out, value, element, Order.isMarked(value, value.size(), comparator));
+        }
     }
 
     /**

@@ -164,6 +164,11 @@ final class CellEffects implements EffectHost {
         if (cell.type().events() != null && cell.plan().durable()) {
             emitter(cell); // creates the effects, which end the stream
         }
+        var persistence = cell.persistence();
+        var parts = persistence == null ? null : persistence.state().partsIfAny();
+        if (persistence != null && parts != null && parts.hasRequests()) {
+            of(cell, persistence); // a start or stop hook runs without the effects, which end the requests
+        }
         if (cold.effects != null) {
             cold.effects.deleted();
         }

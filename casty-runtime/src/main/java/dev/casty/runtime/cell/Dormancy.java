@@ -8,6 +8,7 @@ import dev.casty.runtime.host.Barrier;
 import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.runtime.host.ForwardingAddress;
 import dev.casty.runtime.host.PendingAsk;
+import dev.casty.runtime.host.RequestTag;
 import dev.casty.runtime.host.StateMergeRequest;
 import dev.casty.runtime.host.Watcher;
 import dev.casty.runtime.mailbox.Envelope;
@@ -44,7 +45,9 @@ final class Dormancy {
         switch (element) {
             case DeliveredMessage delivered -> {
                 var persistence = cell.persistence();
-                if (persistence == null || CellEffects.of(cell, persistence).receive(delivered) != null) {
+                if (persistence == null
+                        || cell.isKeyed() && !persistence.isStored() && isWithdrawal(delivered)
+                        || CellEffects.of(cell, persistence).receive(delivered) != null) {
                     reviveFor(cell, delivered);
                 }
             }
@@ -62,6 +65,14 @@ final class Dormancy {
                 }
             }
         }
+    }
+
+    /**
+     * The withdrawal of a call has to be stored, which a dormant cell can't do without a state. Its sender would retry
+     * forever, because a keyed actor is never reported as stopped.
+     */
+    private static boolean isWithdrawal(DeliveredMessage delivered) {
+        return RequestTag.WITHDRAWAL.equals(delivered.tag()) && !delivered.isClosing();
     }
 
     /** Timers, notices and continuations belong to the previous incarnation. */

@@ -113,8 +113,12 @@ final class RequestReceiver {
                     this, activation, ask, RequestTable.CALL + call.delivery().id(), type);
         }
         var key = (tag.kind() == RequestTag.Kind.ID ? RequestTable.ID : RequestTable.SOURCE) + tag.name();
-        return new RequestMessage(
-                this, activation, ask, key, Fingerprint.of(activation.encode(ask.message(), activation.type())));
+        var fingerprint = Fingerprint.of(
+                ask.message(),
+                activation.type().codecs(),
+                numberOf(ask.message()),
+                activation.host.persistence().state()::encode);
+        return new RequestMessage(this, activation, ask, key, fingerprint);
     }
 
     /** Whether the request is new. If not, its attempt has been answered or is waiting. */

@@ -13,10 +13,13 @@ import dev.casty.depth.Seeds;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.Simulation;
 import dev.casty.tests.guarantees.program.Storage;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -74,6 +77,36 @@ class OnceTest {
         wallet().once("a").ask(new Wallet.Note(new LinkedHashSet<>(List.of("x", "y"))));
         wallet().once("a").ask(new Wallet.Note(new LinkedHashSet<>(List.of("y", "x"))));
 
+        assertThat(balance()).isOne();
+    }
+
+    @Test
+    void valuesThatDifferOnlyInTheOrderOfTheirPartsConflict() {
+        var route = List.of("ada", "bob");
+        var amount = new BigDecimal("0.03");
+        var once = wallet().once("a");
+        once.ask(new Wallet.Transfer(route, amount));
+        once.ask(new Wallet.Transfer(new ArrayList<>(route), amount));
+
+        assertThat(List.of(
+                        new Wallet.Transfer(route.reversed(), amount),
+                        new Wallet.Transfer(route, new BigDecimal("0.002"))))
+                .allSatisfy(
+                        each -> assertThatThrownBy(() -> once.ask(each)).isInstanceOf(RequestConflictException.class));
+        assertThat(balance()).isOne();
+    }
+
+    @Test
+    void theDeclaredTypeDecidesWhetherOrderMattersAtAnyDepth() {
+        var pair = List.of("x", "y");
+        var group = new LinkedHashSet<>(List.of(pair, List.of("z")));
+        var once = wallet().once("a");
+        once.ask(new Wallet.Label(Map.of("g", group), new LinkedHashSet<>(pair)));
+        // Another node reads a Collection as a list.
+        once.ask(new Wallet.Label(Map.of("g", group.reversed()), pair.reversed()));
+
+        assertThatThrownBy(() -> once.ask(new Wallet.Label(Map.of("g", Set.of(pair.reversed(), List.of("z"))), pair)))
+                .isInstanceOf(RequestConflictException.class);
         assertThat(balance()).isOne();
     }
 
@@ -199,6 +232,22 @@ class OnceTest {
         assertThat(wallet().once("c").ask(new Wallet.Close())).isEqualTo(11);
         assertThat(wallet().once("orders", 4).ask(new Wallet.Credit(1))).isEqualTo(11);
         assertThat(balance()).isZero();
+        simulation.restart();
+        simulation.advance(Duration.ofHours(2));
+        simulation.close();
+        try (var open = journal.open()) {
+            assertThat(open.keys()).isEmpty();
+        }
+    }
+
+    @Test
+    void aDeletionInAHookEndsPendingRequestsAndLetsSourcesExpire() {
+        wallet().once("orders", 4).ask(new Wallet.Credit(1));
+        assertThatThrownBy(() -> wallet().once("a").ask(new Wallet.Hold())).isInstanceOf(AskTimeoutException.class);
+        wallet().ask(new Wallet.Retire());
+        simulation.restart();
+
+        assertThatThrownBy(() -> wallet().once("a").ask(new Wallet.Hold())).isInstanceOf(NoReplyException.class);
         simulation.restart();
         simulation.advance(Duration.ofHours(2));
         simulation.close();

@@ -2,6 +2,7 @@ package dev.casty.tests.calls;
 
 import dev.casty.ActorRef;
 import dev.casty.ActorSpec;
+import dev.casty.ActorSystem;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.ClusterSimulation;
@@ -16,6 +17,9 @@ interface Site {
 
     /** Spawns or finds an actor through a node that is running. */
     <R extends ActorRef> R actor(String name, ActorSpec<R> spec);
+
+    /** Returns the system of a node that is running. */
+    ActorSystem system();
 
     void advance(Duration time);
 
@@ -42,6 +46,11 @@ interface Site {
         }
 
         @Override
+        public ActorSystem system() {
+            return simulation.system();
+        }
+
+        @Override
         public void advance(Duration time) {
             simulation.advance(time);
         }
@@ -62,7 +71,12 @@ interface Site {
 
         @Override
         public <R extends ActorRef> R actor(String name, ActorSpec<R> spec) {
-            return simulation.node((down + 1) % NODES).actor(name, spec.scope(ClusterScope.replicas(NODES)));
+            return system().actor(name, spec.scope(ClusterScope.replicas(NODES)));
+        }
+
+        @Override
+        public ActorSystem system() {
+            return simulation.node((down + 1) % NODES);
         }
 
         @Override

@@ -4,11 +4,15 @@ import dev.casty.ReplyTo;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
+import dev.casty.annotation.OnStop;
 import dev.casty.annotation.Provided;
 import dev.casty.annotation.RequestRetention;
 import dev.casty.annotation.Retry;
+import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -23,6 +27,10 @@ final class Wallet {
     record Debit(int cents) {}
 
     record Note(Set<String> tags) {}
+
+    record Transfer(List<String> route, BigDecimal amount) {}
+
+    record Label(Map<String, Set<List<String>>> groups, Collection<String> others) {}
 
     /** Throws while {@link Faults#failures} is positive. */
     record Flaky(int cents) {}
@@ -42,6 +50,9 @@ final class Wallet {
     record Slow() {}
 
     record Close() {}
+
+    /** Stops the actor, whose stop hook then deletes the state. */
+    record Retire() {}
 
     record Balance() {}
 
@@ -63,6 +74,7 @@ final class Wallet {
     }
 
     private final Faults faults;
+    private transient boolean isRetired;
 
     int balance;
     boolean isOpen;
@@ -89,6 +101,16 @@ final class Wallet {
 
     @On
     void note(Note note) {
+        balance++;
+    }
+
+    @On
+    void transfer(Transfer order) {
+        balance++;
+    }
+
+    @On
+    void label(Label order) {
         balance++;
     }
 
@@ -150,6 +172,19 @@ final class Wallet {
     int close(Close order, WalletContext ctx) {
         ctx.deleteState();
         return balance;
+    }
+
+    @On
+    void retire(Retire order, WalletContext ctx) {
+        isRetired = true;
+        ctx.stop();
+    }
+
+    @OnStop
+    void stopped(WalletContext ctx) {
+        if (isRetired) {
+            ctx.deleteState();
+        }
     }
 
     @On

@@ -2,13 +2,15 @@ package dev.casty.runtime.durable.parts;
 
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
+import dev.casty.spi.MessageCodecs;
 import io.netty.buffer.Unpooled;
 
 /**
  * A hash of a message, which detects a reused request id without storing the message. It guards against mistakes, and is
  * not cryptographic. The hash function is part of the stored format.
  *
- * <p>The order of elements is ignored, because equal sets and maps may be encoded in different orders.
+ * <p>The order of an array counts, and that of a map does not. Equal sets may iterate in different orders, so they are
+ * {@linkplain Packer#forComparison written as maps}.
  *
  * @param type the stable name of the message's class
  * @param signature the hash of the type's signature
@@ -19,9 +21,12 @@ public record Fingerprint(String type, int signature, long content) {
     private static final long FNV_OFFSET = 0xcbf29ce484222325L;
     private static final long FNV_PRIME = 0x100000001b3L;
 
-    public static Fingerprint of(StoredMessage message) {
-        var in = new Unpacker(Unpooled.wrappedBuffer(message.bytes()));
-        return new Fingerprint(message.type(), message.signature().hashCode(), hash(in, message.bytes()));
+    /** Returns the fingerprint of a message with the given number. */
+    public static Fingerprint of(Object message, MessageCodecs codecs, int number, StoredReply.Encoder encoder) {
+        var bytes = encoder.encode(out -> codecs.message(number).write(out.forComparison(), message));
+        long content = hash(new Unpacker(Unpooled.wrappedBuffer(bytes)), bytes);
+        return new Fingerprint(
+                codecs.stableName(number), codecs.signature(number).hashCode(), content);
     }
 
     /** Returns the fingerprint of a call, whose id no other message can have. */
@@ -39,7 +44,7 @@ public record Fingerprint(String type, int signature, long content) {
         switch (in.nextType()) {
             case ARRAY -> {
                 for (int left = in.unpackArrayHeader(); left > 0; left--) {
-                    hash += hash(in, bytes);
+                    hash = mix(FNV_PRIME * hash + hash(in, bytes));
                 }
             }
             case MAP -> {
