@@ -32,7 +32,8 @@ public @interface Emits {
 
     /**
      * The followers: {@link Keyed} actor classes to which the events are delivered, in order, and retried until they are
-     * handled. A durable follower processes each event exactly once, and a non-durable one at least once.
+     * handled. A durable follower processes each event exactly once, and a non-durable one at least once. The
+     * retries end if a durable follower refuses or stashes the event.
      *
      * <p>For each event class, a follower must have a handler for that class or for {@code Emitted<E>}, or list the class
      * in {@link Ignores}. Each part of the follower's key is the event's component with the same name and type, or else

@@ -38,6 +38,8 @@ public final class RegisteredCells implements HostedActors {
     private final HostedSystem events;
     private final Map<String, Running> cells = new HashMap<>();
 
+    private volatile Object ownership = new Object();
+
     public RegisteredCells(
             Peer self,
             Directory directory,
@@ -138,7 +140,15 @@ public final class RegisteredCells implements HostedActors {
             // It was created on both sides of a partition, and the other instance wins.
             cells.remove(by.name());
             running.cell().requestStop();
+            if (!by.host().equals(self)) {
+                ownership = new Object();
+            }
         }
+    }
+
+    /** Returns a token that changes whenever another node's instance supersedes one of these actors. Thread-safe. */
+    public Object ownership() {
+        return ownership;
     }
 
     /** Removes a stopped actor. Returns its registration, or null if that has been superseded. */

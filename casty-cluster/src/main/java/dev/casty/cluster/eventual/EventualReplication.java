@@ -182,6 +182,12 @@ public final class EventualReplication implements ReplicationStrategy, VersionMe
     }
 
     @Override
+    public @Nullable Object residence(String key, ReplicatedName name) {
+        var replica = store.replicas().get(key);
+        return replica == null || replica.runsElsewhere ? null : replica.ownership;
+    }
+
+    @Override
     public OptionalLong epoch(Shard shard) {
         return OptionalLong.empty();
     }
@@ -379,7 +385,8 @@ public final class EventualReplication implements ReplicationStrategy, VersionMe
         distributor.sendMissing(key, replica);
         var shard = ReplicatedName.parse(key).shard();
         long owner = distributor.ownerOf(shard);
-        if (owner != self && owner != 0) {
+        replica.runsElsewhere = owner != self && owner != 0;
+        if (replica.runsElsewhere) {
             actors.movedAway(shard, key);
             dropIfRedundant(key, replica);
         }

@@ -58,6 +58,9 @@ public final class VersionStore {
         /** The ownership token, which is replaced whenever the state is. Read by any thread. */
         volatile Object ownership = new Object();
 
+        /** Whether the last rebalancing assigned the actor to another node, whose changes may never arrive here. */
+        volatile boolean runsElsewhere;
+
         private long sequence;
         private boolean sequenceUnknown;
         /** Whether the journal rejected the last entry. Accessed by any thread. */

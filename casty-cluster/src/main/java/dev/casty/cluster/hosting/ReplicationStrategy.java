@@ -42,6 +42,11 @@ public interface ReplicationStrategy {
     @Nullable
     Object ownership(String key, ReplicatedName name);
 
+    /** Like {@link #ownership}, but also null once the actor is to run on another node. Thread-safe. */
+    default @Nullable Object residence(String key, ReplicatedName name) {
+        return ownership(key, name);
+    }
+
     /** Returns the ownership epoch: 0 if the shard is not owned, empty if the strategy has no epochs. Thread-safe. */
     OptionalLong epoch(Shard shard);
 

@@ -145,6 +145,8 @@ final class ClusterHost implements SystemHost {
 
     @Override
     public @Nullable Object ownership(String path) {
-        return ReplicatedName.isKey(path) ? wiring.replication().ownership(path) : this;
+        return ReplicatedName.isKey(path)
+                ? wiring.replication().residence(path)
+                : wiring.directory().cells().ownership();
     }
 }

@@ -189,11 +189,11 @@ public final class ReplicationServices {
         }
     }
 
-    /** See {@link ReplicationStrategy#ownership}. */
+    /** See {@link ReplicationStrategy#residence}. */
     @Nullable
-    Object ownership(String key) {
+    Object residence(String key) {
         var name = ReplicatedName.parse(key);
-        return strategyOf(name).ownership(key, name);
+        return strategyOf(name).residence(key, name);
     }
 
     private ReplicationStrategy strategyOf(ReplicatedName name) {

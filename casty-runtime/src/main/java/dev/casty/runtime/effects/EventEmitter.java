@@ -62,11 +62,8 @@ public final class EventEmitter {
                 activation.path + " can't emit " + Descriptions.name(event) + ": " + reason);
     }
 
-    /** Ends the stream after the deleting handler's events. An actor without events and readers needs no tombstone. */
+    /** Ends the stream after the deleting handler's events. Even an empty stream does, since a reader may yet connect. */
     void deleted() {
-        if (log.position().number() == 0 && !activation.system.eventWatches().isOpen(activation.path)) {
-            return;
-        }
         log.end(activation.wallMillis(), activation::newId);
         activation.system.eventWatches().end(activation.path);
     }

@@ -70,14 +70,9 @@ public final class EventWatches implements ActorEndpoint {
         return host == null ? this : host.ownership(path);
     }
 
-    /** Whether a reader may be waiting for an actor. */
-    public boolean isOpen(String path) {
-        return watches.containsKey(path);
-    }
-
     /** Tells the waiting readers of an actor to read again. Called in the actor's turn, and cheap if there are none. */
     public void end(String path) {
-        if (isOpen(path)) {
+        if (watches.containsKey(path)) {
             remove(path);
         }
     }

@@ -10,6 +10,7 @@ import dev.casty.Mailbox;
 import dev.casty.SystemEvent;
 import dev.casty.UnhandledMessageException;
 import dev.casty.cluster.ClusterScope;
+import dev.casty.cluster.Consistency;
 import dev.casty.inspect.StateField;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.stream.EventPosition;
@@ -17,6 +18,7 @@ import dev.casty.stream.EventPositionException;
 import dev.casty.telemetry.ActorInfo;
 import dev.casty.telemetry.SystemListener;
 import dev.casty.testkit.ClusterSimulation;
+import dev.casty.testkit.EventProbe;
 import dev.casty.testkit.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -160,6 +162,27 @@ class EventStreamTest {
 
     @ParameterizedTest
     @EnumSource
+    void aStreamWithoutEventsCompletesForAReaderThatConnectsAfterTheDeletion(Storage storage) {
+        storage.run(nodes -> {
+            var position = news(nodes, 0).ask(new Topic.Position());
+            news(nodes, 0).ask(new Topic.PublishAndDelete(List.of()));
+
+            nodes.follow(news(nodes, 1).events(position)).expectCompletion();
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void readingCreatesNoState(Storage storage) {
+        storage.run(nodes -> {
+            nodes.follow(news(nodes, 1).events(START)).expectNothing(Duration.ofSeconds(5));
+
+            assertThat(TopicRef.find(nodes.get(0), "news")).isEmpty();
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void aStreamNeverContinuesInAnotherIncarnation(Storage storage) {
         storage.run(nodes -> {
             var old = news(nodes, 0).ask(new Topic.Publish("a"));
@@ -248,6 +271,57 @@ class EventStreamTest {
             topics.forEach(each -> each.send(new Topic.Publish("b")));
 
             readers.forEach(each -> each.expect("b"));
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aReaderFollowsAnActorWithConsistencyOneToANewNode(int replicas) {
+        ClusterSimulation.run(1, 2, cluster -> {
+            var scope = ClusterScope.replicas(replicas).consistency(Consistency.ONE);
+            var topics = new ArrayList<TopicRef>();
+            var readers = new ArrayList<EventProbe<String>>();
+            for (int number = 0; number < 24; number++) {
+                var spec = TopicRef.spec("plain")
+                        .scope(number % 4 < 2 ? scope : scope.passivateAfter(Duration.ofSeconds(1)));
+                var topic = cluster.node(0).actor("plain" + number, spec);
+                var position = topic.ask(number % 2 == 0 ? new Topic.Publish("a") : new Topic.Publish());
+                topics.add(topic);
+                readers.add(cluster.follow(topic.events(position)));
+            }
+            cluster.advance(Duration.ofSeconds(3));
+
+            cluster.join();
+            cluster.join();
+            cluster.advance(Duration.ofSeconds(5));
+            topics.forEach(each -> each.ask(new Topic.Publish("b")));
+
+            readers.forEach(each -> each.expect("b"));
+        });
+    }
+
+    @Test
+    void theReaderOfAnActorThatLosesASplitBrainGetsAnError() {
+        ClusterSimulation.run(1, 3, cluster -> {
+            cluster.isolate(0);
+            cluster.advance(Duration.ofSeconds(20));
+            var topics = IntStream.range(0, 2)
+                    .mapToObj(node -> cluster.node(node)
+                            .actor("plain", TopicRef.spec("plain").scope(ClusterScope.cluster())))
+                    .toList();
+            var readers = topics.stream()
+                    .map(each -> cluster.follow(each.events(each.ask(new Topic.Publish("a")))))
+                    .toList();
+            cluster.advance(Duration.ofSeconds(1));
+
+            cluster.heal();
+            cluster.advance(Duration.ofSeconds(20));
+            topics.getFirst().ask(new Topic.Publish("b"));
+            cluster.advance(Duration.ofSeconds(1));
+
+            int winner = readers.getFirst().received().isEmpty() ? 1 : 0;
+            readers.get(winner).expect("b");
+            readers.get(1 - winner).expectError(EventPositionException.class);
         });
     }
 
