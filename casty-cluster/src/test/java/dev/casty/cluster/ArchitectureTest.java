@@ -116,7 +116,7 @@ class ArchitectureTest {
                             "view",
                             "wire")),
             entry("sharedjournal", Set.of("hosting", "quorum", "routing")),
-            entry("keys", Set.of(API, "hosting", "link", "membership", "quorum", "routing", "storage", "wire")),
+            entry("keys", Set.of("hosting", "link", "membership", "quorum", "routing", "storage", "transport", "wire")),
             entry("wakeup", Set.of("hosting", "ownership", "quorum", "transport")),
             entry(
                     "offline",

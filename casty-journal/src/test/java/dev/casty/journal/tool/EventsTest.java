@@ -77,7 +77,7 @@ class EventsTest {
             assertThat(run("show", each, "/courier"))
                     .contains("events:", "Porto", third + ": ", "Braga")
                     .doesNotContain("Lisbon", "Casty with");
-            assertThat(firstEntry(each)).containsSubsequence("(Casty with events)", "@events");
+            assertThat(firstEntry(each)).containsSubsequence("(Casty with calls and events)", "@events");
         }
         assertThat(arrive(other, "Faro"))
                 .isNotEqualTo(arrive(journal, "Faro"))

@@ -86,7 +86,7 @@ class RequestsAndCallsTest {
         assertThat(run("show", other, "/counter")).contains("open calls:");
         try (var open = Shop.journal(other).open()) {
             assertThat(new String(open.read("/counter").entries().getFirst().payload(), StandardCharsets.ISO_8859_1))
-                    .contains("Casty with calls and idempotent requests");
+                    .contains("(Casty with calls and events)");
         }
         assertThat(next(other, "first")).isOne();
         assertThat(next(other, "second")).isEqualTo(2);

@@ -1,10 +1,10 @@
 package dev.casty.runtime.cell;
 
 import dev.casty.runtime.ask.BlockingAsk;
+import dev.casty.runtime.ask.TransientReceiver;
 import dev.casty.runtime.behavior.Stash;
 import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.effects.ActorEffects;
-import dev.casty.runtime.effects.TransientReceiver;
 import dev.casty.runtime.host.ForwardingAddress;
 import dev.casty.runtime.mailbox.BoundedQueue;
 import dev.casty.runtime.spawn.Reactivation;

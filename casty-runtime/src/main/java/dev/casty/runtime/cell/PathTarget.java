@@ -15,6 +15,7 @@ import dev.casty.runtime.stream.EventRequest;
 import dev.casty.runtime.telemetry.ObservedMessage;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.KeyType;
+import dev.casty.spi.OnceKey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,7 +106,8 @@ public final class PathTarget implements HostedPath {
 
     @Override
     public @Nullable Object ask(Object message, @Nullable Duration timeout) {
-        var cell = isKeyed ? cell() : null;
+        // The retries of a once request must follow the name.
+        var cell = isKeyed && !(message instanceof OnceKey.Keyed) ? cell() : null;
         return Sending.ask(environment, cell == null ? this : cell, message, timeout);
     }
 

@@ -11,7 +11,6 @@
  *   RequestReceiver      handles once requests and calls at most once, and repeats their replies
  *   StashedEffects       offers stashed deliveries and replies to their handlers again
  *   ReminderRunner       fires reminders, which ReminderSchedule sets
- * TransientReceiver      keeps deliveries to a non-durable actor in order
  * SystemEffects          state that outlives an activation: the FailureRegistry, and attempts in flight
  * </pre>
  */

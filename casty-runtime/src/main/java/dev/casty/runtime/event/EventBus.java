@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 public final class EventBus implements Events {
     private final List<Subscription<?>> subscriptions = new CopyOnWriteArrayList<>();
     private final Executor executor;
-    private final EventLog log;
+    private final SystemEventLog log;
     private final SystemListeners listeners;
 
     /** Creates a bus without listeners. */
@@ -33,7 +33,7 @@ public final class EventBus implements Events {
     public EventBus(String system, Clock clock, Executor executor, SystemListeners listeners) {
         this.executor = executor;
         this.listeners = listeners;
-        this.log = new EventLog(system, clock);
+        this.log = new SystemEventLog(system, clock);
     }
 
     public void publish(SystemEvent event) {

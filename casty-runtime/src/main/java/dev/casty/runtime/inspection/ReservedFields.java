@@ -3,7 +3,6 @@ package dev.casty.runtime.inspection;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.journal.Entry;
-import dev.casty.journal.WakeTime;
 import dev.casty.runtime.durable.format.FormatGuard;
 import dev.casty.runtime.durable.parts.StateParts;
 import io.netty.buffer.ByteBufUtil;
@@ -12,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Helpers for the reserved keys under which a stored state keeps its outbox, deduplication table, stash and tombstone.
+ * Helpers for the reserved keys under which a stored state keeps its outbox, its tombstone and similar parts.
  * Their values are arrays, to which each entry appends its new elements.
  */
 public final class ReservedFields {
@@ -22,8 +21,9 @@ public final class ReservedFields {
     /** The key of the stashed deliveries and replies. */
     public static final String INBOX = "@inbox";
 
-    /** The outbox, the deduplication table, the stashed deliveries and the tombstone. */
-    public static final Set<String> KEYS = Set.of("@deliveries", "@arrivals", INBOX, TOMBSTONE, "@requests", "@calls", StoredEvents.KEY);
+    /** The outbox, the deduplication table, the stashed deliveries, the tombstone, requests, calls and events. */
+    public static final Set<String> KEYS =
+            Set.of("@deliveries", "@arrivals", INBOX, TOMBSTONE, "@requests", "@calls", StoredEvents.KEY);
 
     private static final String VERSION = "@version";
 
@@ -44,17 +44,8 @@ public final class ReservedFields {
     /** Adds the wake time and the format markers that an exported snapshot needs for its parts and its version. */
     public static byte[] withPrefix(byte[] exported) {
         var snapshot = withVersionMarker(exported);
-        var parts = StateParts.read(List.of(new Entry(Entry.Kind.SNAPSHOT, snapshot)));
-        if (parts.hasRequests() || parts.hasCalls()) {
-            snapshot = FormatGuard.addForCalls(snapshot);
-        }
-        if (parts.hasEvents()) {
-            snapshot = StoredEvents.withMarker(snapshot);
-        }
-        if (parts.needsFormatGuard()) {
-            return FormatGuard.addTo(WakeTime.put(parts.wakeMillis(), snapshot));
-        }
-        return parts.wakeMillis() == WakeTime.NEVER ? snapshot : WakeTime.put(parts.wakeMillis(), snapshot);
+        return StateParts.read(List.of(new Entry(Entry.Kind.SNAPSHOT, snapshot)))
+                .withPrefix(snapshot);
     }
 
     private static byte[] withVersionMarker(byte[] snapshot) {

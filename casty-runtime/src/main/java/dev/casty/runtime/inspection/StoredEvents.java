@@ -1,14 +1,10 @@
 package dev.casty.runtime.inspection;
 
-import dev.casty.codec.Packer;
 import dev.casty.inspect.StateField;
 import dev.casty.inspect.Value;
 import dev.casty.runtime.durable.format.EntryWriter;
-import dev.casty.runtime.durable.format.FormatGuard;
 import dev.casty.runtime.durable.parts.EventWindow;
 import dev.casty.runtime.durable.parts.StateParts;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -64,12 +60,5 @@ public final class StoredEvents {
                 .toList();
         var events = new StateField(KEY, "", new Value.Entries(newest.reversed(), omitted));
         return Stream.concat(fields.stream(), Stream.of(events)).toList();
-    }
-
-    /** Returns a snapshot that starts with the marker for events. */
-    static byte[] withMarker(byte[] snapshot) {
-        var out = Unpooled.buffer();
-        FormatGuard.writeIfEvents(true, new Packer(out));
-        return ByteBufUtil.getBytes(out.writeBytes(snapshot));
     }
 }

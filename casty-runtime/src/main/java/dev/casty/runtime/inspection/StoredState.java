@@ -75,7 +75,7 @@ public final class StoredState {
             var key = in.unpackKey();
             switch (key) {
                 case TYPE -> addType(in.unpackString());
-                case WAKE_TIME, SPEC, REMINDERS -> in.skip();
+                case WAKE_TIME, FormatGuard.KEY, SPEC, REMINDERS -> in.skip();
                 case BEHAVIORS -> {
                     behaviors = value(in, entry);
                     values.add(key);

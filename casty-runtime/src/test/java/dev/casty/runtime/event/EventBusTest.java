@@ -220,15 +220,15 @@ class EventBusTest {
         for (int i = 0; i < 25; i++) {
             bus.publish(new SystemEvent.DeadLetter("/a", i, "because"));
         }
-        assertThat(messages()).hasSize(EventLog.PER_SECOND);
+        assertThat(messages()).hasSize(SystemEventLog.PER_SECOND);
 
         time.advance(Duration.ofMillis(999));
         bus.publish(new SystemEvent.DeadLetter("/a", 25, "because"));
-        assertThat(messages()).hasSize(EventLog.PER_SECOND);
+        assertThat(messages()).hasSize(SystemEventLog.PER_SECOND);
 
         time.advance(Duration.ofMillis(1));
         bus.publish(new SystemEvent.DeadLetter("/a", 26, "because"));
-        assertThat(messages().skip(EventLog.PER_SECOND))
+        assertThat(messages().skip(SystemEventLog.PER_SECOND))
                 .containsExactly(
                         "16 more DeadLetter events were not logged",
                         "system/a: java.lang.Integer was not delivered: because");
@@ -243,7 +243,7 @@ class EventBusTest {
         bus.publish(new SystemEvent.MailboxHighWater("/a", 10_000));
         bus.publish(new SystemEvent.ActorRestarted("/a", new IllegalStateException(), 1));
 
-        assertThat(messages().skip(EventLog.PER_SECOND))
+        assertThat(messages().skip(SystemEventLog.PER_SECOND))
                 .containsExactly(
                         "system/a: @OnStop threw",
                         "system/a is falling behind: about 10000 messages are waiting",
@@ -256,7 +256,7 @@ class EventBusTest {
             bus.publish(new SystemEvent.ActorGaveUp("/a", new IllegalStateException(), "of its limit"));
         }
 
-        assertThat(messages()).hasSize(EventLog.PER_SECOND);
+        assertThat(messages()).hasSize(SystemEventLog.PER_SECOND);
     }
 
     @Test

@@ -203,9 +203,7 @@ class CallsTest {
                     .flatMap(key -> open.read(key).entries().stream())
                     .map(each -> new String(each.payload(), StandardCharsets.ISO_8859_1))
                     .filter(each -> each.contains("@calls") || each.contains("@requests"));
-            assertThat(entries)
-                    .hasSizeGreaterThan(1)
-                    .allMatch(each -> each.contains("Casty with calls and idempotent"));
+            assertThat(entries).hasSizeGreaterThan(1).allMatch(each -> each.contains("(Casty with calls and events)"));
         }
     }
 }

@@ -44,8 +44,8 @@ class GuaranteesTest {
         "REPLICAS, 2599, two replicas of an empty shard without an owner leave one after the other"
     })
     void rareProgramsThatOnceFailedKeepTheGuarantees(Storage storage, long seed, String scenario) {
-        // These seeds were found without calls, which would make them different programs.
-        var features = EnumSet.complementOf(EnumSet.of(Feature.INVOKE, Feature.ONCE));
+        // These seeds were found without the added features, which would make them different programs.
+        var features = EnumSet.complementOf(EnumSet.copyOf(Feature.ADDED));
         check(new Checker(new Selection(features, Selection.ALL.faults(), Selection.ALL.kinds())), storage, seed);
     }
 

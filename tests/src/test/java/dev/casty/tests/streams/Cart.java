@@ -11,7 +11,7 @@ import java.util.Map;
 // region cart
 @Actor
 @Durable
-@Keyed("cart")
+@Keyed("basket")
 @Emits(
         value = Cart.Event.class,
         to = {Popularity.class, Exporter.class})

@@ -106,7 +106,7 @@ public final class StateTracker<A> {
                 }
                 case EntryWriter.SIGNATURES -> signatures = in.unpackString();
                 case EntryWriter.EDITS -> signatures += loadEdits(in, entry);
-                case WAKE_TIME -> in.skip();
+                case WAKE_TIME, FormatGuard.KEY -> in.skip();
                 case EntryWriter.ACTIVATION_RECORD,
                         EntryWriter.REMINDERS,
                         EntryWriter.OUTBOX,

@@ -21,15 +21,14 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@value #BEHAVIORS}: the behavior stack, bottom first
  *   <li>{@value #REMINDERS}: the reminders
  *   <li>{@value #OUTBOX}: the outbox, and {@value #MARKS}: the deduplication table
- *   <li>{@value #STASH}: the stashed deliveries, and {@value #TOMBSTONE}: the tombstone; both need the
- *       {@link FormatGuard}
- *   <li>{@value #REQUESTS}: the stored replies, and {@value #CALLS}: the open calls; both need a second marker
- *   <li>{@value #EVENTS}: the newest events, which need a marker of their own
+ *   <li>{@value #STASH}: the stashed deliveries, and {@value #TOMBSTONE}: the tombstone
+ *   <li>{@value #REQUESTS}: the stored replies, {@value #CALLS}: the open calls, and {@value #EVENTS}: the newest events
  *   <li>{@value #ACTIVATION_RECORD}: the spec from which the actor is reactivated
  * </ul>
  *
  * <p>The map may be preceded by a {@link dev.casty.journal.WakeTime}, which is also a map. An entry has one if the
- * actor has a pending wake-up, or if the entry contains any of the {@linkplain #PART_KEYS parts}.
+ * actor has a pending wake-up, or if the entry contains any of the {@linkplain #PART_KEYS parts}. The stash and
+ * all later parts also need a {@linkplain FormatGuard marker}.
  */
 public final class EntryWriter {
     public static final String TYPE = "@type";
@@ -52,10 +51,7 @@ public final class EntryWriter {
                     ACTIVATION_RECORD, REMINDERS, OUTBOX, MARKS, STASH, TOMBSTONE, REQUESTS, CALLS, EVENTS)
             .map(Key::of)
             .toList();
-    /** This part and all later ones require the {@link FormatGuard}. */
-    public static final int FIRST_GUARDED_PART = partIndex(STASH);
 
-    private static final int EVENTS_PART = partIndex(EVENTS);
     private static final Key TYPE_KEY = Key.of(TYPE);
     private static final Key SIGNATURES_KEY = Key.of(SIGNATURES);
     private static final Key EDITS_KEY = Key.of(EDITS);
@@ -82,7 +78,6 @@ public final class EntryWriter {
         return encoder.encode(out -> {
             if (parts != null) {
                 parts.writePrefix(out);
-                FormatGuard.writeIfEvents(parts.values()[EVENTS_PART] != null, out);
             }
             out.packMapHeader(count(changes, false) + reservedKeys);
             if (delta.hasType()) {

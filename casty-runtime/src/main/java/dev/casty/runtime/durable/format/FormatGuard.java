@@ -6,71 +6,72 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Writes and recognizes the markers that stop older Casty versions from misreading a journal entry. One marker precedes
- * every entry that contains stashed deliveries or a tombstone. Versions that know neither read it as the name of
- * another actor class and reject the state, instead of dropping those parts.
+ * Writes and recognizes the markers that stop older Casty versions from misreading a journal entry. A marker follows the
+ * wake time of every entry with parts that those versions would drop. They read it as the name of another actor class,
+ * and reject the state. An entry has only the marker of its newest part, because a version that lacks an older marker
+ * lacks the newer one too.
  */
 public final class FormatGuard {
-    private static final String NAME = "(Casty with tombstones and stashed deliveries)";
+    /** A key without a meaning in the marker for calls and events. */
+    public static final String KEY = "@guard";
+
+    private static final String TOMBSTONES = "(Casty with tombstones and stashed deliveries)";
+    private static final String CALLS_AND_EVENTS = "(Casty with calls and events)";
     /** Follows the fields of a versioned state, which versions without migrations would misread. */
     private static final String VERSIONED = "(Casty with state migrations)";
 
-    /** Precedes a map with events, which versions without events would drop. */
-    private static final String EVENTS = "(Casty with events)";
+    private static final int FIRST_TOMBSTONES_PART = EntryWriter.partIndex(EntryWriter.STASH);
+    private static final int FIRST_CALLS_AND_EVENTS_PART = EntryWriter.partIndex(EntryWriter.REQUESTS);
 
-    /** Follows the first marker in an entry with requests or calls, which the versions that know that one would drop. */
-    private static final String CALLS = "(Casty with calls and idempotent requests)";
-
-    private static final byte[] BYTES = encode(NAME);
-    private static final byte[] CALLS_BYTES = encode(CALLS);
+    private static final byte[] NONE = {};
+    private static final byte[] TOMBSTONES_BYTES = encode(TOMBSTONES, false);
+    private static final byte[] CALLS_AND_EVENTS_BYTES = encode(CALLS_AND_EVENTS, true);
 
     private FormatGuard() {}
 
     /** Whether a stored class name is a format marker rather than the name of an actor class. */
     public static boolean isMarker(String type) {
-        return type.equals(WakeTime.AUTHOR) || type.equals(NAME) || type.equals(VERSIONED) || type.equals(CALLS) || type.equals(EVENTS);
+        return type.equals(WakeTime.AUTHOR)
+                || type.equals(TOMBSTONES)
+                || type.equals(VERSIONED)
+                || type.equals(CALLS_AND_EVENTS);
     }
 
-    /** Whether an entry has the marker, which follows its wake time. */
+    /** Whether an entry has a marker after its wake time. */
     public static boolean isIn(byte[] payload) {
-        int end = WakeTime.BYTES + BYTES.length;
-        return payload.length >= end && Arrays.equals(payload, WakeTime.BYTES, end, BYTES, 0, BYTES.length);
+        return has(payload, TOMBSTONES_BYTES) || has(payload, CALLS_AND_EVENTS_BYTES);
     }
 
-    /** Returns an entry that has a wake time, with the marker added. */
-    public static byte[] addTo(byte[] payload) {
-        return ByteBuffer.allocate(payload.length + BYTES.length)
-                .put(payload, 0, WakeTime.BYTES)
-                .put(BYTES)
-                .put(payload, WakeTime.BYTES, payload.length - WakeTime.BYTES)
-                .array();
+    private static boolean has(byte[] payload, byte[] marker) {
+        int end = WakeTime.BYTES + marker.length;
+        return payload.length >= end && Arrays.equals(payload, WakeTime.BYTES, end, marker, 0, marker.length);
     }
 
-    /** Returns a snapshot without a prefix, with the marker for requests and calls before it. */
-    public static byte[] addForCalls(byte[] snapshot) {
-        return ByteBuffer.allocate(CALLS_BYTES.length + snapshot.length)
-                .put(CALLS_BYTES)
-                .put(snapshot)
-                .array();
-    }
-
-    static void writeForCalls(Packer out) {
-        out.buffer().writeBytes(CALLS_BYTES);
-    }
-
-    /** Writes the marker for events, as a map of its own, if the next map has any. */
-    public static void writeIfEvents(boolean hasEvents, Packer out) {
-        if (hasEvents) {
-            out.packMapHeader(1);
-            out.packString(EntryWriter.TYPE);
-            out.packString(EVENTS);
+    /**
+     * Returns a snapshot with the wake time and the marker that it needs, if any.
+     *
+     * @param parts indexed like {@link EntryWriter#PART_KEYS}; null for a part that the snapshot lacks
+     */
+    public static byte[] withPrefix(byte[] snapshot, long wakeMillis, @Nullable Object[] parts) {
+        var marker = markerFor(parts);
+        if (marker.length == 0 && wakeMillis == WakeTime.NEVER) {
+            return snapshot;
         }
+        var marked = ByteBuffer.allocate(marker.length + snapshot.length);
+        return WakeTime.put(wakeMillis, marked.put(marker).put(snapshot).array());
     }
 
-    static void write(Packer out) {
-        out.buffer().writeBytes(BYTES);
+    /** Returns the encoded marker for an entry with these parts, which is empty if none is needed. */
+    static byte[] markerFor(@Nullable Object[] parts) {
+        for (int part = parts.length - 1; part >= FIRST_TOMBSTONES_PART; part--) {
+            if (parts[part] != null) {
+                return part >= FIRST_CALLS_AND_EVENTS_PART ? CALLS_AND_EVENTS_BYTES : TOMBSTONES_BYTES;
+            }
+        }
+        return NONE;
     }
 
     /** Writes a state's version, in a map of its own that starts with a marker. */
@@ -82,12 +83,19 @@ public final class FormatGuard {
         out.packInt(version);
     }
 
-    /** The marker is a map of its own. */
-    private static byte[] encode(String name) {
+    /**
+     * A marker is a map of its own. After a tombstone, older versions check the class only if the map has a field, so
+     * they would overlook a marker without the {@link #KEY}.
+     */
+    private static byte[] encode(String name, boolean hasKey) {
         var out = new Packer(Unpooled.buffer());
-        out.packMapHeader(1);
+        out.packMapHeader(hasKey ? 2 : 1);
         out.packString(EntryWriter.TYPE);
         out.packString(name);
+        if (hasKey) {
+            out.packString(KEY);
+            out.packNil();
+        }
         return ByteBufUtil.getBytes(out.buffer());
     }
 }

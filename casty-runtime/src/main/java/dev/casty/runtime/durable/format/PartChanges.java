@@ -15,8 +15,6 @@ import org.jspecify.annotations.Nullable;
 public // never compared
 record PartChanges(byte[] @Nullable [] values, long wakeMillis, boolean needsEntry) {
     private static final byte[] NEVER = WakeTime.put(WakeTime.NEVER, new byte[0]);
-    private static final int REQUESTS = EntryWriter.partIndex(EntryWriter.REQUESTS);
-    private static final int CALLS = EntryWriter.partIndex(EntryWriter.CALLS);
 
     /** Returns the number of changed parts. */
     public int count() {
@@ -44,15 +42,7 @@ record PartChanges(byte[] @Nullable [] values, long wakeMillis, boolean needsEnt
     /** Writes the entry's prefix: the wake time, and the {@link FormatGuard} if it is needed. */
     void writePrefix(Packer out) {
         out.buffer().writeBytes(NEVER, 0, WakeTime.BYTES - Long.BYTES).writeLong(wakeMillis);
-        for (int part = EntryWriter.FIRST_GUARDED_PART; part < values.length; part++) {
-            if (values[part] != null) {
-                FormatGuard.write(out);
-                if (values[REQUESTS] != null || values[CALLS] != null) {
-                    FormatGuard.writeForCalls(out);
-                }
-                return;
-            }
-        }
+        out.buffer().writeBytes(FormatGuard.markerFor(values));
     }
 
     /** Writes the keys and values. */

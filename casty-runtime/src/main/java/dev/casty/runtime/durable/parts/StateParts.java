@@ -4,12 +4,11 @@ import dev.casty.codec.Unpacker;
 import dev.casty.journal.Entry;
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.durable.format.EntryWriter;
+import dev.casty.runtime.durable.format.FormatGuard;
 import dev.casty.runtime.durable.format.PartChanges;
 import dev.casty.runtime.durable.format.StateEncoder;
 import io.netty.buffer.Unpooled;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -222,9 +221,9 @@ public final class StateParts {
         return earliest;
     }
 
-    /** Whether the state has a part that older versions would drop. */
-    public boolean needsFormatGuard() {
-        return Arrays.stream(all, EntryWriter.FIRST_GUARDED_PART, all.length).anyMatch(Objects::nonNull);
+    /** Returns a snapshot that contains these parts, with the wake time and the format marker that they need. */
+    public byte[] withPrefix(byte[] snapshot) {
+        return FormatGuard.withPrefix(snapshot, wakeMillis(), all);
     }
 
     /** Reads the value of a key. Returns false, having read nothing, if the key is not that of a part. */

@@ -3,35 +3,67 @@ package dev.casty.runtime.durable.format;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.journal.WakeTime;
+import dev.casty.runtime.inspection.StoredState;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class FormatGuardTest {
-    private final byte[] entry = WakeTime.put(1234, new byte[] {(byte) 0x80});
+    private static final byte[] EMPTY_MAP = {(byte) 0x80};
 
-    @Test
-    void theMarkerFollowsTheWakeTimeAndKeepsTheEntry() {
-        var guarded = FormatGuard.addTo(entry);
+    private static byte[] entry(long wakeMillis, String... keys) {
+        var parts = new Object[EntryWriter.PART_KEYS.size()];
+        for (var key : keys) {
+            parts[EntryWriter.partIndex(key)] = key;
+        }
+        return FormatGuard.withPrefix(EMPTY_MAP, wakeMillis, parts);
+    }
+
+    private static String text(byte[] entry) {
+        return new String(entry, StandardCharsets.ISO_8859_1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "@inbox, (Casty with tombstones and stashed deliveries)",
+        "@tombstone, (Casty with tombstones and stashed deliveries)",
+        "@requests, (Casty with calls and events)",
+        "@calls, (Casty with calls and events)",
+        "@events, (Casty with calls and events)"
+    })
+    void theDocumentedMarkerFollowsTheWakeTimeAndKeepsTheEntry(String part, String name) {
+        var guarded = entry(1234, part);
 
         assertThat(FormatGuard.isIn(guarded)).isTrue();
         assertThat(WakeTime.of(guarded)).isEqualTo(1234);
-        assertThat(guarded).endsWith((byte) 0x80);
+        assertThat(guarded).endsWith(EMPTY_MAP);
+        assertThat(text(guarded)).contains(name);
+        assertThat(FormatGuard.isMarker(name)).isTrue();
+        assertThat(new StoredState().add(guarded)).isEmpty();
+    }
+
+    @Test
+    void anEntryHasOnlyTheMarkerOfItsNewestPart() {
+        assertThat(entry(1234, "@tombstone", "@calls", "@events")).isEqualTo(entry(1234, "@requests"));
+    }
+
+    @Test
+    void theMarkerForCallsAndEventsHasAKeyThatOlderVersionsTakeForAField() {
+        assertThat(text(entry(WakeTime.NEVER, "@requests"))).containsSubsequence("calls and events)", "@guard");
     }
 
     @Test
     void otherEntriesHaveNoMarker() {
-        assertThat(FormatGuard.isIn(entry)).isFalse();
+        assertThat(entry(WakeTime.NEVER, "@arrivals")).isEqualTo(EMPTY_MAP);
+        assertThat(entry(1234, "@arrivals")).isEqualTo(WakeTime.put(1234, EMPTY_MAP));
+        assertThat(FormatGuard.isIn(entry(1234))).isFalse();
         assertThat(FormatGuard.isIn(new byte[0])).isFalse();
         assertThat(FormatGuard.isIn(WakeTime.put(1234, new byte[200]))).isFalse();
     }
 
     @Test
-    void theMarkerIsStoredUnderTheDocumentedName() {
-        var name = "(Casty with tombstones and stashed deliveries)";
-
-        assertThat(new String(FormatGuard.addTo(entry), StandardCharsets.ISO_8859_1))
-                .contains(name);
-        assertThat(FormatGuard.isMarker(name)).isTrue();
+    void aClassNameIsNotAMarker() {
         assertThat(FormatGuard.isMarker(WakeTime.AUTHOR)).isTrue();
         assertThat(FormatGuard.isMarker("shop.Cart")).isFalse();
     }

@@ -35,7 +35,9 @@ public final class Runner {
 
     private static final long MAX_PAUSE_MILLIS = 60_000;
     private static final long MAX_PROBING_MILLIS = Duration.ofHours(2).toMillis();
-    private static final long CLEANUP_MILLIS = Duration.ofHours(3).toMillis();
+    private static final long CLEANUP_MILLIS = Duration.ofHours(1)
+            .plusMinutes(Program.RETENTION_MINUTES + Program.CLOCK_JUMP_MINUTES)
+            .toMillis();
 
     private final Deployment deployment;
     private final Recorder recorder;

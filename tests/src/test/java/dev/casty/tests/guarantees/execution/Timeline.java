@@ -2,6 +2,7 @@ package dev.casty.tests.guarantees.execution;
 
 import dev.casty.tests.guarantees.program.Action;
 import dev.casty.tests.guarantees.program.Fault;
+import dev.casty.tests.guarantees.program.Program;
 import dev.casty.tests.guarantees.trace.Observation.Injected;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,8 +11,8 @@ import java.util.List;
 
 /** Plays the actions of a program, and ends each fault when its time is up. */
 final class Timeline {
-    /** Longer than the checker waits for progress, so that an effect that waits out the jump is noticed. */
-    private static final long JUMP_MILLIS = Duration.ofMinutes(30).toMillis();
+    private static final long JUMP_MILLIS =
+            Duration.ofMinutes(Program.CLOCK_JUMP_MINUTES).toMillis();
 
     private record Active(Fault fault, long untilMillis, Runnable end) {}
 

@@ -5,8 +5,8 @@ import dev.casty.ReplyTo;
 import dev.casty.Result;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
-import dev.casty.annotation.Keyed;
 import dev.casty.annotation.Emits;
+import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
 import dev.casty.annotation.OnResult;
 import dev.casty.annotation.OnStart;
@@ -27,7 +27,7 @@ import java.util.Map;
 @Actor
 @Durable
 @Keyed(value = "worker", idle = "3s")
-@RequestRetention(time = "90m") // more than two opposite clock jumps
+@RequestRetention(time = Program.RETENTION_MINUTES + "m")
 @Emits(Worker.Happened.class)
 final class Worker {
     record Request(int effect, Peers peers) {}

@@ -1,5 +1,6 @@
 package dev.casty.tests.guarantees.oracle;
 
+import dev.casty.tests.guarantees.program.Program;
 import dev.casty.tests.guarantees.trace.Observation.Answered;
 import dev.casty.tests.guarantees.trace.Observation.Attempt;
 import dev.casty.tests.guarantees.trace.Observation.Effect;
@@ -8,6 +9,7 @@ import dev.casty.tests.guarantees.trace.Observation.OpenCalls;
 import dev.casty.tests.guarantees.trace.Observation.Resolved;
 import dev.casty.tests.guarantees.trace.Observation.Result;
 import dev.casty.tests.guarantees.trace.Observation.Rewound;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -63,12 +65,17 @@ final class Calls {
     }
 
     private void checkRequest(Effect request) {
-        var handled = history.committed(request, Result.HANDLED);
+        // After the retention, a repetition counts as a new request.
+        long expiry = request.at().millis()
+                + Duration.ofMinutes(Program.SAFE_RETENTION_MINUTES).toMillis();
+        var handled = history.committed(request, Result.HANDLED).stream()
+                .filter(each -> each.at().millis() < expiry)
+                .toList();
         if (handled.size() > 1) {
             violations.add(Violation.of(Kind.REQUEST_HANDLED_TWICE, "%s was committed by %s", request, handled));
         }
         var replies = history.all(Answered.class).stream()
-                .filter(each -> each.effect() == request.id())
+                .filter(each -> each.effect() == request.id() && each.at().millis() < expiry)
                 .map(Answered::reply)
                 .distinct()
                 .toList();

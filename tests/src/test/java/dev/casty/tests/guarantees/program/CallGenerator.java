@@ -1,16 +1,13 @@
 package dev.casty.tests.guarantees.program;
 
 import java.util.List;
-import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
  * Turns some of a program's deliveries into calls, and some of its requests into {@code once} requests. It has its own
- * random numbers, so that a seed yields the same program as before if neither feature is permitted.
+ * random numbers, so that a seed yields the same program as before if it has neither feature.
  */
 final class CallGenerator {
-    static final Set<Feature> FEATURES = Set.of(Feature.INVOKE, Feature.ONCE);
-
     /** From shorter than a commit to longer than a failover. */
     private static final List<Integer> TIMEOUTS_MILLIS = List.of(1, 20, 400, 3_000, 20_000, 20_000);
 
@@ -18,10 +15,10 @@ final class CallGenerator {
     private final boolean calls;
     private final boolean repeats;
 
-    CallGenerator(long seed, Set<Feature> permitted) {
+    CallGenerator(long seed, List<Feature> features) {
         random = new SplittableRandom(~seed);
-        calls = random.nextBoolean() && permitted.contains(Feature.INVOKE);
-        repeats = random.nextBoolean() && permitted.contains(Feature.ONCE);
+        calls = features.contains(Feature.INVOKE);
+        repeats = features.contains(Feature.ONCE);
     }
 
     List<Action> rewrite(List<Action> actions) {

@@ -12,25 +12,32 @@ final class EventGenerator {
         random = new SplittableRandom(seed);
     }
 
-    /** Selects three seeds in ten, which exclude those of the regression tests. */
     static Program addTo(Program program) {
-        boolean isSelected = Math.floorMod(program.seed(), 5) == 1 || Math.floorMod(program.seed(), 10) == 2;
-        return isSelected ? program.withActions(new EventGenerator(program.seed()).actions(program)) : program;
+        return program.withActions(new EventGenerator(program.seed()).actions(program));
     }
 
     private List<Action> actions(Program program) {
         var actions = new ArrayList<Action>();
         for (var action : program.actions()) {
-            if (action instanceof Action.Ask(int node, var actor, var commands)) {
-                actions.add(new Action.Ask(node, actor, withEvents(commands)));
-                if (random.nextBoolean()) {
-                    actions.add(new Action.Follow(random.nextInt(3), actor));
+            switch (action) {
+                case Action.Ask(int node, var actor, var commands) -> {
+                    actions.add(new Action.Ask(node, actor, withEvents(commands)));
+                    sometimesFollow(actor, actions);
                 }
-            } else {
-                actions.add(action);
+                case Action.AskOnce(int node, var actor, var commands) -> {
+                    actions.add(new Action.AskOnce(node, actor, withEvents(commands)));
+                    sometimesFollow(actor, actions);
+                }
+                default -> actions.add(action);
             }
         }
         return List.copyOf(actions);
+    }
+
+    private void sometimesFollow(String actor, List<Action> actions) {
+        if (random.nextBoolean()) {
+            actions.add(new Action.Follow(random.nextInt(3), actor));
+        }
     }
 
     /** Ticks emit nothing, so that no reader can fall behind. */

@@ -1,5 +1,7 @@
 package dev.casty.tests.guarantees.program;
 
+import java.util.Set;
+
 /** A feature of Casty that a generated program may use. */
 public enum Feature {
     CHANGE,
@@ -34,5 +36,8 @@ public enum Feature {
     /** {@code ctx.call} to durable actors. */
     INVOKE,
     /** Requests with an id, which the application repeats. */
-    ONCE
+    ONCE;
+
+    /** The features that have random numbers of their own, so that they leave the rest of a seed's program unchanged. */
+    public static final Set<Feature> ADDED = Set.of(KEYS, INVOKE, ONCE, EVENTS);
 }

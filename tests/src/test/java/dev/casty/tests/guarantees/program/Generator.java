@@ -16,6 +16,7 @@ public final class Generator {
 
     private final SplittableRandom random;
     private final List<Feature> features;
+    private final List<Feature> added;
     private final List<Fault> faults;
     private final List<String> names;
 
@@ -23,10 +24,8 @@ public final class Generator {
         random = new SplittableRandom(seed * Storage.values().length + storage.ordinal()).split();
         double featureShare = random.nextDouble(0.15, 0.7);
         features = permittedFeatures.stream()
-                .filter(each -> each != Feature.KEYS)
-                .filter(each -> each != Feature.EVENTS)
+                .filter(each -> !Feature.ADDED.contains(each))
                 .sorted()
-                .filter(each -> !CallGenerator.FEATURES.contains(each))
                 .filter(each -> random.nextDouble() < (isEffect(each) ? 0.7 : featureShare))
                 .toList();
         double faultShare = random.nextInt(5) == 0 ? 0 : random.nextDouble(0.1, 0.6);
@@ -34,8 +33,8 @@ public final class Generator {
                 .sorted()
                 .filter(each -> each.appliesTo(storage) && random.nextDouble() < faultShare)
                 .toList();
-        // Independent of the random sequence, so that the seeds of regression tests keep their programs.
-        boolean hasKeys = permittedFeatures.contains(Feature.KEYS) && Math.floorMod(seed, 5) == 2;
+        added = addedFeatures(seed, permittedFeatures);
+        boolean hasKeys = added.contains(Feature.KEYS);
         names = IntStream.rangeClosed(0, random.nextInt(MAX_ACTORS))
                 .mapToObj(number -> "worker-" + number + (hasKeys && number != 1 ? Program.KEYED : ""))
                 .toList();
@@ -45,9 +44,19 @@ public final class Generator {
         var generator = new Generator(storage, seed, features, faults);
         boolean newArguments = storage == Storage.FILE && generator.features.contains(Feature.NEW_ARGUMENTS);
         var actors = generator.names.stream().map(generator::setup).toList();
-        var program = new Program(
-                storage, seed, newArguments, actors, new CallGenerator(seed, features).rewrite(generator.actions()));
-        return features.contains(Feature.EVENTS) ? EventGenerator.addTo(program) : program;
+        var actions = new CallGenerator(seed, generator.added).rewrite(generator.actions());
+        var program = new Program(storage, seed, newArguments, actors, actions);
+        return generator.added.contains(Feature.EVENTS) ? EventGenerator.addTo(program) : program;
+    }
+
+    /** Every fourth seed combines all of {@link Feature#ADDED}, and the others select a random subset. */
+    private static List<Feature> addedFeatures(long seed, Set<Feature> permitted) {
+        var random = new SplittableRandom(~seed).split();
+        return Feature.ADDED.stream()
+                .sorted()
+                .filter(each -> seed % 4 == 0 || random.nextInt(4) == 0)
+                .filter(permitted::contains)
+                .toList();
     }
 
     private static boolean isEffect(Feature feature) {

@@ -21,6 +21,18 @@ public record Program(Storage storage, long seed, boolean newArguments, List<Set
     /** The name of the child that an actor may spawn. */
     public static final String CHILD = "child";
 
+    /** Longer than the checker waits for progress, so that an effect that waits out a clock jump is noticed. */
+    public static final int CLOCK_JUMP_MINUTES = 30;
+
+    /** The largest difference between two offsets of the wall clock. Jumps go either way, and never overlap. */
+    public static final int CLOCK_RANGE_MINUTES = 2 * CLOCK_JUMP_MINUTES;
+
+    /** How long a worker remembers a request at least, whatever the clock does. */
+    public static final int SAFE_RETENTION_MINUTES = 30;
+
+    /** The workers' request retention by the wall clock. */
+    public static final int RETENTION_MINUTES = SAFE_RETENTION_MINUTES + CLOCK_RANGE_MINUTES;
+
     /** Returns the name of the top-level actor that is, or is the parent of, the given actor. */
     public static String topLevel(String actor) {
         int slash = actor.indexOf('/');

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * second. The number of suppressed events is logged with the next one. Messages are identified by class only, so their
  * contents stay out of the log.
  */
-final class EventLog {
+final class SystemEventLog {
     static final int PER_SECOND = 10;
 
     private final String system;
@@ -22,14 +22,14 @@ final class EventLog {
     /** One limit per kind of event, so that a flood of one kind can't hide the others. */
     private final ConcurrentMap<Class<?>, RateLimit> limits = new ConcurrentHashMap<>();
 
-    EventLog(String system, Clock clock) {
+    SystemEventLog(String system, Clock clock) {
         this.system = system;
         this.clock = clock;
     }
 
     void log(SystemEvent event) {
         var kind = event.getClass();
-        int leftOut = limits.computeIfAbsent(kind, EventLog::newLimit).take(clock.nanoTime());
+        int leftOut = limits.computeIfAbsent(kind, SystemEventLog::newLimit).take(clock.nanoTime());
         if (leftOut < 0) {
             return;
         }
@@ -41,7 +41,8 @@ final class EventLog {
 
     /** Logs a warning, limited separately for each source, such as an actor class. */
     void warn(Class<?> source, String text) {
-        int suppressed = limits.computeIfAbsent(source, EventLog::newLimit).take(clock.nanoTime());
+        int suppressed =
+                limits.computeIfAbsent(source, SystemEventLog::newLimit).take(clock.nanoTime());
         if (suppressed == 0) {
             Log.LOG.warn("{}: {}", system, text);
         } else if (suppressed > 0) {

@@ -1,6 +1,5 @@
-package dev.casty.runtime.effects;
+package dev.casty.runtime.ask;
 
-import dev.casty.runtime.ask.DeliveredMessage;
 import dev.casty.runtime.host.RequestStatus;
 import dev.casty.runtime.host.RequestTag;
 import java.util.LinkedHashMap;

@@ -1,8 +1,7 @@
-package dev.casty.runtime.effects;
+package dev.casty.runtime.ask;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.casty.runtime.ask.DeliveredMessage;
 import dev.casty.runtime.event.EventBus;
 import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.DeliveryPosition;
