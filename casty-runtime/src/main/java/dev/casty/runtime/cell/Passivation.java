@@ -184,7 +184,8 @@ final class Passivation {
     private static void endIncarnation(Cell cell) {
         var cold = cell.cold();
         rejectStash(cell);
-        if (hasFailedOutsideHandler(cell)) {
+        // After a failed write, the reminder that stopped the actor is still due, and would stop it again at once.
+        if (hasFailedOutsideHandler(cell) || cold.persistence != null && cold.persistence.hasFailedWrite()) {
             cell.rejectAll();
         }
         DeathWatch.terminate(cell);

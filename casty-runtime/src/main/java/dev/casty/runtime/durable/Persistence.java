@@ -40,6 +40,7 @@ public final class Persistence {
     private @Nullable StateRead pendingRead;
 
     private boolean unreadable;
+    private boolean hasFailedWrite;
     /** Whether the last handler failed, so that the instance holds rolled-back changes. */
     private boolean rolledBack;
     /** Whether the state will be deleted when the handler ends. */
@@ -164,6 +165,7 @@ public final class Persistence {
         writer.resumeAfter(stored.entries());
         effects.invalidateRejected();
         appender.resumeAfter(stored.sequence());
+        hasFailedWrite = false;
         return read;
     }
 
@@ -324,7 +326,13 @@ public final class Persistence {
             snapshots.writeIfEncoded();
             return null;
         }
+        hasFailedWrite = true;
         return state.unload() ? cause : null;
+    }
+
+    /** Whether the journal has rejected an entry since the state was last read. */
+    public boolean hasFailedWrite() {
+        return hasFailedWrite;
     }
 
     /**

@@ -38,7 +38,7 @@ final class EffectContext {
     boolean isThrottled;
 
     private final Set<ActivationTimer> timers = new HashSet<>();
-    private boolean isClosed;
+    private volatile boolean isClosed;
 
     EffectContext(EffectHost host, SystemEffects system, StateParts parts) {
         this.host = host;
@@ -84,6 +84,9 @@ final class EffectContext {
 
     /** Runs a task between two messages, unless the activation has ended by then. Any thread. */
     void runInTurn(Runnable task) {
+        if (isClosed) {
+            return; // a turn would reactivate a keyed actor that has stopped
+        }
         host.runInTurn(() -> {
             if (isCurrent()) {
                 task.run();

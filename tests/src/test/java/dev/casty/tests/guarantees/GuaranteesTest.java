@@ -49,6 +49,11 @@ class GuaranteesTest {
         check(new Checker(new Selection(features, Selection.ALL.faults(), Selection.ALL.kinds())), storage, seed);
     }
 
+    @Test
+    void aKeyedActorWhoseReminderDeletesItOnAFullDiskDoesNotRestartForever() {
+        check(checker, Storage.FILE, 3852);
+    }
+
     private static void check(Checker checker, Storage storage, long seed) {
         var program = checker.generate(storage, seed);
         var violations = checker.check(program);
