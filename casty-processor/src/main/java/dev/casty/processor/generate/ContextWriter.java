@@ -26,7 +26,8 @@ final class ContextWriter {
             ContextWriter::addConstructor,
             ContextWriter::addMessages,
             ContextWriter::addBehaviors,
-            CallWriter::addCalls, EventWriter::addToContext);
+            CallWriter::addCalls,
+            EventWriter::addToContext);
 
     private ContextWriter() {}
 

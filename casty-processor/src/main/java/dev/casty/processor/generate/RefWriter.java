@@ -32,7 +32,8 @@ final class RefWriter {
             RefWriter::addType,
             RefWriter::addSendsOfSupertypes,
             RefWriter::addMessages,
-            OnceWriter::emit, EventWriter::addToRef);
+            OnceWriter::emit,
+            EventWriter::addToRef);
 
     private RefWriter() {}
 

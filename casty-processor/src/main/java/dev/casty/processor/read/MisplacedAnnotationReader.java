@@ -52,7 +52,8 @@ public final class MisplacedAnnotationReader {
     private static final List<ClassName> REQUIRE_ACTOR = List.of(
             KnownTypes.DURABLE,
             KnownTypes.SUPERVISED,
-            KnownTypes.REQUEST_RETENTION, KnownTypes.QUERYABLE,
+            KnownTypes.REQUEST_RETENTION,
+            KnownTypes.QUERYABLE,
             KeyReader.KEYED,
             EventReader.EMITS,
             FollowerReader.IGNORES);
