@@ -81,12 +81,16 @@ final class ColdFields {
     /** Whether the passivation in progress is the stop of a keyed actor. */
     boolean isKeyedStop;
 
+    /** Whether a keyed actor has stopped with a rejected write, so that its next activation must back off. */
+    boolean isStartDelayed;
+
     /** Returns a copy with only the fields that survive passivation. */
     ColdFields retainedWhilePassivated() {
         var retained = new ColdFields();
         retained.bounded = bounded;
         retained.passivation = passivation;
         retained.reactivation = reactivation;
+        retained.isStartDelayed = isKeyedStop && persistence != null && persistence.hasFailedWrite();
         return retained;
     }
 

@@ -158,7 +158,12 @@ final class Passivation {
         }
         cell.enter(CellState.STARTING);
         Lifecycle.attachPersistence(cell, cell.name());
-        cell.launch();
+        if (cell.cold().isStartDelayed) {
+            // The effect that stopped the actor is still pending, and its handler would stop it again at once.
+            cell.environment().scheduler().schedule(Supervisor.BLOCKED_JOURNAL_DELAY_NANOS, cell::launch);
+        } else {
+            cell.launch();
+        }
         return true;
     }
 

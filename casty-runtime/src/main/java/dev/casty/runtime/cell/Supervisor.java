@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Supervisor {
     /** Paces the unlimited restarts while the journal is blocked, since the start hook itself may write. */
-    private static final long BLOCKED_JOURNAL_DELAY_NANOS = 100_000_000;
+    static final long BLOCKED_JOURNAL_DELAY_NANOS = 100_000_000;
 
     private final Cell cell;
     private final FailureHistory history = new FailureHistory();

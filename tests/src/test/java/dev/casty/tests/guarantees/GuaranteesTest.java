@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.tests.guarantees.execution.Runner;
+import dev.casty.tests.guarantees.program.Fault;
 import dev.casty.tests.guarantees.program.Feature;
 import dev.casty.tests.guarantees.program.Storage;
 import dev.casty.tests.guarantees.trace.Observation.Attempt;
@@ -52,6 +53,25 @@ class GuaranteesTest {
     @Test
     void aKeyedActorWhoseReminderDeletesItOnAFullDiskDoesNotRestartForever() {
         check(checker, Storage.FILE, 3852);
+    }
+
+    @Test
+    void aKeyedActorThatADeliveryStopsOnAFullDiskBacksOff() {
+        var features = EnumSet.of(
+                Feature.KEYS,
+                Feature.ONCE,
+                Feature.EVENTS,
+                Feature.DELIVER,
+                Feature.CALL,
+                Feature.REMIND,
+                Feature.REMIND_EVERY,
+                Feature.DELETE,
+                Feature.STOP);
+
+        check(
+                new Checker(new Selection(features, Set.of(Fault.FULL_DISK), Selection.ALL.kinds())),
+                Storage.FILE,
+                21412);
     }
 
     private static void check(Checker checker, Storage storage, long seed) {
