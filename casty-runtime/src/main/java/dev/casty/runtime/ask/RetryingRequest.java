@@ -34,6 +34,7 @@ public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Call
     private final AskEnvironment system;
     private final ActorEndpoint receiver;
     private final RequestTag tag;
+    private final long timeoutMillis;
     private final long deadline;
 
     // Each attempt happens-before the next, so these need no lock.
@@ -46,6 +47,7 @@ public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Call
         this.receiver = receiver;
         var kind = request.number() < 0 ? RequestTag.Kind.ID : RequestTag.Kind.SOURCE;
         tag = new RequestTag(kind, request.name(), Math.max(0, request.number()));
+        timeoutMillis = TimeUnit.NANOSECONDS.toMillis(BlockingAsk.saturatedNanos(timeout)) + 1;
         deadline = system.clock().nanoTime() + BlockingAsk.saturatedNanos(timeout);
     }
 
@@ -64,7 +66,11 @@ public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Call
             return;
         }
         var content = ObservedMessage.followUp(ask().observed(), receiver, ask().message());
-        var attempt = new RequestAttempt(content, receiver, tag, system.eventBus(), this);
+        // The timeout bounds the age of the earlier attempts, so the receiver can tell whether it would remember them.
+        var sent = mayHaveBeenProcessed && tag.kind() == RequestTag.Kind.ID
+                ? new RequestTag(tag.kind(), tag.name(), timeoutMillis)
+                : tag;
+        var attempt = new RequestAttempt(content, receiver, sent, system.eventBus(), this);
         try {
             receiver.deliver(attempt);
         } catch (AskException rejected) {

@@ -157,7 +157,7 @@ public final class RequestMessage extends EffectMessage {
     /** Adds the request to the current change. The answer is null if the reply is pending. */
     private void store(RequestReceiver.@Nullable Answer given) {
         var reply = given == null ? StoredReply.PENDING : receiver.encode(given, key, fingerprint);
-        long number = tag.kind() == RequestTag.Kind.SOURCE ? tag.number() : 0;
+        long number = tag.sourceNumber();
         receiver.handled(
                 this,
                 new Request(key, number, given == null ? stamp : 0, receiver.expiryOf(tag), fingerprint, reply),

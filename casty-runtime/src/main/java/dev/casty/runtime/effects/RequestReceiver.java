@@ -60,8 +60,7 @@ final class RequestReceiver {
 
     private record StashKey(String key, long number, Fingerprint message) {
         static StashKey of(RequestMessage request) {
-            long number = request.tag.kind() == RequestTag.Kind.SOURCE ? request.tag.number() : 0;
-            return new StashKey(request.key, number, request.fingerprint);
+            return new StashKey(request.key, request.tag.sourceNumber(), request.fingerprint);
         }
     }
 
@@ -159,15 +158,19 @@ final class RequestReceiver {
     private boolean admitsOnce(RequestMessage request) {
         var known = table.get(request.key);
         boolean isId = request.tag.kind() == RequestTag.Kind.ID;
-        if (known == null) {
+        if (known == null && isId && mayHaveEvicted(request.tag.number())) {
+            var reason = "an earlier attempt may have been handled, and its id may have been evicted since;"
+                    + " increase the count of @RequestRetention";
+            whenDurable(request.ask.replyEffect(noReply(request.message(), reason)));
+        } else if (known == null) {
             int limit = limitOf(isId ? RequestTable.ID : RequestTable.SOURCE);
             if (table.hasCapacity(isId ? RequestTable.ID : RequestTable.SOURCE, limit)) {
                 return true;
             }
             rejectAsFull(request.ask, limit + (isId ? " unanswered requests" : " sources"));
-        } else if (request.tag.number() > known.number()) {
+        } else if (request.tag.sourceNumber() > known.number()) {
             return true;
-        } else if (request.tag.number() < known.number()) {
+        } else if (request.tag.sourceNumber() < known.number()) {
             boolean isVoid = activation.type().messages().replyOf(numberOf(request.message())) == void.class;
             var reason = "it has already handled a later number of this source, and keeps only the latest reply";
             whenDurable(request.ask.replyEffect(isVoid ? null : noReply(request.message(), reason)));
@@ -421,6 +424,11 @@ final class RequestReceiver {
 
     private int limitOf(String prefix) {
         return prefix.equals(RequestTable.ID) ? activation.type().retainedRequests() : MAX_OTHER_ENTRIES;
+    }
+
+    /** Whether an id that was answered within this many milliseconds may have been evicted by newer ones. */
+    private boolean mayHaveEvicted(long millis) {
+        return millis > 0 && table.oldestIdExpiryIfFull(limitOf(RequestTable.ID)) >= retentionEndMillis() - millis;
     }
 
     long expiryOf(RequestTag tag) {

@@ -5,7 +5,8 @@ package dev.casty.runtime.host;
  * is answered with the handler's reply or with a {@link RequestStatus}.
  *
  * @param name the id or the source; empty for a call, which its {@link DeliveryPosition} identifies
- * @param number the position in the source, or the milliseconds left until a call's deadline
+ * @param number the position in the source, or the milliseconds left until a call's deadline. For an id, it is the
+ *     caller's timeout in milliseconds if an earlier attempt may have been handled, and otherwise 0
  */
 public record RequestTag(Kind kind, String name, long number) {
     /** The ordinals are sent between nodes. */
@@ -23,6 +24,11 @@ public record RequestTag(Kind kind, String name, long number) {
 
     public static final RequestTag WITHDRAWAL = new RequestTag(Kind.WITHDRAWAL, "", 0);
     public static final RequestTag INQUIRY = new RequestTag(Kind.INQUIRY, "", 0);
+
+    /** Returns the position in the source, or 0 for any other kind. */
+    public long sourceNumber() {
+        return kind == Kind.SOURCE ? number : 0;
+    }
 
     public static RequestTag call(long millisLeft) {
         return new RequestTag(Kind.CALL, "", millisLeft);

@@ -156,6 +156,20 @@ class OnceTest {
     }
 
     @Test
+    void aRetryFailsRatherThanRunAgainIfItsIdMayHaveBeenEvicted() {
+        var wallet = wallet();
+        var held = wallet.once("a").askAsync(new Wallet.Hold(), PATIENCE);
+        simulation.advance(Duration.ofMillis(10_005)); // the waiting attempt has been released, and its retry is due
+
+        wallet.ask(new Wallet.Release(false));
+        List.of("b", "c", "d").forEach(id -> wallet.once(id).ask(new Wallet.Credit(1)));
+
+        assertThatThrownBy(() -> simulation.await(held))
+                .hasCauseInstanceOf(NoReplyException.class)
+                .hasMessageContaining("may have been evicted");
+    }
+
+    @Test
     void unansweredRequestsAreNeverEvicted() {
         List.of("a", "b", "c")
                 .forEach(id -> wallet().once(id).askAsync(new Wallet.Hold()).isDone());

@@ -88,6 +88,13 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
         }
     }
 
+    /** Returns the expiry time of the next id to be evicted, or {@link Long#MIN_VALUE} if there is none or no need. */
+    public long oldestIdExpiryIfFull(int limit) {
+        var ids = group(ID);
+        var oldest = ids.size < limit || ids.answered.isEmpty() ? null : get(ids.answered.getFirst());
+        return oldest == null ? Long.MIN_VALUE : oldest.expiresMillis();
+    }
+
     /** Returns when the next request expires, or {@link WakeTime#NEVER}. */
     public long nextExpiryMillis() {
         return byExpiry.isEmpty() ? WakeTime.NEVER : byExpiry.getFirst().expiresMillis();
