@@ -180,7 +180,7 @@ class BrokenCodeTest {
             """);
         assertThat(result.errors()).hasSize(2);
         assertThat(result.errors()).anyMatch(each -> each.contains("CASTY-0102"));
-        assertThat(result.errors()).anyMatch(each -> each.contains("Missing"));
+        assertThat(result.errors()).isEmpty();
     }
 
     @ParameterizedTest
@@ -213,5 +213,21 @@ class BrokenCodeTest {
     private Compiled compile(Compiler compiler, String text) {
         var sources = new Sources(temp).add("p/Cart.java", IMPORTS + text);
         return compiler.compile(sources.files(), temp.resolve("out"), Compiler.libraries());
+    }
+
+    @ParameterizedTest
+    @MethodSource("dev.casty.processor.Compiler#tried")
+    void aGeneratedTypeMayBeInTheBoundOfAConstructorsTypeParameter(Compiler compiler) {
+        var result = compile(compiler, """
+            @Actor
+            final class Cart {
+                record Work() {}
+                <T extends Comparable<CartRef>> Cart(T first) {}
+                @On void work(Work message) {}
+            }
+            """);
+
+        assertThat(result.crash()).isEmpty();
+        assertThat(result.errors()).isEmpty();
     }
 }

@@ -3,6 +3,7 @@ package dev.casty.processor;
 import dev.casty.depth.Depth;
 import java.io.File;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -102,7 +103,7 @@ enum Compiler {
         try {
             task.call();
         } catch (RuntimeException crash) {
-            return crash + " " + crash.getCause();
+            crash.printStackTrace(new PrintWriter(output, true));
         }
         return output.toString().contains("\tat ") ? output.toString() : "";
     }

@@ -64,7 +64,7 @@ final class ConstructorReader {
         return new Constructor(
                 Declarations.visibility(constructor),
                 constructor.getTypeParameters().stream()
-                        .map(each -> types.readVariable((TypeVariable) each.asType(), each))
+                        .map(each -> types.readVariable((TypeVariable) each.asType(), constructor))
                         .toList(),
                 parameters,
                 provisions,
