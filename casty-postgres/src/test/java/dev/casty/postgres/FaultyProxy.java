@@ -13,6 +13,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -30,6 +31,7 @@ final class FaultyProxy implements AutoCloseable {
     private final AtomicInteger responses = new AtomicInteger();
     private final Set<Socket> silent = ConcurrentHashMap.newKeySet();
     private final AtomicLong bytesUntilSilence = new AtomicLong(Long.MAX_VALUE);
+    private final Map<Socket, Long> bytesSent = new ConcurrentHashMap<>();
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile boolean dropsNextResponse;
     private final AtomicReference<Panic> panic = new AtomicReference<>();
@@ -81,7 +83,7 @@ final class FaultyProxy implements AutoCloseable {
             OutputStream out = to.getOutputStream();
             var buffer = new byte[1 << 16];
             for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-                if (silent.contains(from) || !isResponse && isCutBy(read)) {
+                if (silent.contains(from) || !isResponse && isCutBy(from, read)) {
                     // Stop reading without closing either side.
                     closed.await();
                     return;
@@ -132,11 +134,14 @@ final class FaultyProxy implements AutoCloseable {
         return doomed != null && panic.get() == null;
     }
 
-    private boolean isCutBy(int bytes) {
-        return bytesUntilSilence.getAndUpdate(left -> left < bytes ? Long.MAX_VALUE : left - bytes) < bytes;
+    private boolean isCutBy(Socket client, int bytes) {
+        long limit = bytesUntilSilence.get();
+        return limit != Long.MAX_VALUE
+                && bytesSent.merge(client, (long) bytes, Long::sum) > limit
+                && bytesUntilSilence.compareAndSet(limit, Long.MAX_VALUE);
     }
 
-    /** Silences the connection that is sending when this many more bytes have gone to the server. */
+    /** Silences the first connection that sends this many more bytes to the server. Call at most once. */
     void silenceAfter(long bytes) {
         bytesUntilSilence.set(bytes);
     }

@@ -35,9 +35,12 @@ class StallTest {
                 .lease(Duration.ofHours(1));
     }
 
-    /** The first case blocks in a socket write. The second also leaves a backend behind that holds the lease's lock. */
+    /**
+     * The first case blocks in a socket write. The second also leaves a backend behind that holds the lease's lock. Both
+     * limits exceed what the maintenance at startup sends, so it is the writer's connection that goes silent.
+     */
     @ParameterizedTest
-    @CsvSource({"900000, 1000", "3000000, 1500000"})
+    @CsvSource({"900000, 20000", "3000000, 1500000"})
     void aConnectionThatGoesSilentDuringAWriteIsReplaced(int bytes, int sent) {
         try (var proxy = new FaultyProxy(sql.url());
                 var open = through(proxy).open()) {
