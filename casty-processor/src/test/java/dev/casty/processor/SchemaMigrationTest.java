@@ -119,7 +119,10 @@ class SchemaMigrationTest {
     void aRecordThatAnotherActorStoresMustBeMigratedThereToo() {
         var till = actor("Till", "", "List<Cart.Line> lines;");
         module.release(FIRST + till);
-        assertRefused(SECOND + till, "[CASTY-0221] price of Line");
+        assertThat(module.update(SECOND + till))
+                .satisfiesExactly(
+                        changed -> assertThat(changed).contains("[CASTY-0221] price of Line"),
+                        lost -> assertThat(lost).contains("[CASTY-0225] the stored values of count in Line"));
 
         var both = SECOND
                 + actor(
