@@ -109,7 +109,8 @@ class ServerSentEventsTest {
 
         // region controller
         @GetMapping("/boards/{name}/events")
-        SseEmitter events(@PathVariable String name, @RequestParam EventPosition after, WebRequest request) {
+        SseEmitter events(
+                @PathVariable("name") String name, @RequestParam("after") EventPosition after, WebRequest request) {
             return sse.stream(BoardRef.of(system, name)::events, after, request);
         }
         // endregion controller

@@ -19,6 +19,7 @@ import dev.casty.Recipient;
 import dev.casty.ReplyTo;
 import dev.casty.Request;
 import dev.casty.Requirement;
+import dev.casty.Result;
 import dev.casty.Scope;
 import dev.casty.Supervision;
 import dev.casty.SystemEvent;
@@ -63,6 +64,10 @@ class PublicMethodsTest {
             Health.class, // only its constructor has a parameter
             Health.Reason.class, // only its constructor has parameters
             Directive.class, // constants
+            Result.class, // created by the runtime, and only read
+            Result.Done.class,
+            Result.Refused.class,
+            Result.Unknown.class,
             Mailbox.Unbounded.class, // no parameters
             Mailbox.Bounded.class, // its constructor is tested with Mailbox
             Mailbox.WhenFull.class); // constants
