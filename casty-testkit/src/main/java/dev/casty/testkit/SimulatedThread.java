@@ -1,12 +1,12 @@
 package dev.casty.testkit;
 
+import dev.casty.runtime.dispatch.Runner;
 import dev.casty.runtime.dispatch.Task;
-import dev.casty.runtime.dispatch.TaskRunner;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /** A thread controlled by the {@link SimulationScheduler}, which runs only while it holds the baton. */
-final class SimulatedThread extends TaskRunner {
+final class SimulatedThread extends Runner {
     private final SimulationScheduler scheduler;
     private final Semaphore baton = new Semaphore(0);
     private Thread thread;

@@ -3,7 +3,7 @@ package dev.casty.runtime.ask;
 import dev.casty.AskException;
 import dev.casty.AskTimeoutException;
 import dev.casty.runtime.dispatch.Dispatcher;
-import dev.casty.runtime.dispatch.TaskRunner;
+import dev.casty.runtime.dispatch.Runner;
 import dev.casty.runtime.dispatch.WakeUpBatch;
 import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.Descriptions;
@@ -130,7 +130,7 @@ public final class FutureAsk extends TimedAsk implements BooleanSupplier, Runnab
     private void notifyListeners(ObservedMessage observed) {
         var failure = failure();
         var reply = failure == null ? result() : null;
-        if (TaskRunner.current() == null) {
+        if (Runner.current() == null) {
             runOnExecutor(() -> observed.answered(reply, failure));
         } else {
             observed.answered(reply, failure);

@@ -1,7 +1,7 @@
 package dev.casty.runtime.ask;
 
 import dev.casty.AskException;
-import dev.casty.runtime.dispatch.TaskRunner;
+import dev.casty.runtime.dispatch.Runner;
 import dev.casty.runtime.event.EventBus;
 import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.HostedActor;
@@ -35,7 +35,7 @@ public final class ReceivedAsk extends Ask {
      */
     @Override
     protected void onOutcome(@Nullable Listener listener) {
-        if (TaskRunner.current() != null || isNonDurable()) {
+        if (Runner.current() != null || isNonDurable()) {
             sendOutcome();
         } else {
             asker.execute(this::sendOutcome);

@@ -11,7 +11,7 @@ import dev.casty.runtime.ask.DeliveredMessage;
 import dev.casty.runtime.ask.RequestAttempt;
 import dev.casty.runtime.behavior.BehaviorStack;
 import dev.casty.runtime.behavior.Stash;
-import dev.casty.runtime.dispatch.TaskRunner;
+import dev.casty.runtime.dispatch.Runner;
 import dev.casty.runtime.durable.PersistentActor;
 import dev.casty.runtime.effects.ActorEffects;
 import dev.casty.runtime.effects.EffectMessage;
@@ -329,7 +329,7 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
     }
 
     boolean isOnOwnThread() {
-        return TaskRunner.currentTask() == this;
+        return Runner.currentTask() == this;
     }
 
     void checkAlive(String operation) {

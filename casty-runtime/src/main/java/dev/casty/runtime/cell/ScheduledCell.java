@@ -6,8 +6,8 @@ import dev.casty.Mailbox.WhenFull;
 import dev.casty.SystemEvent;
 import dev.casty.runtime.ask.BlockingAsk;
 import dev.casty.runtime.ask.LocalDeadlockDetector;
+import dev.casty.runtime.dispatch.Runner;
 import dev.casty.runtime.dispatch.Task;
-import dev.casty.runtime.dispatch.TaskRunner;
 import dev.casty.runtime.dispatch.WakeUpBatch;
 import dev.casty.runtime.durable.EffectHolder;
 import dev.casty.runtime.host.ActorEndpoint;
@@ -244,11 +244,11 @@ abstract class ScheduledCell extends NamedCell implements Task {
 
     @Override
     public final void run() {
-        run(TaskRunner.current());
+        run(Runner.current());
     }
 
     @Override
-    public final void run(@Nullable TaskRunner runner) {
+    public final void run(@Nullable Runner runner) {
         // An interrupt is meant for the running handler, and must not reach the next one.
         var interruptible = runner != null && runner.ownsThread() ? Thread.currentThread() : null;
         int remaining = environment().dispatcher().batchSize();

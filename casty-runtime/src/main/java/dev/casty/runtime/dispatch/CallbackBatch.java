@@ -123,7 +123,7 @@ final class CallbackBatch implements Task {
     }
 
     @Override
-    public void run(TaskRunner runner) {
+    public void run(Runner runner) {
         if (runner instanceof Worker worker) {
             run(worker);
         } else {

@@ -9,13 +9,14 @@ import org.jspecify.annotations.Nullable;
  * The per-thread context of a thread that runs tasks. It tells code which task the current thread is running, and
  * caches objects for reuse between tasks.
  */
-public abstract class TaskRunner {
-    private static final ThreadLocal<@Nullable TaskRunner> CURRENT = new ThreadLocal<>();
+// The API check of release 50145d3 loads this class by name, as a superclass in that release's test kit.
+public abstract class Runner {
+    private static final ThreadLocal<@Nullable Runner> CURRENT = new ThreadLocal<>();
     /**
      * A cache of {@linkplain #bindDedicated dedicated} runners, indexed by the low bits of the thread id; three times as fast
      * as the thread-local. It needs no synchronization, because a thread trusts only the entry that it wrote itself.
      */
-    private static final @Nullable TaskRunner[] RUNNER_CACHE = new TaskRunner[1024];
+    private static final @Nullable Runner[] RUNNER_CACHE = new Runner[1024];
 
     /**
      * The same kind of cache for platform threads that have no runner. It stores thread ids, which are never reused, so
@@ -27,7 +28,7 @@ public abstract class TaskRunner {
 
     static {
         try {
-            TASK = MethodHandles.lookup().findVarHandle(TaskRunner.class, "task", Task.class);
+            TASK = MethodHandles.lookup().findVarHandle(Runner.class, "task", Task.class);
         } catch (ReflectiveOperationException e) {
             throw new ExceptionInInitializerError(e);
         }
@@ -42,7 +43,7 @@ public abstract class TaskRunner {
     private @Nullable Object attachment;
     private @Nullable ByteBuf buffer;
 
-    protected TaskRunner() {}
+    protected Runner() {}
 
     /** Returns the object that an earlier task attached, or null. Call it on the runner's thread. */
     public final @Nullable Object attachment() {
@@ -67,7 +68,7 @@ public abstract class TaskRunner {
     }
 
     /** Returns the current thread's runner, or null if it has none. */
-    public static @Nullable TaskRunner current() {
+    public static @Nullable Runner current() {
         var thread = Thread.currentThread();
         int slot = slotOf(thread);
         var cached = RUNNER_CACHE[slot];
@@ -77,7 +78,7 @@ public abstract class TaskRunner {
         return NON_RUNNER_CACHE[slot] == thread.threadId() ? null : lookUp(thread, slot);
     }
 
-    private static @Nullable TaskRunner lookUp(Thread thread, int slot) {
+    private static @Nullable Runner lookUp(Thread thread, int slot) {
         var own = CURRENT.get();
         if (own == null && !thread.isVirtual()) {
             NON_RUNNER_CACHE[slot] = thread.threadId();
@@ -137,7 +138,7 @@ public abstract class TaskRunner {
     }
 
     /** A temporary runner on a borrowed thread. */
-    static final class Borrowed extends TaskRunner {
+    static final class Borrowed extends Runner {
         /** Runs a task on the current thread, and then restores that thread's previous runner. */
         static void runHere(Task task) {
             var outer = CURRENT.get();

@@ -11,7 +11,7 @@ public interface Task {
     void run();
 
     /** Like {@link #run()}, but saves the lookup of the current runner. */
-    default void run(TaskRunner runner) {
+    default void run(Runner runner) {
         run();
     }
 

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * (parked until it gets a position or is <b>dismissed</b>). Any thread may detach a worker at any point in a run. All
  * other transitions are made by the worker itself, or by the thread that wakes it.
  */
-final class Worker extends TaskRunner implements Runnable, IdleWorkers.Parkable {
+final class Worker extends Runner implements Runnable, IdleWorkers.Parkable {
     private static final VarHandle STATE;
     private static final VarHandle NEXT;
     private static final VarHandle RUNS;

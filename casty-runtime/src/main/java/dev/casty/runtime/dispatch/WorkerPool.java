@@ -109,7 +109,7 @@ public final class WorkerPool implements Dispatcher {
     }
 
     private @Nullable Worker currentWorker() {
-        return TaskRunner.current() instanceof Worker worker && worker.pool() == this ? worker : null;
+        return Runner.current() instanceof Worker worker && worker.pool() == this ? worker : null;
     }
 
     /** Adds a task to the shared queue, and ensures that a worker will find it. */
@@ -418,7 +418,7 @@ public final class WorkerPool implements Dispatcher {
             return;
         }
         try {
-            TaskRunner.Borrowed.runHere(task);
+            Runner.Borrowed.runHere(task);
         } catch (Throwable e) {
             Worker.report(e);
         }

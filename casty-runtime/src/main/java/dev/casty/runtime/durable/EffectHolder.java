@@ -1,6 +1,6 @@
 package dev.casty.runtime.durable;
 
-import dev.casty.runtime.dispatch.TaskRunner;
+import dev.casty.runtime.dispatch.Runner;
 import dev.casty.runtime.host.DeferredEffect;
 import org.jspecify.annotations.Nullable;
 
@@ -20,9 +20,7 @@ public interface EffectHolder {
 
     /** Returns the holder whose handler is running on the current thread, or null if effects are not being deferred. */
     static @Nullable EffectHolder current() {
-        return InUse.inUse && TaskRunner.currentTask() instanceof EffectHolder holder && holder.isHolding()
-                ? holder
-                : null;
+        return InUse.inUse && Runner.currentTask() instanceof EffectHolder holder && holder.isHolding() ? holder : null;
     }
 
     /** Enables {@link #current}. Called before a durable actor first runs. */

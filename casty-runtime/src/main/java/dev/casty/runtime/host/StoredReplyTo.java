@@ -3,7 +3,7 @@ package dev.casty.runtime.host;
 import dev.casty.ReplyTo;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
-import dev.casty.runtime.dispatch.TaskRunner;
+import dev.casty.runtime.dispatch.Runner;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -74,7 +74,7 @@ public final class StoredReplyTo implements ReplyTo<Object> {
 
     private Owner owner() {
         // The running actor comes first, because the activation that created this handle may have ended.
-        if (TaskRunner.currentTask() instanceof Owner current && (origin == null || current.owesReply(this))) {
+        if (Runner.currentTask() instanceof Owner current && (origin == null || current.owesReply(this))) {
             return current;
         } else if (origin != null) {
             return origin;

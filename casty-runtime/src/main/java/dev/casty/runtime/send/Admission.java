@@ -5,7 +5,7 @@ import dev.casty.MailboxFullException;
 import dev.casty.runtime.ask.Ask;
 import dev.casty.runtime.ask.DeliveredMessage;
 import dev.casty.runtime.dispatch.Dispatcher;
-import dev.casty.runtime.dispatch.TaskRunner;
+import dev.casty.runtime.dispatch.Runner;
 import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.mailbox.BoundedQueue;
 import dev.casty.runtime.mailbox.Envelope;
@@ -53,7 +53,7 @@ public final class Admission {
                 }
                 yield true;
             }
-            case BLOCK -> TaskRunner.currentTask() == cell ? offerToSelf(element) : offerWaiting(element);
+            case BLOCK -> Runner.currentTask() == cell ? offerToSelf(element) : offerWaiting(element);
         };
     }
 

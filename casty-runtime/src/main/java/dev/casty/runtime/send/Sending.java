@@ -6,7 +6,7 @@ import dev.casty.runtime.ask.Ask;
 import dev.casty.runtime.ask.BlockingAsk;
 import dev.casty.runtime.ask.FutureAsk;
 import dev.casty.runtime.ask.RetryingRequest;
-import dev.casty.runtime.dispatch.TaskRunner;
+import dev.casty.runtime.dispatch.Runner;
 import dev.casty.runtime.durable.EffectHolder;
 import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.DeferredEffect;
@@ -92,7 +92,7 @@ public final class Sending {
     }
 
     private static @Nullable Object await(BlockingAsk ask, ActorEndpoint asked) {
-        if (TaskRunner.currentTask() instanceof ReceivingCell asker) {
+        if (Runner.currentTask() instanceof ReceivingCell asker) {
             return asker.awaitReply(ask, asked);
         }
         asked.deliver(ask);

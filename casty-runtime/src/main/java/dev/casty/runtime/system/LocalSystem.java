@@ -12,7 +12,7 @@ import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.Environment;
 import dev.casty.runtime.cell.PathTarget;
 import dev.casty.runtime.cell.TopLevelActors;
-import dev.casty.runtime.dispatch.TaskRunner;
+import dev.casty.runtime.dispatch.Runner;
 import dev.casty.runtime.host.Platform;
 import dev.casty.runtime.host.ScopedSpecAdapter;
 import dev.casty.runtime.host.SystemConfig;
@@ -219,7 +219,7 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
         if (recordings != null) {
             recordings.close();
         }
-        if (TaskRunner.currentTask() instanceof Cell cell && isOwn(cell.system())) {
+        if (Runner.currentTask() instanceof Cell cell && isOwn(cell.system())) {
             environment.shutdown().runAsync();
         } else {
             environment.shutdown().run();

@@ -1,6 +1,6 @@
 package dev.casty.runtime.telemetry;
 
-import dev.casty.runtime.dispatch.TaskRunner;
+import dev.casty.runtime.dispatch.Runner;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.Measure;
 import java.lang.ref.WeakReference;
@@ -25,28 +25,28 @@ final class MessageCounters {
     private final MessageCounterTable shared = new MessageCounterTable.Shared();
 
     private static final class WorkerTable extends MessageCounterTable {
-        private WeakReference<TaskRunner> runner;
+        private WeakReference<Runner> runner;
 
-        WorkerTable(TaskRunner runner) {
+        WorkerTable(Runner runner) {
             this.runner = new WeakReference<>(runner);
         }
     }
 
     /** Returns the table for the current thread, given its runner if it has one. */
-    MessageCounterTable of(@Nullable TaskRunner runner) {
+    MessageCounterTable of(@Nullable Runner runner) {
         if (runner == null) {
             return shared;
         }
         return runner.attachment() instanceof MessageCounterTable known ? known : assign(runner);
     }
 
-    private synchronized MessageCounterTable assign(TaskRunner runner) {
+    private synchronized MessageCounterTable assign(Runner runner) {
         var table = take(runner);
         runner.attach(table);
         return table;
     }
 
-    private MessageCounterTable take(TaskRunner runner) {
+    private MessageCounterTable take(Runner runner) {
         if (workerTables.size() < MAX_WORKER_TABLES) {
             var created = new WorkerTable(runner);
             workerTables.add(created);

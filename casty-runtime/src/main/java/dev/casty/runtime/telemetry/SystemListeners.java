@@ -2,7 +2,7 @@ package dev.casty.runtime.telemetry;
 
 import dev.casty.Cancellable;
 import dev.casty.SystemEvent;
-import dev.casty.runtime.dispatch.TaskRunner;
+import dev.casty.runtime.dispatch.Runner;
 import dev.casty.runtime.time.Clock;
 import dev.casty.runtime.time.Scheduler;
 import dev.casty.telemetry.ActorInfo;
@@ -61,7 +61,7 @@ public final class SystemListeners implements SystemListener {
     }
 
     /** Returns the current thread's message counters, given its runner, or null without message listeners. */
-    public @Nullable MessageCounterTable counterTable(@Nullable TaskRunner runner) {
+    public @Nullable MessageCounterTable counterTable(@Nullable Runner runner) {
         return messages == null ? null : counters.of(runner);
     }
 

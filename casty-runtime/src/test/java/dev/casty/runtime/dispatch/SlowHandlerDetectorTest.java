@@ -31,7 +31,7 @@ class SlowHandlerDetectorTest {
         @Override
         public void run() {
             try {
-                begun.put((Worker) TaskRunner.current());
+                begun.put((Worker) Runner.current());
                 mayEnd.await();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();

@@ -1,8 +1,8 @@
 package dev.casty.runtime.manual;
 
 import dev.casty.runtime.dispatch.Dispatcher;
+import dev.casty.runtime.dispatch.Runner;
 import dev.casty.runtime.dispatch.Task;
-import dev.casty.runtime.dispatch.TaskRunner;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +10,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 
 /** Runs tasks when a test says so, on the test's thread. What a wait does is the test's choice, too. */
-public final class ManualDispatcher extends TaskRunner implements Dispatcher {
+public final class ManualDispatcher extends Runner implements Dispatcher {
     private final ArrayDeque<Task> tasks = new ArrayDeque<>();
     private final List<Thread> unparked = new ArrayList<>();
     private LongConsumer onPark = nanos -> {

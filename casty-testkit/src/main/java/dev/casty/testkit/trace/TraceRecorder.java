@@ -1,7 +1,7 @@
 package dev.casty.testkit.trace;
 
 import dev.casty.SystemEvent;
-import dev.casty.runtime.dispatch.TaskRunner;
+import dev.casty.runtime.dispatch.Runner;
 import dev.casty.telemetry.ActorInfo;
 import dev.casty.telemetry.MessageInfo;
 import dev.casty.telemetry.MessageListener;
@@ -33,7 +33,7 @@ public final class TraceRecorder implements MessageListener {
     }
 
     private String sender() {
-        return TaskRunner.currentTask() instanceof ActorInfo actor ? name(actor.path()) : "test" + nodeSuffix;
+        return Runner.currentTask() instanceof ActorInfo actor ? name(actor.path()) : "test" + nodeSuffix;
     }
 
     /** Suppresses the default logging of events, since they appear in the trace or the test expects them. */

@@ -3,7 +3,7 @@ package dev.casty.runtime.durable.format;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Surroundings;
 import dev.casty.codec.Unpacker;
-import dev.casty.runtime.dispatch.TaskRunner;
+import dev.casty.runtime.dispatch.Runner;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -55,7 +55,7 @@ public final class StateEncoder {
 
     /** Like {@link #encode}, but returns null if the result equals the given previous encoding. */
     public byte @Nullable [] encodeIfChanged(Consumer<Packer> writer, byte @Nullable [] previous) {
-        var runner = TaskRunner.current();
+        var runner = Runner.current();
         // The buffer is taken from the worker, because a user's codec may call this method recursively.
         var reused = runner == null ? null : runner.takeBuffer();
         var out = reused == null ? Unpooled.buffer(INITIAL_BYTES) : reused.clear();

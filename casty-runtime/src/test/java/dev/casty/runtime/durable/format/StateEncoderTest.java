@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Surroundings;
-import dev.casty.runtime.dispatch.TaskRunner;
+import dev.casty.runtime.dispatch.Runner;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class StateEncoderTest {
     private final StateEncoder encoder = new StateEncoder(Surroundings.NONE);
 
-    private static final class OneWorker extends TaskRunner {
+    private static final class OneWorker extends Runner {
         static void perform(Runnable test) {
             CompletableFuture.runAsync(
                             () -> {
