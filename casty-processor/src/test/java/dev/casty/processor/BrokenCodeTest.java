@@ -180,7 +180,7 @@ class BrokenCodeTest {
             """);
         assertThat(result.errors()).hasSize(2);
         assertThat(result.errors()).anyMatch(each -> each.contains("CASTY-0102"));
-        assertThat(result.errors()).isEmpty();
+        assertThat(result.errors()).anyMatch(each -> each.contains("Missing"));
     }
 
     @ParameterizedTest
