@@ -189,8 +189,7 @@ final class Passivation {
     private static void endIncarnation(Cell cell) {
         var cold = cell.cold();
         rejectStash(cell);
-        // After a failed write, the reminder that stopped the actor is still due, and would stop it again at once.
-        if (hasFailedOutsideHandler(cell) || cold.persistence != null && cold.persistence.hasFailedWrite()) {
+        if (hasFailedOutsideHandler(cell)) {
             cell.rejectAll();
         }
         DeathWatch.terminate(cell);

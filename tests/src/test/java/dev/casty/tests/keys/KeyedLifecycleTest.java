@@ -1,4 +1,5 @@
 package dev.casty.tests.keys;
+import dev.casty.testkit.Simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -196,6 +197,20 @@ class KeyedLifecycleTest {
                     .hasSize(3)
                     .allSatisfy(
                             ofSender -> assertThat(ofSender).hasSize(messages).isSorted());
+        }
+    }
+
+    @Test
+    void aQueuedMessageSurvivesADeletionThatTheJournalRejects() {
+        try (var local = Simulation.seeded(1, new MemoryJournal()).provide(Starts.class, new Starts())) {
+            var wallet = WalletRef.of(local.system(), "ada");
+            wallet.ask(new Wallet.Add(1));
+            local.fillDisk(true);
+
+            wallet.send(new Wallet.Close());
+            var history = wallet.askAsync(new Wallet.History());
+
+            assertThat(local.await(history)).containsExactly(1);
         }
     }
 }
