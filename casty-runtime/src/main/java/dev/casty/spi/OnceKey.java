@@ -47,7 +47,7 @@ public final class OnceKey {
 
     /** Returns the value to pass to {@link Target#ask} in place of the message. */
     public Object with(Object message) {
-        return new Keyed(name, number, Objects.requireNonNull(message, "message"));
+        return new Request(name, number, Objects.requireNonNull(message, "message"));
     }
 
     /**
@@ -57,5 +57,5 @@ public final class OnceKey {
      * @param number the position in the source; negative for an id
      * @param message the request
      */
-    public record Keyed(String name, long number, Object message) {}
+    public record Request(String name, long number, Object message) {}
 }

@@ -110,7 +110,7 @@ public final class NamedTarget implements Target, ActorEndpoint, Watchable, Forw
         // The retries of a once request must follow the name.
         return route.destination() instanceof HostedActor cell
                         && !cell.isTerminating()
-                        && !(message instanceof OnceKey.Keyed)
+                        && !(message instanceof OnceKey.Request)
                 ? cell.ask(message, timeout)
                 : context.local().ask(this, message, timeout);
     }

@@ -42,7 +42,7 @@ public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Call
     private long backoffNanos = MIN_BACKOFF_NANOS;
     private boolean mayHaveBeenProcessed;
 
-    public RetryingRequest(AskEnvironment system, ActorEndpoint receiver, OnceKey.Keyed request, Duration timeout) {
+    public RetryingRequest(AskEnvironment system, ActorEndpoint receiver, OnceKey.Request request, Duration timeout) {
         this.system = system;
         this.receiver = receiver;
         var kind = request.number() < 0 ? RequestTag.Kind.ID : RequestTag.Kind.SOURCE;

@@ -107,7 +107,7 @@ public final class PathTarget implements HostedPath {
     @Override
     public @Nullable Object ask(Object message, @Nullable Duration timeout) {
         // The retries of a once request must follow the name.
-        var cell = isKeyed && !(message instanceof OnceKey.Keyed) ? cell() : null;
+        var cell = isKeyed && !(message instanceof OnceKey.Request) ? cell() : null;
         return Sending.ask(environment, cell == null ? this : cell, message, timeout);
     }
 

@@ -74,7 +74,7 @@ public final class Sending {
     public static @Nullable Object ask(
             SenderSystem system, ActorEndpoint asked, Object message, @Nullable Duration timeout) {
         var limit = resolveTimeout(system, timeout);
-        if (message instanceof OnceKey.Keyed once) {
+        if (message instanceof OnceKey.Request once) {
             return ask(system, new RetryingRequest(system, asked, once, limit), once.message(), limit);
         }
         var observed = observe(system, MessageInfo.Kind.ASK, asked, message);
@@ -104,7 +104,7 @@ public final class Sending {
     public static <T extends @Nullable Object> CompletableFuture<T> askAsync(
             SenderSystem system, ActorEndpoint asked, Object message, @Nullable Duration timeout) {
         var limit = resolveTimeout(system, timeout);
-        if (message instanceof OnceKey.Keyed once) {
+        if (message instanceof OnceKey.Request once) {
             return askAsync(system, new RetryingRequest(system, asked, once, limit), once.message(), limit);
         }
         var observed = observe(system, MessageInfo.Kind.ASK, asked, message);

@@ -17,7 +17,7 @@ record RecordingTarget(EffectLog log, String path, Supplier<ActorSystem> owner) 
 
     @Override
     public @Nullable Object ask(Object message, @Nullable Duration timeout) {
-        return log.ask(path, message instanceof OnceKey.Keyed once ? once.message() : message);
+        return log.ask(path, message instanceof OnceKey.Request once ? once.message() : message);
     }
 
     @Override
