@@ -82,15 +82,15 @@ final class FaultInjector {
         if (bothWays) {
             cluster.cut(others, some);
         }
-        later(() -> mend(some, others));
+        later(() -> reconnect(some, others));
     }
 
-    private void mend(List<Integer> some, List<Integer> others) {
-        note("mend");
+    private void reconnect(List<Integer> some, List<Integer> others) {
+        note("reconnect");
         for (int one : some) {
             for (int other : others) {
-                cluster.wire().mend(SimulatedCluster.address(one), SimulatedCluster.address(other));
-                cluster.wire().mend(SimulatedCluster.address(other), SimulatedCluster.address(one));
+                cluster.wire().reconnect(SimulatedCluster.address(one), SimulatedCluster.address(other));
+                cluster.wire().reconnect(SimulatedCluster.address(other), SimulatedCluster.address(one));
             }
         }
     }

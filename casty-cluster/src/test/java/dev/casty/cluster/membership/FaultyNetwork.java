@@ -39,7 +39,7 @@ final class FaultyNetwork {
         return rejects.contains(new Link(from, to));
     }
 
-    void mend(NodeAddress from, NodeAddress to) {
+    void reconnect(NodeAddress from, NodeAddress to) {
         cuts.remove(new Link(from, to));
         rejects.remove(new Link(from, to));
     }
