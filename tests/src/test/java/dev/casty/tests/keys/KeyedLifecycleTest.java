@@ -1,5 +1,4 @@
 package dev.casty.tests.keys;
-import dev.casty.testkit.Simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,6 +7,7 @@ import dev.casty.ActorFailedException;
 import dev.casty.ActorStoppedException;
 import dev.casty.ActorSystem;
 import dev.casty.journal.MemoryJournal;
+import dev.casty.testkit.Simulation;
 import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
