@@ -122,12 +122,16 @@ public final class KeyQueries {
                 .access(
                         query.shard(),
                         shard -> new ShardScan(shard, query, respond).start(),
-                        outcome -> respond.accept(
-                                switch (outcome) {
-                                    case Outcome.Redirect(long owner) -> new KeyResponse.Redirect(owner);
-                                    case Outcome.RetryLater(var reason) -> new KeyResponse.RetryLater(reason);
-                                    default -> throw new AssertionError(outcome);
-                                }));
+                        outcome -> respond.accept(toResponse(outcome)));
+    }
+
+    // javac 21 crashes if this switch is an argument inside the lambda.
+    private static KeyResponse toResponse(Outcome outcome) {
+        return switch (outcome) {
+            case Outcome.Redirect(long owner) -> new KeyResponse.Redirect(owner);
+            case Outcome.RetryLater(var reason) -> new KeyResponse.RetryLater(reason);
+            default -> throw new AssertionError(outcome);
+        };
     }
 
     /** Answers another node's query. */
