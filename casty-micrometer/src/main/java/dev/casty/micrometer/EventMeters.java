@@ -2,6 +2,7 @@ package dev.casty.micrometer;
 
 import dev.casty.SystemEvent;
 import dev.casty.telemetry.ActorInfo;
+import dev.casty.telemetry.ClassTags;
 import dev.casty.telemetry.JournalWrite;
 import dev.casty.telemetry.MessageInfo;
 import dev.casty.telemetry.MessageListener;
@@ -15,7 +16,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Records Micrometer timers and counters for messages and system events. Meters are registered on first use. */
+/**
+ * Records Micrometer timers and counters for messages and system events. A counter is registered as soon as its tags are
+ * known, because a series that begins at 1 shows no increase.
+ */
 final class EventMeters implements MessageListener {
     /** Coarse buckets, because Micrometer's default histogram would add about seventy series per message class. */
     private static final Duration[] BUCKETS = {
@@ -30,8 +34,9 @@ final class EventMeters implements MessageListener {
 
     private final MeterRegistry registry;
     private final Tags tags;
+    private final ClassTags actorNames = new ClassTags();
     /** Avoids a registry lookup for every message. */
-    private final Map<TimerKey, MessageTimers> timers = new ConcurrentHashMap<>();
+    private final Map<Class<?>, ActorMeters> actors = new ConcurrentHashMap<>();
 
     private final Timer journal;
 
@@ -39,9 +44,8 @@ final class EventMeters implements MessageListener {
         this.registry = registry;
         this.tags = tags;
         journal = timer("casty.journal.write", "Time to make a batch of journal entries durable.", tags);
+        EventCounter.LOST_LINKS.register(registry, tags);
     }
-
-    private record TimerKey(Class<?> actor, String message) {}
 
     private record MessageTimers(Timer waiting, Timer handling) {}
 
@@ -58,92 +62,58 @@ final class EventMeters implements MessageListener {
                 .register(registry);
     }
 
-    private void count(String name, String unit, String description, Tags all) {
-        Counter.builder(name)
-                .baseUnit(unit)
-                .description(description)
-                .tags(all)
-                .register(registry)
-                .increment();
+    private ActorMeters metersOf(Class<?> actor) {
+        var known = actors.get(actor);
+        return known == null ? register(actor) : known;
     }
 
-    private MessageTimers createTimers(TimerKey key) {
-        var allTags = tags.and("actor", nameOf(key.actor()), "message", key.message());
-        return new MessageTimers(
-                timer(
-                        "casty.message.waiting",
-                        "Time that a message waits in the mailbox before its handler starts.",
-                        allTags),
-                timer("casty.message.handling", "Time spent in handlers.", allTags));
-    }
-
-    private static String nameOf(@Nullable Class<?> type) {
-        if (type == null) {
-            return NONE;
+    private synchronized ActorMeters register(Class<?> actor) {
+        if (actorNames.add(actor)) {
+            actors.replaceAll((type, renamed) -> new ActorMeters(type));
         }
-        var full = type.getName();
-        return full.substring(full.lastIndexOf('.') + 1).replace('$', '.');
+        return actors.computeIfAbsent(actor, ActorMeters::new);
     }
 
-    private static String nameOfType(@Nullable Object value) {
-        return value == null ? NONE : nameOf(value.getClass());
+    @Override
+    public void actorStarted(ActorInfo actor) {
+        metersOf(actor.actorClass()).starts.increment();
+    }
+
+    @Override
+    public void actorStopped(ActorInfo actor, boolean passivated) {
+        if (passivated) {
+            metersOf(actor.actorClass()).passivations.increment();
+        }
     }
 
     @Override
     public void ended(MessageInfo message, @Nullable Object running, @Nullable Throwable failure) {
-        var messageTimers = timers.computeIfAbsent(
-                new TimerKey(message.receiver().actorClass(), message.name()), this::createTimers);
-        messageTimers.waiting().record(message.waitingNanos(), TimeUnit.NANOSECONDS);
-        messageTimers.handling().record(message.handlingNanos(), TimeUnit.NANOSECONDS);
+        var timers = metersOf(message.receiver().actorClass()).timersOf(message);
+        timers.waiting().record(message.waitingNanos(), TimeUnit.NANOSECONDS);
+        timers.handling().record(message.handlingNanos(), TimeUnit.NANOSECONDS);
     }
 
     @Override
     public void event(SystemEvent event, @Nullable Class<?> actor) {
-        var actorTags = tags.and("actor", nameOf(actor));
         switch (event) {
-            case SystemEvent.ActorFailed failed ->
-                count(
-                        "casty.actor.failures",
-                        "failures",
-                        "Failures of handlers, hooks and constructors.",
-                        actorTags.and(
-                                "message", nameOfType(failed.message()), "exception", nameOfType(failed.cause())));
-            case SystemEvent.ActorRestarted restarted ->
-                count("casty.actor.restarts", "restarts", "Restarts of actors after a failure.", actorTags);
-            case SystemEvent.ActorGaveUp gaveUp ->
-                count("casty.actor.giveups", "actors", "Actors that supervision has stopped permanently.", actorTags);
-            case SystemEvent.DeadLetter letter ->
-                count(
-                        "casty.dead.letters",
-                        "messages",
-                        "Messages that could not be handled.",
-                        actorTags.and("message", nameOfType(letter.message())));
-            case SystemEvent.Unhandled unhandled ->
-                count(
-                        "casty.unhandled",
-                        "messages",
-                        "Messages for which the actor's behavior had no handler.",
-                        actorTags.and("message", nameOfType(unhandled.message())));
+            case SystemEvent.ActorFailed e ->
+                count(EventCounter.FAILURES, tagsOf(actor, e.message()).and("exception", nameOf(actor, e.cause())));
+            case SystemEvent.ActorRestarted e -> count(EventCounter.RESTARTS, tagsOf(actor));
+            case SystemEvent.ActorGaveUp e -> count(EventCounter.GIVE_UPS, tagsOf(actor));
+            case SystemEvent.DeadLetter e -> count(EventCounter.DEAD_LETTERS, tagsOf(actor, e.message()));
+            case SystemEvent.Unhandled e -> count(EventCounter.UNHANDLED, tagsOf(actor, e.message()));
             default -> {}
         }
     }
 
     @Override
     public void handlerRunsLong(ActorInfo actor, @Nullable Object message, Duration time) {
-        count(
-                "casty.handler.long",
-                "seconds",
-                "Seconds spent in handlers that run for longer than one second.",
-                tags.and("actor", nameOf(actor.actorClass()), "message", nameOfType(message)));
+        count(EventCounter.LONG_HANDLERS, tagsOf(actor.actorClass(), message));
     }
 
     @Override
     public void askTimedOut(ActorInfo asked, Object message) {
-        count(
-                "casty.ask.timeouts",
-                "asks",
-                "Asks that timed out.",
-                tags.and("actor", nameOf(asked.actorClass()), "message", nameOfType(message)));
+        count(EventCounter.TIMEOUTS, tagsOf(asked.actorClass(), message));
     }
 
     @Override
@@ -153,6 +123,77 @@ final class EventMeters implements MessageListener {
 
     @Override
     public void linkDown(String node) {
-        count("casty.cluster.links.lost", "nodes", "Nodes that have left or were declared dead.", tags);
+        count(EventCounter.LOST_LINKS, tags);
+    }
+
+    private void count(EventCounter counter, Tags all) {
+        counter.register(registry, all).increment();
+    }
+
+    private Tags tagsOf(@Nullable Class<?> actor) {
+        return actor == null ? tags.and("actor", NONE) : metersOf(actor).actorTags;
+    }
+
+    private Tags tagsOf(@Nullable Class<?> actor, @Nullable Object message) {
+        return tagsOf(actor).and("message", nameOf(actor, message));
+    }
+
+    private String nameOf(@Nullable Class<?> actor, @Nullable Object value) {
+        if (value == null) {
+            return NONE;
+        }
+        return actor == null
+                ? actorNames.within(Object.class).of(value.getClass())
+                : metersOf(actor).nameOf(value.getClass());
+    }
+
+    /** The meters of one actor class. */
+    private final class ActorMeters {
+        private final Tags actorTags;
+        private final ClassTags names;
+        private final Counter starts;
+        private final Counter passivations;
+        /** By the message's class, or by name for a continuation, whose message is the result of a stage. */
+        private final Map<Object, MessageTimers> timers = new ConcurrentHashMap<>();
+
+        ActorMeters(Class<?> actor) {
+            actorTags = tags.and("actor", actorNames.of(actor));
+            names = actorNames.within(actor);
+            starts = EventCounter.STARTS.register(registry, actorTags);
+            passivations = EventCounter.PASSIVATIONS.register(registry, actorTags);
+            EventCounter.RESTARTS.register(registry, actorTags);
+            EventCounter.GIVE_UPS.register(registry, actorTags);
+        }
+
+        synchronized String nameOf(Class<?> type) {
+            if (names.add(type)) {
+                timers.clear();
+            }
+            return names.of(type);
+        }
+
+        MessageTimers timersOf(MessageInfo message) {
+            Object key = message.kind() == MessageInfo.Kind.CONTINUATION
+                    ? message.name()
+                    : message.message().getClass();
+            var known = timers.get(key);
+            return known == null ? registerMessage(key) : known;
+        }
+
+        private synchronized MessageTimers registerMessage(Object key) {
+            var all = actorTags.and("message", key instanceof Class<?> type ? nameOf(type) : key.toString());
+            EventCounter.DEAD_LETTERS.register(registry, all);
+            EventCounter.UNHANDLED.register(registry, all);
+            EventCounter.LONG_HANDLERS.register(registry, all);
+            EventCounter.TIMEOUTS.register(registry, all);
+            var created = new MessageTimers(
+                    timer(
+                            "casty.message.waiting",
+                            "Time that a message waits in the mailbox before its handler starts.",
+                            all),
+                    timer("casty.message.handling", "Time spent in handlers.", all));
+            timers.put(key, created);
+            return created;
+        }
     }
 }

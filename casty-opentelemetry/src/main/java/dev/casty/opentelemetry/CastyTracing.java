@@ -3,6 +3,7 @@ package dev.casty.opentelemetry;
 import dev.casty.telemetry.MessageInfo;
 import dev.casty.telemetry.MessageListener;
 import io.opentelemetry.api.OpenTelemetry;
+import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.context.Context;
 import io.opentelemetry.context.propagation.TextMapGetter;
 import io.opentelemetry.context.propagation.TextMapPropagator;
@@ -27,8 +28,9 @@ import org.jspecify.annotations.Nullable;
  * continues on another node if that node also has a {@code CastyTracing} listener with the same propagators.
  *
  * <p>A span has the attributes {@code casty.actor.class}, {@code casty.actor.path} and {@code casty.message.type}, and
- * never includes the message's contents. If the handler fails, the span records the exception, including its message,
- * and has the status {@code ERROR}.
+ * OpenTelemetry's {@code messaging.*} attributes. It never includes the message's contents. If the handler fails or
+ * answers with a failure, the span records the exception, including its message, and has the status {@code ERROR}. A
+ * failure that is sent after the handler has ended gets a child span with that status.
  *
  * <p>Instances are immutable and thread-safe. The configuration methods return a modified copy.
  *
@@ -39,12 +41,19 @@ public final class CastyTracing implements MessageListener {
     private final TextMapPropagator propagator;
     private final boolean includesPaths;
     private final boolean populatesMdc;
+    private final boolean tracesSenders;
 
-    private CastyTracing(SpanFactory spans, TextMapPropagator propagator, boolean includesPaths, boolean populatesMdc) {
+    private CastyTracing(
+            SpanFactory spans,
+            TextMapPropagator propagator,
+            boolean includesPaths,
+            boolean populatesMdc,
+            boolean tracesSenders) {
         this.spans = spans;
         this.propagator = propagator;
         this.includesPaths = includesPaths;
         this.populatesMdc = populatesMdc;
+        this.tracesSenders = tracesSenders;
     }
 
     /** Returns a listener that uses the tracer provider and the propagators of {@code openTelemetry}. */
@@ -54,6 +63,7 @@ public final class CastyTracing implements MessageListener {
                 new SpanFactory(openTelemetry.getTracer("dev.casty.opentelemetry")),
                 openTelemetry.getPropagators().getTextMapPropagator(),
                 true,
+                false,
                 false);
     }
 
@@ -62,7 +72,7 @@ public final class CastyTracing implements MessageListener {
      * sensitive data. The MDC entry {@code actor} then holds the actor's class instead of its path.
      */
     public CastyTracing withoutPaths() {
-        return new CastyTracing(spans, propagator, false, populatesMdc);
+        return new CastyTracing(spans, propagator, false, populatesMdc, tracesSenders);
     }
 
     /**
@@ -71,12 +81,36 @@ public final class CastyTracing implements MessageListener {
      * system's name outside a cluster), {@code message_type}, {@code trace_id} and {@code span_id}.
      */
     public CastyTracing withLogContext() {
-        return new CastyTracing(spans, propagator, includesPaths, true);
+        return new CastyTracing(spans, propagator, includesPaths, true, tracesSenders);
+    }
+
+    /**
+     * Returns a copy that also creates a span on the sender's side, as the parent of the handler's span. An ask gets a
+     * {@code CLIENT} span that lasts until its reply, failure or timeout, and a send or a delivery gets a
+     * {@code PRODUCER} span. This doubles the number of spans.
+     */
+    public CastyTracing withSenderSpans() {
+        return new CastyTracing(spans, propagator, includesPaths, populatesMdc, true);
     }
 
     @Override
     public Object sent(MessageInfo message) {
-        return Context.current();
+        var kind = message.kind();
+        if (!tracesSenders || kind != MessageInfo.Kind.ASK && kind != MessageInfo.Kind.MESSAGE) {
+            return Context.current();
+        }
+        var span = spans.startSend(message, pathOf(message));
+        if (kind == MessageInfo.Kind.MESSAGE) {
+            span.end();
+        }
+        return Context.current().with(span);
+    }
+
+    @Override
+    public void answered(MessageInfo ask, @Nullable Object context, long nanos, @Nullable Throwable failure) {
+        if (tracesSenders && context instanceof Context sent) {
+            RunningSpan.end(Span.fromContext(sent), failure);
+        }
     }
 
     @Override
@@ -93,7 +127,7 @@ public final class CastyTracing implements MessageListener {
 
     @Override
     public Object begun(MessageInfo message, @Nullable Object context) {
-        var path = includesPaths ? message.receiver().path() : null;
+        var path = pathOf(message);
         var span = spans.start(message, path, context instanceof Context known ? known : Context.root());
         var logContext = populatesMdc ? LogContext.open(message, path, span.context()) : null;
         return new Running(span, logContext);
@@ -107,6 +141,17 @@ public final class CastyTracing implements MessageListener {
             }
             begun.span().end(failure);
         }
+    }
+
+    @Override
+    public void refused(MessageInfo ask, @Nullable Object running, Throwable cause) {
+        if (running instanceof Running begun && !begun.span().fail(cause)) {
+            RunningSpan.end(spans.startReply(ask, pathOf(ask), begun.span().context()), cause);
+        }
+    }
+
+    private @Nullable String pathOf(MessageInfo message) {
+        return includesPaths ? message.receiver().path() : null;
     }
 
     private record Running(RunningSpan span, @Nullable LogContext logContext) {}

@@ -14,6 +14,7 @@ final class RunningSpan {
 
     private final Span span;
     private final Scope scope;
+    private boolean hasEnded;
 
     /** Makes the span current, together with the rest of the sender's context, such as baggage. */
     @SuppressWarnings("MustBeClosedChecker") // end() closes it, after the handler.
@@ -26,13 +27,32 @@ final class RunningSpan {
         return span.getSpanContext();
     }
 
+    /** Records a failure that the handler doesn't throw. Returns false if the span has ended. Thread-safe. */
+    synchronized boolean fail(Throwable cause) {
+        if (!hasEnded) {
+            record(span, cause);
+        }
+        return !hasEnded;
+    }
+
     void end(@Nullable Throwable failure) {
         scope.close();
+        synchronized (this) {
+            hasEnded = true;
+        }
+        end(span, failure);
+    }
+
+    static void end(Span span, @Nullable Throwable failure) {
         if (failure != null) {
-            span.recordException(failure)
-                    .setAttribute(ERROR, failure.getClass().getName())
-                    .setStatus(StatusCode.ERROR);
+            record(span, failure);
         }
         span.end();
+    }
+
+    private static void record(Span span, Throwable failure) {
+        span.recordException(failure)
+                .setAttribute(ERROR, failure.getClass().getName())
+                .setStatus(StatusCode.ERROR);
     }
 }

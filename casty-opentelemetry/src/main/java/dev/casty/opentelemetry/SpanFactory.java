@@ -3,17 +3,22 @@ package dev.casty.opentelemetry;
 import dev.casty.telemetry.MessageInfo;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.trace.Span;
+import io.opentelemetry.api.trace.SpanBuilder;
 import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.context.Context;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the OpenTelemetry span for each handled message. */
+/** Creates the OpenTelemetry spans of messages. */
 final class SpanFactory {
     private static final AttributeKey<String> ACTOR = AttributeKey.stringKey("casty.actor.class");
     private static final AttributeKey<String> PATH = AttributeKey.stringKey("casty.actor.path");
     private static final AttributeKey<String> MESSAGE = AttributeKey.stringKey("casty.message.type");
+    private static final AttributeKey<String> SYSTEM = AttributeKey.stringKey("messaging.system");
+    private static final AttributeKey<String> OPERATION_NAME = AttributeKey.stringKey("messaging.operation.name");
+    private static final AttributeKey<String> OPERATION_TYPE = AttributeKey.stringKey("messaging.operation.type");
+    private static final AttributeKey<String> DESTINATION = AttributeKey.stringKey("messaging.destination.name");
 
     private final Tracer tracer;
 
@@ -29,14 +34,7 @@ final class SpanFactory {
      */
     RunningSpan start(MessageInfo message, @Nullable String path, Context senderContext) {
         var sender = Span.fromContext(senderContext).getSpanContext();
-        var actor = nameOf(message.receiver().actorClass());
-        var span = tracer.spanBuilder(nameOf(actor, message.name()))
-                .setSpanKind(kind(message, sender))
-                .setAttribute(ACTOR, actor)
-                .setAttribute(MESSAGE, message.name());
-        if (path != null) {
-            span.setAttribute(PATH, path);
-        }
+        var span = builder("", "process", message, path).setSpanKind(kind(message, sender));
         if (!startsNewTrace(message)) {
             span.setParent(senderContext);
         } else if (sender.isValid()) {
@@ -45,6 +43,35 @@ final class SpanFactory {
             span.setNoParent();
         }
         return new RunningSpan(span.startSpan(), senderContext);
+    }
+
+    /** Starts the span on the sender's side, as a child of the current one. */
+    Span startSend(MessageInfo message, @Nullable String path) {
+        boolean isAsk = message.kind() == MessageInfo.Kind.ASK;
+        return builder(isAsk ? "ask " : "send ", "send", message, path)
+                .setSpanKind(isAsk ? SpanKind.CLIENT : SpanKind.PRODUCER)
+                .startSpan();
+    }
+
+    /** Starts the span of a reply that follows after its handler has ended. */
+    Span startReply(MessageInfo ask, @Nullable String path, SpanContext handler) {
+        return builder("reply ", "settle", ask, path)
+                .setParent(Context.root().with(Span.wrap(handler)))
+                .startSpan();
+    }
+
+    /** The destination is the actor's class, because backends group by it and paths are unbounded. */
+    private SpanBuilder builder(String prefix, String operation, MessageInfo message, @Nullable String path) {
+        var type = message.receiver().actorClass();
+        var actor = nameOf(type);
+        var span = tracer.spanBuilder(prefix + nameOf(actor, message.name()))
+                .setAttribute(ACTOR, actor)
+                .setAttribute(MESSAGE, message.name())
+                .setAttribute(SYSTEM, "casty")
+                .setAttribute(OPERATION_NAME, operation)
+                .setAttribute(OPERATION_TYPE, operation)
+                .setAttribute(DESTINATION, type.getName());
+        return path == null ? span : span.setAttribute(PATH, path);
     }
 
     /** Returns {@code "Cart.Add"} if the message class is nested in the actor class, otherwise {@code "Cart Add"}. */

@@ -34,9 +34,20 @@ class CastyTracingTest {
     void aSpanNamesTheActorAndMessageTypeButNoContents() {
         assertThat(arrive(CastyTracing.of(recorded.sdk)).getAttributes().asMap())
                 .isEqualTo(Map.of(
-                        stringKey("casty.actor.class"), "Walker",
-                        stringKey("casty.actor.path"), "/visa-4000",
-                        stringKey("casty.message.type"), "Walker.Arrive"));
+                        stringKey("messaging.system"),
+                        "casty",
+                        stringKey("messaging.operation.name"),
+                        "process",
+                        stringKey("messaging.operation.type"),
+                        "process",
+                        stringKey("messaging.destination.name"),
+                        Walker.class.getName(),
+                        stringKey("casty.actor.class"),
+                        "Walker",
+                        stringKey("casty.actor.path"),
+                        "/visa-4000",
+                        stringKey("casty.message.type"),
+                        "Walker.Arrive"));
     }
 
     @Test

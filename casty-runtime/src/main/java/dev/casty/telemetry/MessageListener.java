@@ -99,6 +99,15 @@ public interface MessageListener extends SystemListener {
     default void ended(MessageInfo message, @Nullable Object running, @Nullable Throwable failure) {}
 
     /**
+     * Called when an actor answers with a failure although its handler doesn't throw: through {@code ReplyTo.fail},
+     * {@code ctx.refuse} or a failed {@code CompletionStage}. It may be called on any thread, before or after
+     * {@link #ended}.
+     *
+     * @param running the value that {@link #begun} returned
+     */
+    default void refused(MessageInfo ask, @Nullable Object running, Throwable cause) {}
+
+    /**
      * Called when an ask completes or fails, either on the caller's thread or on the thread that delivers the outcome.
      *
      * @param context the value that {@link #sent} returned for this message

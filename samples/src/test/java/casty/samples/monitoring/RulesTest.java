@@ -8,6 +8,7 @@ import io.micrometer.core.instrument.Timer;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
@@ -15,13 +16,17 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that the alerts and the Grafana dashboard use only meters that the guide lists, under their Prometheus names.
+ * Checks that the alerts fire, and that they and the Grafana dashboard use only meters that the guide lists.
  */
 class RulesTest {
     private static final Path GUIDE = Path.of("../docs/guide/see-what-runs.md");
+    private static final Path ALERTS = Path.of("monitoring/prometheus/alerts.yml");
+    private static final Path ALERT_TESTS = ALERTS.resolveSibling("alerts-test.yml");
+    private static final Path DASHBOARD = Path.of("monitoring/grafana/casty.json");
     private static final Pattern NAME = Pattern.compile("\\bcasty_[a-z_]+");
     /** Matches a row of the guide's meter table: name, type and unit. */
     private static final Pattern METER = Pattern.compile("(?m)^\\| `(casty\\.[a-z.]+)` \\| (\\w+) \\| (\\w*) \\|");
@@ -46,11 +51,46 @@ class RulesTest {
 
     @Test
     void alertsUseOnlyDocumentedMeters() throws IOException {
-        assertThat(known()).containsAll(namesIn(Files.readString(Path.of("monitoring/prometheus/alerts.yml"))));
+        assertThat(known()).containsAll(namesIn(Files.readString(ALERTS)));
     }
 
     @Test
     void theDashboardUsesOnlyDocumentedMeters() throws IOException {
-        assertThat(known()).containsAll(namesIn(Files.readString(Path.of("monitoring/grafana/casty.json"))));
+        assertThat(known()).containsAll(namesIn(Files.readString(DASHBOARD)));
+    }
+
+    @Test
+    void theDashboardShowsEveryMeterThatAnAlertUses() throws IOException {
+        assertThat(namesIn(Files.readString(DASHBOARD))).containsAll(namesIn(Files.readString(ALERTS)));
+    }
+
+    @Test
+    void everyAlertHasATestInWhichItFires() throws IOException {
+        var tests = Files.readString(ALERT_TESTS);
+        assertThat(Pattern.compile("- alert: (\\w+)")
+                        .matcher(Files.readString(ALERTS))
+                        .results())
+                .isNotEmpty()
+                .allSatisfy(alert ->
+                        assertThat(tests).containsPattern(alert.group(1) + "\\s+eval_time: \\w+\\s+exp_alerts:\\s+-"));
+    }
+
+    @Test
+    void theAlertsPassTheirTests() throws IOException, InterruptedException {
+        var promtool = startPromtool();
+        var output = new String(promtool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(promtool.waitFor()).as(output).isZero();
+    }
+
+    private static Process startPromtool() throws IOException {
+        try {
+            return new ProcessBuilder("promtool", "test", "rules", ALERT_TESTS.toString())
+                    .redirectErrorStream(true)
+                    .start();
+        } catch (IOException missing) {
+            Assumptions.assumeTrue(
+                    "required".equals(System.getProperty("casty.promtool")), "promtool is not on the PATH");
+            throw missing;
+        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.casty.cluster.wakeup;
 
+import dev.casty.cluster.UnknownTypeException;
 import dev.casty.cluster.hosting.ActivationRequest;
 import dev.casty.cluster.hosting.ActivationRequest.Outcome;
 import dev.casty.cluster.hosting.ReplicationStrategy;
@@ -10,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
@@ -32,9 +34,11 @@ public final class PendingWakeUps {
     private final Function<ReplicatedName, ReplicationStrategy> strategies;
     private final LongPredicate isLive;
     private final Predicate<String> isPostponed;
+
     private final Loop loop;
     private final Map<String, WakeUp> pending = new LinkedHashMap<>();
     private boolean isPollScheduled;
+    private volatile BiConsumer<String, String> onRefused = (key, reason) -> {};
 
     /**
      * Creates an empty set of wake-ups.
@@ -51,6 +55,11 @@ public final class PendingWakeUps {
         this.strategies = strategies;
         this.isLive = isLive;
         this.loop = loop;
+    }
+
+    /** Sets the listener that receives the key of a due actor that can't be created, and the reason. */
+    void onRefused(BiConsumer<String, String> listener) {
+        onRefused = listener;
     }
 
     void add(String key) {
@@ -119,7 +128,12 @@ public final class PendingWakeUps {
                     pending.remove(key, this);
                     cell.checkReminders(pathBelowRoot());
                 }
-                case Outcome.Refused refused -> pending.remove(key, this);
+                case Outcome.Refused(var reason) -> {
+                    pending.remove(key, this);
+                    if (reason.get() instanceof UnknownTypeException e) {
+                        onRefused.accept(key, String.valueOf(e.getMessage()));
+                    }
+                }
                 case Outcome.RetryLater retryLater -> owner = NO_OWNER;
                 case Outcome.Redirect(long storageId) -> owner = storageId;
             }

@@ -22,6 +22,7 @@ public final class ReplicaWaker {
     public ReplicaWaker(HostedSystem local, OpenJournal journal, PendingWakeUps wakeUps, Loop loop) {
         this.wakeUps = wakeUps;
         this.loop = loop;
+        wakeUps.onRefused(local::wakeUpRefused);
         waker = local.ownJournal() == null
                 ? local.newWakeUpPoller(journal, this::wake)
                 : Objects.requireNonNull(local.ownWakeUpPoller(), "waker");

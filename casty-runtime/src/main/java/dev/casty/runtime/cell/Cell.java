@@ -259,6 +259,7 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
         return Objects.requireNonNull(instance, "instance");
     }
 
+    @Override
     @Nullable
     Object instanceIfAny() {
         return instance;

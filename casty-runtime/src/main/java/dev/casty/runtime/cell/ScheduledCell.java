@@ -88,6 +88,8 @@ abstract class ScheduledCell extends NamedCell implements Task {
 
     abstract void handle(Object element);
 
+    abstract @Nullable Object instanceIfAny();
+
     abstract void handleSystem(SystemMessage message);
 
     /** Marks the start of code that may run hooks, and during which there is no current message. */
@@ -269,7 +271,8 @@ abstract class ScheduledCell extends NamedCell implements Task {
                     break;
                 }
                 remaining--;
-                if (counters != null && type != null) {
+                // A dormant cell queues the message again when it creates its instance.
+                if (counters != null && type != null && instanceIfAny() != null) {
                     counter = HandlerInvoker.count(element, type, counters, counter);
                 }
                 try {

@@ -18,12 +18,14 @@ import dev.casty.runtime.host.DeliveryPosition;
 import dev.casty.runtime.host.RequestStatus;
 import dev.casty.runtime.host.RequestTag;
 import dev.casty.runtime.retry.RetryPolicy;
+import dev.casty.runtime.telemetry.EffectCounters.Count;
 import dev.casty.runtime.telemetry.ObservedMessage;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Addresses;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.MessageCodecs;
 import dev.casty.telemetry.ActorInfo;
+import dev.casty.telemetry.MessageInfo;
 import io.netty.buffer.Unpooled;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -89,7 +91,7 @@ final class CallSender {
     }
 
     /** Adds a call to the running handler's change, whose outbox entry has just been added. */
-    void add(OutboxEntry entry, StoredMessage message, long timeoutMillis) {
+    void add(OutboxEntry entry, StoredMessage message, Object content, long timeoutMillis) {
         var sequence = entry.sequence();
         long deadlineMillis = activation.wallMillis() + timeoutMillis;
         table.add(new Call(
@@ -102,6 +104,7 @@ final class CallSender {
                 false,
                 StoredReply.PENDING));
         var call = new OpenCall(entry.id(), timeoutMillis);
+        call.content = content;
         open.put(call.id, call);
         call.deadline.setWithin(call.nanosLeft());
         activation.hold(new DeferredEffect() {
@@ -309,6 +312,12 @@ final class CallSender {
 
         private void resolve(StoredReply outcome) {
             table.resolve(stored(), outcome);
+            activation.count(
+                    switch (outcome.state()) {
+                        case DONE -> Count.CALLS_DONE;
+                        case REFUSED -> Count.CALLS_REFUSED;
+                        case PENDING, NO_REPLY -> Count.CALLS_UNKNOWN;
+                    });
             deadline.cancel();
             retry.cancel();
             offer();
@@ -359,8 +368,10 @@ final class CallSender {
                     call.type().messages().classOf(number),
                     call.message(),
                     result);
-            return ObservedMessage.followUp(
-                    content, (ActorInfo) activation.host.self().target(), message);
+            return content == null
+                    ? activation.host.observe(MessageInfo.Kind.MESSAGE, message)
+                    : ObservedMessage.followUp(
+                            content, (ActorInfo) activation.host.self().target(), message);
         }
 
         private void discard() {

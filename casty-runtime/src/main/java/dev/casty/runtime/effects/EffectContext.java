@@ -8,6 +8,7 @@ import dev.casty.runtime.durable.parts.StoredMessage;
 import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.retry.RetryPolicy;
+import dev.casty.runtime.telemetry.EffectCounters.Count;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Addresses;
 import dev.casty.spi.GeneratedRef;
@@ -51,6 +52,10 @@ final class EffectContext {
 
     ActorType<?, ?> type() {
         return host.plan().type();
+    }
+
+    void count(Count count) {
+        system.events().count(type().actorClass(), count, 1);
     }
 
     long nanoTime() {

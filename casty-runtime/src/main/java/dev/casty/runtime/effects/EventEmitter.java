@@ -4,6 +4,7 @@ import dev.casty.codec.CodecException;
 import dev.casty.runtime.durable.parts.EventLog;
 import dev.casty.runtime.durable.parts.StoredMessage;
 import dev.casty.runtime.host.Descriptions;
+import dev.casty.runtime.telemetry.EffectCounters.Count;
 import dev.casty.spi.EventType;
 import dev.casty.stream.EventPosition;
 import java.util.Objects;
@@ -25,6 +26,7 @@ public final class EventEmitter {
     /** Adds an event to the running handler's change. */
     public void emit(Object event) {
         log.add(encode(event), type.keep(), activation::newId);
+        activation.count(Count.EMITTED_EVENTS);
         activation.system.eventWatches().end(activation.path);
     }
 

@@ -112,10 +112,10 @@ final class OutboxSender {
         var destination = destinationOf(to);
         var delivery = new PendingDelivery(
                 outbox.add(sequenceOf(destination, to), timeoutMillis == 0 ? stored : stored.asCall()));
-        if (timeoutMillis > 0) {
-            calls().add(delivery.entry, stored, timeoutMillis);
-        }
         var content = receivers.observe(destination.receiver, message);
+        if (timeoutMillis > 0) {
+            calls().add(delivery.entry, stored, content, timeoutMillis);
+        }
         delivery.content = content;
         long now = activation.nanoTime();
         destination.lastUsedNanos = now;

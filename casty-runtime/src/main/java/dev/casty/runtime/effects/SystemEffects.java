@@ -8,6 +8,7 @@ import dev.casty.runtime.host.Platform;
 import dev.casty.runtime.host.WakeUpGate;
 import dev.casty.runtime.stream.EventWatches;
 import dev.casty.runtime.time.Clock;
+import dev.casty.runtime.time.RateLimit;
 import dev.casty.runtime.time.Scheduler;
 import dev.casty.spi.ActorType;
 import dev.casty.telemetry.Figure;
@@ -32,6 +33,11 @@ public final class SystemEffects {
     private static final Measure OLDEST =
             Measure.level("casty.effects.oldest", "seconds", "For how long the oldest stuck effect has been failing.");
 
+    private static final Measure STRANDED = Measure.level(
+            "casty.stranded.actors",
+            "actors",
+            "Actors with due work whose reactivation has been failing for a minute, as when their class is missing.");
+
     private static final Duration MAX_SILENT_HOLD = Duration.ofMinutes(1);
     private static final String STILL_HELD =
             "reminders and stored deliveries are still held back a minute after the start;"
@@ -45,6 +51,7 @@ public final class SystemEffects {
     private final HandoverCache<CompletableFuture<DeliveryAttempt.Result>> attemptsInFlight;
     private final Set<List<Class<?>>> discardedResults = ConcurrentHashMap.newKeySet();
 
+    private final RateLimit refusalWarnings = new RateLimit(1, Duration.ofMinutes(1));
     private final Cancellable holdCheck;
     private volatile @Nullable Instant heldTooLongSince;
     private final ClockCorrectionWatch clockWatch = new ClockCorrectionWatch();
@@ -128,6 +135,22 @@ public final class SystemEffects {
 
     // ---- for operators
 
+    /** Reports that this node can't create a clustered actor that is due. The journal repeats that every few seconds. */
+    public void wakeUpRefused(String path, String reason) {
+        wakeControl.refused(path);
+        if (refusalWarnings.take(clock().nanoTime()) >= 0) {
+            warnOfStranded(path, reason);
+        }
+    }
+
+    public void warnOfStranded(String path, String reason) {
+        events.warn(
+                WakeUpGate.class,
+                path + " has a reminder or a delivery that is due, but " + reason
+                        + ". The work continues when the actor is spawned; casty-journal can delete its state if it is"
+                        + " no longer needed");
+    }
+
     /** Returns the stuck effects, oldest first. */
     public List<StuckEffect> stuck() {
         return registry.stuck();
@@ -136,6 +159,7 @@ public final class SystemEffects {
     public List<Figure> figures() {
         var stuck = stuck();
         return List.of(
+                STRANDED.of(wakeControl.stranded()),
                 STUCK.of(stuck.size()),
                 OLDEST.of(stuck.isEmpty() ? 0 : stuck.getFirst().age().toSeconds()));
     }

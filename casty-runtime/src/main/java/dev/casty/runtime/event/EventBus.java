@@ -3,6 +3,7 @@ package dev.casty.runtime.event;
 import dev.casty.Cancellable;
 import dev.casty.Events;
 import dev.casty.SystemEvent;
+import dev.casty.runtime.telemetry.EffectCounters.Count;
 import dev.casty.runtime.telemetry.SystemListeners;
 import dev.casty.runtime.time.Clock;
 import dev.casty.telemetry.StuckEffect;
@@ -50,11 +51,17 @@ public final class EventBus implements Events {
 
     /** Publishes the dead letter of a delivery, a reply or a reminder, which is always logged as a warning. */
     public void publishDeadEffect(SystemEvent.DeadLetter event, Class<?> actor) {
+        count(actor, Count.DEAD_LETTERS, 1);
         warn(
                 actor,
                 event.message().getClass().getSimpleName() + " for " + event.path() + " was dead-lettered: "
                         + event.reason());
         notify(event, actor);
+    }
+
+    /** Adds to a metric of an actor class. */
+    public void count(Class<?> actor, Count count, int amount) {
+        listeners.effectCounters().add(actor, count, amount);
     }
 
     /** Reports an effect that is stuck in an actor of this class. */

@@ -16,6 +16,11 @@ public interface HostedPath extends Target, ActorEndpoint, Watchable {
     /** Returns the generated descriptor of the actor's class. */
     ActorType<?, ?> actorType();
 
+    @Override
+    default Class<?> actorClass() {
+        return actorType().actorClass();
+    }
+
     /** Whether the top-level actor of the path is running. If it isn't, no actor has the path. */
     boolean isTopLevelRunning();
 

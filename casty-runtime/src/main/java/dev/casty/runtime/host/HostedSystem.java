@@ -38,6 +38,9 @@ public interface HostedSystem extends ActorSystem, EventSource {
     /** Whether an actor is due but has recently turned out not to be spawned by its parent. */
     boolean isWakeUpPostponed(String path);
 
+    /** Reports that an actor is due but can't be created, for example because its class is missing. */
+    void wakeUpRefused(String path, String reason);
+
     /** Returns a handle that sends each message to the actor that has the path at that time, if it is of this type. */
     HostedPath byPath(String path, ActorType<?, ?> type);
 

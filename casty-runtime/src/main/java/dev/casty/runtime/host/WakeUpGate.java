@@ -17,6 +17,12 @@ public final class WakeUpGate {
     /** Further actors are tried whenever the journal reports them. */
     private static final int MAX_POSTPONED = 100_000;
 
+    /** A parent may take a while to spawn its child, and a rollout to reach the node that owns an actor. */
+    public static final Duration QUIET_TIME = Duration.ofMinutes(1);
+
+    /** An actor that the journal doesn't report again within this time has moved, or is no longer due. */
+    private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
     private static final long CLOCK_TOLERANCE_MILLIS = 1_000;
 
     private final Clock clock;
@@ -25,7 +31,11 @@ public final class WakeUpGate {
     private final Map<String, Postponement> postponed = new ConcurrentHashMap<>();
     private long clockOffsetMillis;
 
-    private record Postponement(long sinceNanos, long untilNanos) {}
+    private record Postponement(long sinceNanos, long untilNanos) {
+        boolean isOutdated(long nowNanos) {
+            return nowNanos - untilNanos > GRACE_NANOS;
+        }
+    }
 
     /** {@code clockWasSetBack} is called on the scheduler's thread. */
     public WakeUpGate(Clock clock, boolean isOpen, Runnable clockWasSetBack) {
@@ -61,6 +71,25 @@ public final class WakeUpGate {
                     path, new Postponement(since, now + Math.clamp(now - since, FIRST_DELAY_NANOS, MAX_DELAY_NANOS)));
         }
         return Duration.ofNanos(now - since);
+    }
+
+    /** Like {@link #postpone}, but without a delay, for an actor that another node may soon be able to create. */
+    public void refused(String path) {
+        long now = clock.nanoTime();
+        var known = postponed.get(path);
+        long since = known == null || known.isOutdated(now) ? now : known.sinceNanos();
+        if (known != null || postponed.size() < MAX_POSTPONED) {
+            postponed.put(path, new Postponement(since, now));
+        }
+    }
+
+    /** Returns the number of due actors whose reactivation has been failing for the {@link #QUIET_TIME}. */
+    public long stranded() {
+        long now = clock.nanoTime();
+        postponed.values().removeIf(each -> each.isOutdated(now));
+        return postponed.values().stream()
+                .filter(each -> now - each.sinceNanos() >= QUIET_TIME.toNanos())
+                .count();
     }
 
     public boolean isPostponed(String path) {

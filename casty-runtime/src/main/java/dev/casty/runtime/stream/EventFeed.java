@@ -7,6 +7,7 @@ import dev.casty.UnhandledMessageException;
 import dev.casty.runtime.durable.parts.LogPosition;
 import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.Descriptions;
+import dev.casty.runtime.telemetry.EffectCounters.Count;
 import dev.casty.spi.ActorType;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -114,12 +115,17 @@ final class EventFeed {
         emitter = newest;
         var reader = new Reader(after, wake);
         readers.add(reader);
+        context.events().count(type.actorClass(), Count.EVENT_READERS, 1);
         return reader;
     }
 
     private synchronized boolean remove(Reader reader) {
         blocked.remove(reader);
-        boolean wasLast = readers.remove(reader) && readers.isEmpty();
+        if (!readers.remove(reader)) {
+            return false;
+        }
+        context.events().count(type.actorClass(), Count.EVENT_READERS, -1);
+        boolean wasLast = readers.isEmpty();
         if (wasLast) {
             close();
         }

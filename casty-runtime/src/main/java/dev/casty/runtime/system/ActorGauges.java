@@ -4,6 +4,8 @@ import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.CellStats;
 import dev.casty.runtime.cell.TopLevelActors;
 import dev.casty.runtime.dispatch.Dispatcher;
+import dev.casty.runtime.telemetry.EffectCounters;
+import dev.casty.telemetry.ClassTags;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.Measure;
 import java.util.ArrayList;
@@ -41,6 +43,7 @@ final class ActorGauges {
 
     /** The totals for one actor class. */
     private static final class Count {
+        private boolean isDurable;
         private long actors;
         private long waiting;
         private long longest;
@@ -58,11 +61,16 @@ final class ActorGauges {
         }
     }
 
-    static List<Figure> of(TopLevelActors actors) {
-        var counts = new HashMap<String, Count>();
+    static List<Figure> of(TopLevelActors actors, ClassTags tags, EffectCounters effects) {
+        var counts = new HashMap<Class<?>, Count>();
         actors.all().forEach(each -> visit(each, counts));
         var figures = new ArrayList<Figure>();
-        counts.forEach((name, count) -> {
+        counts.keySet().forEach(tags::add);
+        counts.forEach((type, count) -> {
+            if (count.isDurable) {
+                effects.include(type);
+            }
+            var name = tags.of(type);
             figures.add(ACTORS.of("actor", name, count.actors));
             figures.add(WAITING.of("actor", name, count.waiting));
             figures.add(LONGEST.of("actor", name, count.longest));
@@ -73,8 +81,10 @@ final class ActorGauges {
         return figures;
     }
 
-    private static void visit(Cell cell, Map<String, Count> counts) {
-        counts.computeIfAbsent(cell.actorType().name(), any -> new Count()).add(cell.stats());
+    private static void visit(Cell cell, Map<Class<?>, Count> counts) {
+        var count = counts.computeIfAbsent(cell.actorType().standsFor().actorClass(), any -> new Count());
+        count.isDurable |= cell.actorType().durable();
+        count.add(cell.stats());
         cell.visitChildren(child -> visit(child, counts));
     }
 

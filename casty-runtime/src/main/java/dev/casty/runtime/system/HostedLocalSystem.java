@@ -67,6 +67,11 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
     }
 
     @Override
+    public void wakeUpRefused(String path, String reason) {
+        environment.effects().wakeUpRefused(path, reason);
+    }
+
+    @Override
     public PathTarget byPath(String path, ActorType<?, ?> type) {
         return new PathTarget(environment, path, type);
     }

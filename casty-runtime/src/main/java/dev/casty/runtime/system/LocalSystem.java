@@ -31,8 +31,10 @@ import dev.casty.spi.Target;
 import dev.casty.stream.Emitted;
 import dev.casty.stream.EventPosition;
 import dev.casty.telemetry.Figure;
+import dev.casty.telemetry.Measure;
 import dev.casty.telemetry.SystemListener;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -46,6 +48,9 @@ import org.jspecify.annotations.Nullable;
  * services for its actors are in {@link CellEnvironment}.
  */
 public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource permits HostedLocalSystem {
+    private static final Measure STALLED = Measure.level(
+            "casty.journal.stalled", "seconds", "For how long the journal has been stalled, full or unreachable.");
+
     private final SystemConfig config;
     private final Platform platform;
     private final @Nullable OpenJournal journal;
@@ -200,12 +205,16 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
 
     @Override
     public final List<Figure> figures() {
-        var figures = new ArrayList<Figure>(ActorGauges.of(actors));
+        var figures = new ArrayList<Figure>(ActorGauges.of(actors, listeners.classTags(), listeners.effectCounters()));
         figures.addAll(ActorGauges.of(platform.dispatcher().load()));
         figures.addAll(listeners.figures());
         figures.addAll(environment.effects().figures());
         if (journal != null) {
             figures.addAll(journal.figures());
+            // At least a second, because the wall clock may have been set back.
+            figures.add(STALLED.of(journal.obstacle()
+                    .map(each -> Math.max(1, each.since().until(clock().instant(), ChronoUnit.SECONDS)))
+                    .orElse(0L)));
         }
         return figures;
     }

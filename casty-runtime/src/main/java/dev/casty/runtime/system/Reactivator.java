@@ -11,7 +11,6 @@ import dev.casty.runtime.spawn.Reactivation;
 import dev.casty.runtime.spec.StoredSpec;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.KeyType;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -23,8 +22,6 @@ import org.jspecify.annotations.Nullable;
  * placeholder completes its deliveries, and its reminders wait. See {@link Reactivation}. Thread-safe.
  */
 final class Reactivator {
-    /** A parent may take a while to spawn its child, and an application to spawn its actors. */
-    private static final Duration QUIET_TIME = Duration.ofMinutes(1);
 
     private final CellEnvironment environment;
     private final TopLevelActors actors;
@@ -182,19 +179,13 @@ final class Reactivator {
     }
 
     private void postpone(String path, String reason) {
-        if (gate.postpone(path).compareTo(QUIET_TIME) >= 0) {
+        if (gate.postpone(path).compareTo(WakeUpGate.QUIET_TIME) >= 0) {
             warn(path, reason);
         }
     }
 
     private void warn(String path, String reason) {
-        environment
-                .eventBus()
-                .warn(
-                        Reactivator.class,
-                        path + " has a reminder or a delivery that is due, but " + reason
-                                + ". The work continues when the"
-                                + " actor is spawned; casty-journal can delete its state if it is no longer needed");
+        environment.effects().warnOfStranded(path, reason);
     }
 
     private static String topOf(String path) {

@@ -1,6 +1,7 @@
 package dev.casty.runtime.telemetry;
 
 import dev.casty.runtime.dispatch.Runner;
+import dev.casty.telemetry.ClassTags;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.Measure;
 import java.lang.ref.WeakReference;
@@ -8,6 +9,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,21 +65,27 @@ final class MessageCounters {
     }
 
     /** Returns the totals by actor class and message class. Thread-safe. */
-    synchronized List<Figure> figures() {
+    synchronized List<Figure> figures(ClassTags tags) {
+        var counters = Stream.concat(workerTables.stream(), Stream.of(shared))
+                .flatMap(table -> Stream.of(table.counters()))
+                .filter(Objects::nonNull)
+                .toList();
+        for (var each : counters) {
+            tags.add(each.actor());
+            tags.within(each.actor()).add(each.message());
+        }
         var sums = new HashMap<Map<String, String>, Double>();
-        workerTables.forEach(each -> addTo(sums, each));
-        addTo(sums, shared);
+        counters.forEach(each -> sums.merge(tagsOf(each, tags), (double) each.count(), Double::sum));
         return sums.entrySet().stream()
                 .map(each -> new Figure(HANDLED, each.getKey(), each.getValue()))
                 .toList();
     }
 
-    private static void addTo(Map<Map<String, String>, Double> sums, MessageCounterTable table) {
-        for (var counter : table.counters()) {
-            if (counter != null) {
-                var tags = Map.of("actor", TypeNames.of(counter.actor()), "message", TypeNames.of(counter.message()));
-                sums.merge(tags, (double) counter.count(), Double::sum);
-            }
-        }
+    private static Map<String, String> tagsOf(MessageCounterTable.Counter counter, ClassTags tags) {
+        boolean isContinuation = TypeNames.of(counter.message()).equals(TypeNames.CONTINUATION);
+        var message = isContinuation
+                ? TypeNames.CONTINUATION
+                : tags.within(counter.actor()).of(counter.message());
+        return Map.of("actor", tags.of(counter.actor()), "message", message);
     }
 }

@@ -144,6 +144,16 @@ public final class MessageListeners {
         }
     }
 
+    void refused(ObservedMessage ask, @Nullable Object running, Throwable cause) {
+        for (int i = 0; i < listeners.length; i++) {
+            try {
+                listeners[i].refused(ask, listeners.length == 1 ? running : partOf(running, i), cause);
+            } catch (Throwable e) {
+                errorLog.add(listeners[i], e);
+            }
+        }
+    }
+
     void answered(ObservedMessage ask, @Nullable Object context, long nanos, @Nullable Throwable failure) {
         for (int i = 0; i < listeners.length; i++) {
             try {

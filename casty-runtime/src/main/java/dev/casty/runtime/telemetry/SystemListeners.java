@@ -6,6 +6,7 @@ import dev.casty.runtime.dispatch.Runner;
 import dev.casty.runtime.time.Clock;
 import dev.casty.runtime.time.Scheduler;
 import dev.casty.telemetry.ActorInfo;
+import dev.casty.telemetry.ClassTags;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.JournalWrite;
 import dev.casty.telemetry.MessageListener;
@@ -31,6 +32,8 @@ public final class SystemListeners implements SystemListener {
     private final NotificationQueue notifications;
     private final ListenerErrorLog errorLog = new ListenerErrorLog();
     private final MessageCounters counters = new MessageCounters();
+    private final ClassTags classTags = new ClassTags();
+    private final EffectCounters effectCounters = new EffectCounters(classTags);
     private volatile List<SystemListener> all = List.of();
     private volatile boolean logged;
     /** Null while there are no message listeners. Senders and actors read it for every message. */
@@ -70,9 +73,18 @@ public final class SystemListeners implements SystemListener {
         return logged;
     }
 
-    /** Returns the counts of the messages that were handled while a message listener was registered. */
+    public ClassTags classTags() {
+        return classTags;
+    }
+
+    public EffectCounters effectCounters() {
+        return effectCounters;
+    }
+
+    /** Returns the counts of effects, and of the messages that were handled while a message listener was registered. */
     public List<Figure> figures() {
-        return counters.figures();
+        return Stream.concat(counters.figures(classTags).stream(), effectCounters.figures().stream())
+                .toList();
     }
 
     /** Stops the sampler's timer when the system starts to shut down. */
