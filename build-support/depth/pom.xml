@@ -12,7 +12,7 @@
   <artifactId>casty-depth</artifactId>
 
   <name>Casty Depth</name>
-  <description>Test support shared by all modules: test depth, seeds, free ports and PgBouncer.</description>
+  <description>Test support shared by all modules: test depth, seeds, free ports, PgBouncer and a browser driver.</description>
 
   <properties>
     <!-- Not published, but installed, because a build with only -pl casty-runtime resolves it from the local
@@ -24,6 +24,12 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
+      <version>2.22.4</version>
       <scope>provided</scope>
     </dependency>
   </dependencies>

@@ -22,6 +22,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -34,8 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Slow
 class GoldenSamplesTest {
     private static final Path FILE = Path.of("src/test/resources/golden/samples.txt");
-    /** This sample is skipped, because Spring is not on the class path. */
-    private static final Path WITH_SPRING = Path.of("../samples/shop-service");
+    /** These samples are skipped, because Spring and Kafka are not on the class path. */
+    private static final Set<String> SKIPPED = Set.of("auction", "kafka", "shop-service");
 
     private static final String ADVICE =
             "what users have stored has this form: keep it. Only if the sample itself is another one now, take its"
@@ -79,7 +80,7 @@ class GoldenSamplesTest {
         var sources = new HashMap<String, String>();
         try (var files = Files.walk(Path.of("../samples"))) {
             for (var each : files.filter(file -> file.toString().matches(".*/src/main/java/.*\\.java"))
-                    .filter(file -> !file.startsWith(WITH_SPRING))
+                    .filter(file -> !SKIPPED.contains(file.getName(2).toString()))
                     .toList()) {
                 sources.put(each.toString(), Files.readString(each));
             }
