@@ -32,6 +32,14 @@ public interface MessageInfo {
     ActorInfo receiver();
 
     /**
+     * Returns the actor that is sending the message from a handler, a hook or its constructor, or null if other code is
+     * sending it. The result is meaningful only during {@link MessageListener#sent}.
+     */
+    default @Nullable ActorInfo sender() {
+        return null;
+    }
+
+    /**
      * Returns the message itself. For a continuation, returns the stage's result or exception once it has completed.
      */
     Object message();

@@ -1,5 +1,6 @@
 package dev.casty.runtime.telemetry;
 
+import dev.casty.runtime.dispatch.Runner;
 import dev.casty.runtime.mailbox.Envelope;
 import dev.casty.telemetry.ActorInfo;
 import dev.casty.telemetry.MessageInfo;
@@ -113,6 +114,14 @@ public final class ObservedMessage extends Envelope implements MessageInfo {
     @Override
     public ActorInfo receiver() {
         return receiver;
+    }
+
+    @Override
+    public @Nullable ActorInfo sender() {
+        if (kind == Kind.TIMER) {
+            return receiver; // a reminder may fire on any thread
+        }
+        return Runner.currentTask() instanceof ActorInfo actor ? actor : null;
     }
 
     @Override
