@@ -106,12 +106,14 @@ record CastyProperties(
      *     used.
      * @param schema Schema that contains Casty's tables. Defaults to the first schema in the user's search path.
      * @param migrate Whether Casty creates and upgrades its tables. Disable this if Flyway or Liquibase does so.
+     * @param outbox Whether to provide the TransactionalOutbox bean, create its table and relay its messages.
      */
     record Postgres(
             @DefaultValue("false") boolean enabled,
             @Nullable String url,
             @Nullable String schema,
-            @DefaultValue("true") boolean migrate) {}
+            @DefaultValue("true") boolean migrate,
+            @DefaultValue("false") boolean outbox) {}
 
     /**
      * The {@code casty.dashboard.*} properties.
