@@ -53,7 +53,7 @@ public record ReplicatedKeys(KeyType<?> key, ReplicatedName scope, KeyQueries qu
             if (first == null) {
                 return null;
             }
-            var page = reads.await(first.page());
+            var page = await(first);
             if (!page.isLast()) {
                 start(first.query().next(page));
             }
@@ -61,6 +61,16 @@ public record ReplicatedKeys(KeyType<?> key, ReplicatedName scope, KeyQueries qu
                     .map(each -> ReplicatedName.parse(each).name())
                     .filter(name -> key.parse(name) != null)
                     .toList();
+        }
+
+        private KeyPage await(Pending first) {
+            try {
+                // A query that was started ahead may have failed in an outage that is over by now.
+                return reads.await(first.page().isCompletedExceptionally() ? queries.run(first.query()) : first.page());
+            } catch (RuntimeException e) {
+                pending.addFirst(first);
+                throw e;
+            }
         }
 
         private void start(KeyQuery query) {

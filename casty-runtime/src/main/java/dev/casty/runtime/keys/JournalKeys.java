@@ -79,8 +79,9 @@ public record JournalKeys(
                         .toList();
             }
             var batch = unread.subList(0, Math.min(CONCURRENT_READS, unread.size()));
+            var found = withState(batch);
             unread = unread.subList(batch.size(), unread.size());
-            return withState(batch);
+            return found;
         }
     }
 }

@@ -11,7 +11,10 @@ public interface StoredKeys {
 
     boolean hasState(String name);
 
-    /** Starts a listing. The supplier returns the next few names, possibly none, and null at the end. */
+    /**
+     * Starts a listing. The supplier returns the next few names, possibly none, and null at the end. A call that throws
+     * skips nothing, so the listing can continue.
+     */
     Supplier<@Nullable List<String>> pages();
 
     /** Returns the names as a lazy stream, which holds one page at a time. */

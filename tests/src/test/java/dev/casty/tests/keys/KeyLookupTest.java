@@ -4,13 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.ActorSystem;
+import dev.casty.cluster.Consistency;
+import dev.casty.cluster.quorum.ReplicatedName;
+import dev.casty.cluster.quorum.Shard;
 import dev.casty.depth.Seeds;
 import dev.casty.depth.Slow;
 import dev.casty.journal.FileJournal;
+import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalUnavailableException;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.ClusterSimulation;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -68,6 +73,55 @@ class KeyLookupTest {
 
                     assertThat(listed).containsExactlyInAnyOrderElementsOf(wallets);
                 }));
+    }
+
+    @Test
+    @Slow
+    void aListingOfReplicasThatHasFailedContinuesWithoutAGap() {
+        ClusterSimulation.run(1, 3, cluster -> {
+            IntStream.range(0, 3).forEach(node -> cluster.provide(node, Starts.class, new Starts()));
+            var inFirstShard = IntStream.iterate(0, key -> key + 1)
+                    .mapToObj(key -> WalletRef.of(cluster.node(0), "k" + key))
+                    .filter(each ->
+                            ReplicatedName.parse(each.path()).shard().equals(new Shard(Consistency.QUORUM, 3, 0)))
+                    .findFirst()
+                    .orElseThrow();
+            inFirstShard.ask(new Wallet.Add(1));
+            var listing = WalletRef.all(cluster.node(0)).iterator();
+            cluster.isolate(0);
+            cluster.advance(Duration.ofSeconds(5));
+            assertThatThrownBy(listing::hasNext).isInstanceOf(JournalUnavailableException.class);
+
+            cluster.heal();
+            cluster.advance(Duration.ofSeconds(20));
+
+            assertThat(listing.next()).isEqualTo(inFirstShard);
+        });
+    }
+
+    @Test
+    void aListingOfAJournalThatHasFailedContinuesWithoutAGap() {
+        ClusterSimulation.runWithSharedJournal(1, 1, cluster -> {
+            cluster.provide(0, Starts.class, new Starts());
+            var wallets = IntStream.range(0, 200)
+                    .mapToObj(each -> WalletRef.of(cluster.node(0), "k" + each))
+                    .toList();
+            wallets.forEach(each -> each.ask(new Wallet.Add(1)));
+            var listing = WalletRef.all(cluster.node(0)).iterator();
+            var listed = new ArrayList<>(List.of(listing.next()));
+            Runnable readOn = () -> {
+                while (listing.hasNext()) {
+                    listed.add(listing.next());
+                }
+            };
+            cluster.stopJournal(true);
+            assertThatThrownBy(readOn::run).isInstanceOf(JournalException.class);
+
+            cluster.stopJournal(false);
+            readOn.run();
+
+            assertThat(listed).containsExactlyInAnyOrderElementsOf(wallets);
+        });
     }
 
     @Test
