@@ -9,6 +9,7 @@ import dev.casty.annotation.Durable;
 import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
 import dev.casty.annotation.Prefix;
+import dev.casty.annotation.Queryable;
 import dev.casty.cluster.DevelopmentCluster;
 import dev.casty.depth.Slow;
 import dev.casty.journal.Entry;
@@ -22,12 +23,22 @@ import org.junit.jupiter.api.Test;
 class KeyedActorsTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
-    private static final List<String> KEYS =
-            List.of("a", "a/b", "a b", "\uD83D\uDED2", "\uFFFD", "'; DROP TABLE casty_actor; --", "_%\\", "\0");
+    private static final List<String> KEYS = List.of(
+            "a",
+            "a/b",
+            "a b",
+            "\uD83D\uDED2",
+            "\uFFFD",
+            "'; DROP TABLE casty_actor; --",
+            "_%\\",
+            "\0",
+            "{\"a\",b}",
+            "NULL");
 
     @Actor
     @Durable
     @Keyed("note")
+    @Queryable
     @Prefix("Note")
     static final class Note {
         record Write() {}
@@ -59,7 +70,25 @@ class KeyedActorsTest {
         }
     }
 
-    private static void assertKeysRoundTrip(ActorSystem writer, ActorSystem reader) {
+    @Actor
+    @Durable
+    @Keyed("margin-note")
+    @Queryable
+    @Prefix("MarginNote")
+    static final class MarginNote {
+        int writes;
+
+        MarginNote(String book, int page) {}
+
+        @On
+        void write(Note.Write order) {
+            writes++;
+        }
+    }
+
+    private final Sql sql = new Sql();
+
+    private void assertKeysRoundTrip(ActorSystem writer, ActorSystem reader) {
         KEYS.forEach(key -> NoteRef.of(writer, key).ask(new Note.Write(), TIMEOUT));
         NoteRef.of(writer, "deleted").ask(new Note.Write(), TIMEOUT);
         NoteRef.of(writer, "deleted").ask(new Note.Delete(), TIMEOUT);
@@ -69,14 +98,15 @@ class KeyedActorsTest {
         assertThat(NoteRef.find(reader, "_")).isEmpty();
         assertThat(NoteRef.all(reader).map(each -> each.ask(new Note.Key(), TIMEOUT)))
                 .containsExactlyInAnyOrderElementsOf(KEYS);
+        assertThat(sql.run("SELECT actor_key[1] FROM $.casty_state"))
+                .containsExactlyInAnyOrderElementsOf(
+                        KEYS.stream().map(key -> key.replace('\0', '\uFFFD')).toList());
     }
 
     @Test
     void keysRoundTripInALocalSystem() {
-        try (var system = ActorSystem.builder()
-                .journal(TestDatabase.journal())
-                .askTimeout(TIMEOUT)
-                .build()) {
+        try (var system =
+                ActorSystem.builder().journal(sql.journal()).askTimeout(TIMEOUT).build()) {
             assertKeysRoundTrip(system, system);
         }
     }
@@ -85,11 +115,27 @@ class KeyedActorsTest {
     @Slow
     void keysRoundTripInACluster() {
         try (var cluster = DevelopmentCluster.startWithSharedJournal(
-                2,
-                TestDatabase.journal(),
-                config -> config.lease(Duration.ofSeconds(10)).suspicionMultiplier(50))) {
+                2, sql.journal(), config -> config.lease(Duration.ofSeconds(10)).suspicionMultiplier(50))) {
             assertKeysRoundTrip(cluster.node(0), cluster.node(1));
         }
+    }
+
+    @Test
+    void aProgramRunsWithoutTheKeyColumnAndARefreshFillsIt() {
+        sql.run(sql.journal().script());
+        try (var system = ActorSystem.builder()
+                .journal(sql.journal().migrate(false))
+                .askTimeout(TIMEOUT)
+                .build()) {
+            MarginNoteRef.of(system, "a,b", 7).ask(new Note.Write());
+            system.actor("not a key", NoteRef.spec("a")).ask(new Note.Write());
+        }
+        assertThat(sql.journal().migrate(false).refreshStates()).isZero();
+
+        assertThat(sql.journal().refreshStates()).isOne();
+
+        assertThat(sql.run("SELECT array_to_string(actor_key, '|') FROM $.casty_state ORDER BY key"))
+                .containsExactly("a,b|7", null);
     }
 
     @Test

@@ -8,7 +8,9 @@ import dev.casty.runtime.json.JsonState;
 import dev.casty.runtime.spec.TypeIndex;
 import dev.casty.spi.ActorType;
 import java.util.List;
+import java.util.Map;
 import java.util.ServiceLoader;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +24,7 @@ public final class QueryableStates {
     private static final byte[] NOTHING = {};
 
     private final TypeIndex types = TypeIndex.load();
+    private final Map<String, ActorType<?, ?>> byName = types.all();
     private final List<StateForm> forms = ServiceLoader.load(StateForm.class).stream()
             .map(ServiceLoader.Provider::get)
             .toList();
@@ -31,9 +34,33 @@ public final class QueryableStates {
 
     /** Returns whether any of the application's actor classes has {@code @Queryable} state. */
     public boolean areWanted() {
-        return types.all().values().stream()
-                .map(ActorType::state)
-                .anyMatch(each -> each != null && each.queryable() != null);
+        return queryableTypes().findAny().isPresent();
+    }
+
+    /**
+     * Returns whether any of the classes with {@code @Queryable} state is {@code @Keyed}.
+     *
+     * @since 0.1.0
+     */
+    public boolean haveKeys() {
+        return queryableTypes().anyMatch(each -> each.key() != null);
+    }
+
+    private Stream<ActorType<?, ?>> queryableTypes() {
+        return byName.values().stream()
+                .filter(each -> each.state() != null && each.state().queryable() != null);
+    }
+
+    /**
+     * Returns the parts of a {@code @Keyed} actor's key as unescaped text, or null for any other actor.
+     *
+     * @param key the actor's key in the journal
+     * @since 0.1.0
+     */
+    public @Nullable List<String> keyParts(String key, QueryableState state) {
+        var type = byName.get(state.type());
+        var keyType = type == null ? null : type.key();
+        return keyType == null ? null : keyType.parts(key.substring(key.indexOf('/') + 1));
     }
 
     /**

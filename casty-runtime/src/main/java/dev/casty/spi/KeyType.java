@@ -4,9 +4,11 @@ import dev.casty.ActorRef;
 import dev.casty.ActorSpec;
 import dev.casty.ActorSystem;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -81,6 +83,19 @@ public final class KeyType<R extends ActorRef> {
                     "the name of a " + type.name() + " must be '" + prefix + "' and a key, but was '" + name + "'");
         }
         return spec;
+    }
+
+    /**
+     * Returns the parts of the key in a name as unescaped text, or null if no key has that name.
+     *
+     * @since 0.1.0
+     */
+    public @Nullable List<String> parts(String name) {
+        if (parse(name) == null) {
+            return null;
+        }
+        var reader = new KeyReader(name.substring(prefix.length()), parts);
+        return IntStream.range(0, parts).mapToObj(any -> reader.text()).toList();
     }
 
     /** Returns whether a class is keyed, and one of its keys has this name. */

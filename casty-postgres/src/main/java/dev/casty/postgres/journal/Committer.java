@@ -3,6 +3,7 @@ package dev.casty.postgres.journal;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalFullException;
 import dev.casty.journal.JournalUnavailableException;
+import dev.casty.journal.QueryableStates;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.Reconnecting;
 import dev.casty.postgres.database.SqlErrorKind;
@@ -37,6 +38,7 @@ final class Committer implements AutoCloseable {
     private final WriterHealth health;
     private final long timeoutNanos;
     private final String tables;
+    private final QueryableStates states;
 
     /** The last session that has resolved the outcome of its predecessors. */
     private WriterSession resolved;
@@ -61,7 +63,13 @@ final class Committer implements AutoCloseable {
         T run(DatabaseConnection connection) throws SQLException;
     }
 
-    Committer(WriterSession first, Reconnecting<WriterSession> sessions, WriterHealth health, Duration timeout) {
+    Committer(
+            WriterSession first,
+            Reconnecting<WriterSession> sessions,
+            WriterHealth health,
+            Duration timeout,
+            QueryableStates states) {
+        this.states = states;
         this.sessions = sessions;
         this.health = health;
         resolved = first;
@@ -187,7 +195,7 @@ final class Committer implements AutoCloseable {
     private BatchWrite.Outcome send(WriterSession session, List<EntryRun> runs) throws SQLException {
         inDoubt = new InDoubt(runs, false);
         try {
-            var outcome = session.write(runs);
+            var outcome = session.write(runs, states);
             inDoubt = null;
             return outcome;
         } catch (SQLException e) {

@@ -1,13 +1,16 @@
 package dev.casty.postgres.journal;
 
 import dev.casty.journal.JournalException;
+import dev.casty.journal.QueryableStates;
 import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.Database;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.Migrator;
 import dev.casty.postgres.database.Reconnecting;
+import dev.casty.postgres.database.Schema;
 import dev.casty.postgres.database.SearchPath;
 import dev.casty.postgres.database.SqlErrorKind;
+import dev.casty.postgres.journal.batch.KeyColumn;
 import dev.casty.postgres.journal.lease.Generations;
 import dev.casty.postgres.journal.lease.WriterLease;
 import dev.casty.postgres.journal.lease.WriterSession;
@@ -30,10 +33,17 @@ final class JournalConnections {
     /** Stays at 0 for a single process, whose batch counter detects every loss that concerns it. */
     private final Generations generations = new Generations();
 
+    /** Created by the thread that opens the journal, whose class loader can see the application's actors. */
+    private final QueryableStates states = new QueryableStates();
+
     JournalConnections(Database database, boolean isShared) {
         this.database = database;
         this.isShared = isShared;
         connector = new Connector(database);
+    }
+
+    QueryableStates states() {
+        return states;
     }
 
     Query.Context context() {
@@ -85,6 +95,9 @@ final class JournalConnections {
     private WriterSession acquire(DatabaseConnection connection, OpenOptions options) throws SQLException {
         connection.timeout(STARTUP_TIMEOUT.compareTo(database.timeout()) > 0 ? STARTUP_TIMEOUT : database.timeout());
         new Migrator(connection).require(options.version(), options.migrates());
+        if (options.version() >= Schema.STATES) {
+            KeyColumn.addIfWanted(connection, states, options.migrates());
+        }
         var session = isShared
                 ? WriterLease.acquireShared(connection, options.lease(), generations)
                 : WriterLease.acquireExclusive(connection, options.lease());

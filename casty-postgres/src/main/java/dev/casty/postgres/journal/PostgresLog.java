@@ -56,7 +56,7 @@ public final class PostgresLog implements OpenJournal {
         health = new WriterHealth(reader.tables().describe(), timeout);
         readers = new ReaderPool(reader, connections::connect, options.readers(), timeout);
         var sessions = new Reconnecting<>(first, () -> connections.renew(first.lease()));
-        committer = new Committer(first, sessions, health, timeout);
+        committer = new Committer(first, sessions, health, timeout, connections.states());
         writer = new GroupCommitWriter(
                 committer, readers, metrics, health, options.lease().dividedBy(HEARTBEATS_PER_LEASE));
         maintenance = new Maintenance(readers, metrics, context);

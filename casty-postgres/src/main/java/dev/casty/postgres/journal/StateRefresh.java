@@ -9,6 +9,7 @@ import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.Migrator;
 import dev.casty.postgres.database.Schema;
 import dev.casty.postgres.database.SqlErrorKind;
+import dev.casty.postgres.journal.batch.KeyColumn;
 import dev.casty.postgres.journal.batch.StateRows;
 import dev.casty.postgres.journal.query.BatchStateRead;
 import java.sql.SQLException;
@@ -27,16 +28,18 @@ public final class StateRefresh {
 
     private static final String WRITE = """
         WITH given AS MATERIALIZED (
-            SELECT g.*, a.changed_at FROM unnest(?::text[], ?::bigint[], ?::text[], ?::text[], ?::text[])
-                AS g (key, sequence, type, behavior, state)
+            SELECT g.*, a.changed_at FROM unnest(?::text[], ?::bigint[], ?::text[], ?::text[], ?::text[], ?::text[])
+                AS g (key, sequence, type, behavior, state, actor_key)
             JOIN {actor} a ON a.key = g.key AND a.sequence = g.sequence FOR SHARE OF a
         ), removed AS (
             DELETE FROM {state} s USING given g WHERE g.type IS NULL AND s.key = g.key RETURNING 1
         ), written AS (
-            INSERT INTO {state} AS s (key, type, behavior, changed_at, state)
-            SELECT g.key, g.type, g.behavior, g.changed_at, g.state::jsonb FROM given g WHERE g.type IS NOT NULL
-            ON CONFLICT (key) DO UPDATE SET type = excluded.type, behavior = excluded.behavior, state = excluded.state
-                WHERE (s.type, s.behavior, s.state) IS DISTINCT FROM (excluded.type, excluded.behavior, excluded.state)
+            INSERT INTO {state} AS s (key, type, behavior, changed_at, state%1$s)
+            SELECT g.key, g.type, g.behavior, g.changed_at, g.state::jsonb%2$s FROM given g WHERE g.type IS NOT NULL
+            ON CONFLICT (key) DO UPDATE SET (type, behavior, state%1$s) =
+                    (excluded.type, excluded.behavior, excluded.state%3$s)
+                WHERE (s.type, s.behavior, s.state%4$s)
+                    IS DISTINCT FROM (excluded.type, excluded.behavior, excluded.state%3$s)
             RETURNING 1
         )
         SELECT (SELECT count(*) FROM removed) + (SELECT count(*) FROM written)
@@ -48,13 +51,18 @@ public final class StateRefresh {
     private static final int MAX_TRIES = 100;
 
     private final DatabaseConnection connection;
-    private final QueryableStates states = new QueryableStates();
+    private final QueryableStates states;
+    private final String statement;
 
     /** The state to write if the actor still has this sequence number. */
     private record Row(String key, long sequence, @Nullable QueryableState state) {}
 
-    private StateRefresh(DatabaseConnection connection) {
+    private StateRefresh(DatabaseConnection connection, QueryableStates states) throws SQLException {
         this.connection = connection;
+        this.states = states;
+        statement = KeyColumn.isWritten(connection, states)
+                ? WRITE.formatted(", actor_key", ", g.actor_key::text[]", ", excluded.actor_key", ", s.actor_key")
+                : WRITE.formatted("", "", "", "");
     }
 
     /** Returns the number of rows that were missing, outdated or obsolete. */
@@ -62,8 +70,10 @@ public final class StateRefresh {
         try (var connection = database.connect()) {
             connection.timeout(database.timeout().plus(Migrator.MAX_WAIT));
             new Migrator(connection).require(Schema.STATES, migrates);
+            var states = new QueryableStates();
+            KeyColumn.addIfWanted(connection, states, migrates);
             connection.timeout(database.timeout());
-            return new StateRefresh(connection).run();
+            return new StateRefresh(connection, states).run();
         } catch (SQLException e) {
             throw new JournalException(
                     "the states in " + database.describe() + " can't be refreshed: " + SqlErrorKind.describe(e)
@@ -127,12 +137,15 @@ public final class StateRefresh {
         return connection.inTransaction(() -> {
             connection.execute(LOCK_TIMEOUT);
             return connection.queryLong(
-                    WRITE,
+                    statement,
                     rows.stream().map(Row::key).toArray(String[]::new),
                     rows.stream().mapToLong(Row::sequence).toArray(),
                     column(rows, QueryableState::type),
                     column(rows, QueryableState::behavior),
-                    column(rows, QueryableState::json));
+                    column(rows, QueryableState::json),
+                    rows.stream()
+                            .map(each -> KeyColumn.value(states, each.key(), each.state()))
+                            .toArray(String[]::new));
         });
     }
 

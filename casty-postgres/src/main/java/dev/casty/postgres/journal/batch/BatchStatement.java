@@ -105,9 +105,8 @@ public final class BatchStatement {
      *
      * @param claims whether entries belong to ranges
      * @param clears whether the batch has a snapshot or a deletion
-     * @param states whether queryable states change
      */
-    static String of(boolean claims, boolean clears, boolean states) {
+    static String of(boolean claims, boolean clears, StateRows states) {
         return String.join(
                 "\n",
                 "WITH " + GIVEN,
@@ -117,7 +116,7 @@ public final class BatchStatement {
                 claims ? "AND (SELECT count(*) FROM fence) = (SELECT count(*) FROM claim)" : "",
                 ACTOR,
                 entries(clears),
-                states ? StateRows.WRITTEN : "",
+                states.sql(),
                 RESULT,
                 claims ? ", ARRAY (SELECT range FROM fence)" : ", '{}'::integer[]");
     }

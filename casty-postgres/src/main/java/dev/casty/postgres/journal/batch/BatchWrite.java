@@ -21,7 +21,7 @@ public final class BatchWrite {
     private final RunColumns columns;
     private final List<Claim> claims;
     private final boolean clears;
-    private final boolean withStates;
+    private final StateRows states;
     private final List<Object> counter;
 
     /**
@@ -37,13 +37,12 @@ public final class BatchWrite {
     /**
      * Prepares a batch.
      *
-     * @param withStates whether queryable states change
      * @param counter the parameters of {@link BatchCounter#ADVANCE}
      */
-    public BatchWrite(DatabaseConnection connection, List<EntryRun> runs, boolean withStates, List<Object> counter) {
+    public BatchWrite(DatabaseConnection connection, List<EntryRun> runs, StateRows states, List<Object> counter) {
         this.connection = connection;
         this.runs = runs;
-        this.withStates = withStates;
+        this.states = states;
         this.counter = counter;
         columns = new RunColumns(runs);
         clears = runs.stream().anyMatch(EntryRun::clears);
@@ -64,7 +63,7 @@ public final class BatchWrite {
 
     private boolean writeChanges() throws SQLException {
         try {
-            connection.queryLong(ChangeStatement.of(clears, withStates), parameters());
+            connection.queryLong(ChangeStatement.of(clears, states), parameters());
             return true;
         } catch (SQLException e) {
             if (ChangeStatement.OUT_OF_SEQUENCE.equals(e.getSQLState())) {
@@ -84,7 +83,7 @@ public final class BatchWrite {
 
     private Outcome write() throws SQLException {
         return connection
-                .query(BatchStatement.of(!claims.isEmpty(), clears, withStates), this::outcome, parameters())
+                .query(BatchStatement.of(!claims.isEmpty(), clears, states), this::outcome, parameters())
                 .getFirst();
     }
 
@@ -95,9 +94,7 @@ public final class BatchWrite {
             parameters.add(claims.stream().mapToLong(Claim::token).toArray());
         }
         parameters.addAll(counter);
-        if (withStates) {
-            parameters.addAll(StateRows.parameters(runs));
-        }
+        states.addParameters(runs, parameters);
         return parameters.toArray();
     }
 

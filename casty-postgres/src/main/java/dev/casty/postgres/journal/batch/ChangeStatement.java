@@ -28,9 +28,8 @@ final class ChangeStatement {
      * Returns the SQL.
      *
      * @param clears whether the batch has a snapshot or a deletion
-     * @param states whether queryable states change
      */
-    static String of(boolean clears, boolean states) {
-        return String.join("\n", HEAD, BatchStatement.entries(clears), states ? StateRows.WRITTEN : "", TAIL);
+    static String of(boolean clears, StateRows states) {
+        return String.join("\n", HEAD, BatchStatement.entries(clears), states.sql(), TAIL);
     }
 }

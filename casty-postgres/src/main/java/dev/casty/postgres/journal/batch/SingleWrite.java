@@ -27,7 +27,6 @@ public final class SingleWrite {
 
     private static final String TAIL = " SELECT count(*) FROM batch";
     private static final String WRITE = HEAD + TAIL;
-    private static final String WRITE_WITH_STATE = HEAD + StateRows.WRITTEN + TAIL;
 
     private SingleWrite() {}
 
@@ -38,17 +37,15 @@ public final class SingleWrite {
     /**
      * Returns whether the run was written.
      *
-     * @param withState whether its queryable state changes too
      * @param counter the parameters of {@link BatchCounter#ADVANCE}
      */
-    public static boolean execute(DatabaseConnection connection, EntryRun run, boolean withState, List<Object> counter)
+    public static boolean execute(DatabaseConnection connection, EntryRun run, StateRows state, List<Object> counter)
             throws SQLException {
         var parameters = new ArrayList<Object>(
                 List.of(run.key(), run.expected(), run.sequence(), run.entries(), run.payload(), run.wakeMillis()));
         parameters.addAll(counter);
-        if (withState) {
-            parameters.addAll(StateRows.parameters(List.of(run)));
-        }
-        return connection.queryLong(withState ? WRITE_WITH_STATE : WRITE, parameters.toArray()) == 1;
+        state.addParameters(List.of(run), parameters);
+        return connection.queryLong(state == StateRows.NONE ? WRITE : HEAD + state.sql() + TAIL, parameters.toArray())
+                == 1;
     }
 }

@@ -1,6 +1,7 @@
 package dev.casty.postgres.journal.batch;
 
 import dev.casty.journal.QueryableState;
+import dev.casty.journal.QueryableStates;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -9,29 +10,58 @@ import org.jspecify.annotations.Nullable;
 /** The part of a batch that writes queryable states. Batches without such states leave it out. */
 public final class StateRows {
     /** Common table expressions that depend on {@code batch}. A state without a type is deleted. */
-    static final String WRITTEN = """
+    private static final String WRITTEN = """
         , shown AS MATERIALIZED (
-            SELECT * FROM unnest(?::text[], ?::text[], ?::text[], ?::text[]) AS s (key, type, behavior, state)
+            SELECT * FROM unnest(?::text[], ?::text[], ?::text[], ?::text[]%1$s) AS s (key, type, behavior, state%2$s)
         ), hidden AS (
             DELETE FROM {state} o USING batch, shown s WHERE s.type IS NULL AND o.key = s.key
         ), state AS (
-            INSERT INTO {state} (key, type, behavior, changed_at, state)
-            SELECT s.key, s.type, s.behavior, now(), s.state::jsonb FROM batch, shown s WHERE s.type IS NOT NULL
+            INSERT INTO {state} (key, type, behavior, changed_at, state%2$s)
+            SELECT s.key, s.type, s.behavior, now(), s.state::jsonb%3$s FROM batch, shown s WHERE s.type IS NOT NULL
             ON CONFLICT (key) DO UPDATE SET type = excluded.type, behavior = excluded.behavior,
-                changed_at = excluded.changed_at, state = excluded.state
+                changed_at = excluded.changed_at, state = excluded.state%4$s
         )\
         """;
 
-    private StateRows() {}
+    static final StateRows NONE = new StateRows("", null);
+    static final StateRows WITHOUT_KEYS = new StateRows(WRITTEN.formatted("", "", "", ""), null);
 
-    /** Returns the parameters of {@link #WRITTEN}. */
-    static List<Object> parameters(List<EntryRun> runs) {
+    private final String sql;
+    private final @Nullable QueryableStates keys;
+
+    private StateRows(String sql, @Nullable QueryableStates keys) {
+        this.sql = sql;
+        this.keys = keys;
+    }
+
+    /** Returns the variant that also writes the {@link KeyColumn}. */
+    static StateRows withKeys(QueryableStates states) {
+        return new StateRows(
+                WRITTEN.formatted(
+                        ", ?::text[]", ", actor_key", ", s.actor_key::text[]", ", actor_key = excluded.actor_key"),
+                states);
+    }
+
+    String sql() {
+        return sql;
+    }
+
+    /** Adds the parameters of {@link #sql}. */
+    void addParameters(List<EntryRun> runs, List<Object> parameters) {
+        if (this == NONE) {
+            return;
+        }
         var changed = runs.stream().filter(EntryRun::changesQueryableState).toList();
-        return List.of(
-                changed.stream().map(EntryRun::key).toArray(String[]::new),
-                column(changed, QueryableState::type),
-                column(changed, QueryableState::behavior),
-                column(changed, QueryableState::json));
+        parameters.add(changed.stream().map(EntryRun::key).toArray(String[]::new));
+        parameters.add(column(changed, QueryableState::type));
+        parameters.add(column(changed, QueryableState::behavior));
+        parameters.add(column(changed, QueryableState::json));
+        var states = keys;
+        if (states != null) {
+            parameters.add(changed.stream()
+                    .map(each -> KeyColumn.value(states, each.key(), each.queryableState()))
+                    .toArray(String[]::new));
+        }
     }
 
     private static @Nullable String[] column(List<EntryRun> runs, Function<QueryableState, @Nullable String> value) {

@@ -1,5 +1,6 @@
 package dev.casty.postgres.journal.batch;
 
+import dev.casty.journal.QueryableStates;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.Migrator;
 import dev.casty.postgres.database.Schema;
@@ -8,14 +9,17 @@ import java.util.List;
 
 /** Tracks whether the table of queryable states exists. Another node may create it at any time. */
 public final class StateTable {
-    private boolean exists;
+    private StateRows rows = StateRows.NONE;
 
-    /** Returns whether these runs change the table. */
-    public boolean changesWith(List<EntryRun> runs, DatabaseConnection connection) throws SQLException {
+    /** Returns the part of a batch with which these runs change the table. */
+    public StateRows rowsFor(List<EntryRun> runs, QueryableStates states, DatabaseConnection connection)
+            throws SQLException {
         if (runs.stream().noneMatch(EntryRun::changesQueryableState)) {
-            return false;
+            return StateRows.NONE;
         }
-        exists = exists || new Migrator(connection).version() >= Schema.STATES;
-        return exists;
+        if (rows == StateRows.NONE && new Migrator(connection).version() >= Schema.STATES) {
+            rows = KeyColumn.isWritten(connection, states) ? StateRows.withKeys(states) : StateRows.WITHOUT_KEYS;
+        }
+        return rows;
     }
 }

@@ -1,5 +1,6 @@
 package dev.casty.postgres.journal.lease;
 
+import dev.casty.journal.QueryableStates;
 import dev.casty.postgres.database.ConnectionHolder;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.journal.batch.BatchWrite;
@@ -50,14 +51,14 @@ public final class WriterSession implements ConnectionHolder {
     }
 
     /** Writes the next batch: all of these runs, or none. */
-    public BatchWrite.Outcome write(List<EntryRun> runs) throws SQLException {
-        boolean withStates = states.changesWith(runs, connection);
+    public BatchWrite.Outcome write(List<EntryRun> runs, QueryableStates queryable) throws SQLException {
+        var rows = states.rowsFor(runs, queryable, connection);
         if (runs.size() == 1
                 && SingleWrite.canWrite(runs.getFirst())
-                && SingleWrite.execute(connection, runs.getFirst(), withStates, lease.nextBatch())) {
+                && SingleWrite.execute(connection, runs.getFirst(), rows, lease.nextBatch())) {
             return BatchWrite.Outcome.WRITTEN;
         }
-        return new BatchWrite(connection, runs, withStates, lease.nextBatch()).execute();
+        return new BatchWrite(connection, runs, rows, lease.nextBatch()).execute();
     }
 
     /** Skips one sequence number after each run, so that entries that were queued behind it are refused. */
