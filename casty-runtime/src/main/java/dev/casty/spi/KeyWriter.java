@@ -83,10 +83,22 @@ public final class KeyWriter {
     }
 
     private void checkSurrogates(String part, String value) {
-        if (value.codePoints().anyMatch(each -> Character.getType(each) == Character.SURROGATE)) {
+        if (hasUnpairedSurrogate(value)) {
             throw new IllegalArgumentException("the key " + part + " of " + actor
                     + " must be valid Unicode, but had an unpaired surrogate. Was the string truncated?");
         }
+    }
+
+    static boolean hasUnpairedSurrogate(String text) {
+        int at = 0;
+        while (at < text.length()) {
+            int codePoint = text.codePointAt(at);
+            if (codePoint >= Character.MIN_SURROGATE && codePoint <= Character.MAX_SURROGATE) {
+                return true;
+            }
+            at += Character.charCount(codePoint);
+        }
+        return false;
     }
 
     private static boolean needsEscape(char character, boolean isComposite) {

@@ -38,7 +38,7 @@ public final class OnceKey {
         } else if (text.length() > MAX_LENGTH) {
             throw new IllegalArgumentException(
                     what + " must have at most " + MAX_LENGTH + " characters, but had " + text.length());
-        } else if (text.codePoints().anyMatch(each -> Character.getType(each) == Character.SURROGATE)) {
+        } else if (KeyWriter.hasUnpairedSurrogate(text)) {
             // UTF-8 can't represent it, so two different ids could be stored as one.
             throw new IllegalArgumentException(what + " must be valid Unicode, but had an unpaired surrogate");
         }

@@ -31,6 +31,9 @@ public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Call
     private static final long MIN_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long MAX_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
+    /** The longest remaining time that an ask carries to another node, which derives the request's age from it. */
+    private static final long MAX_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(Integer.MAX_VALUE);
+
     private final AskEnvironment system;
     private final ActorEndpoint receiver;
     private final RequestTag tag;
@@ -47,8 +50,9 @@ public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Call
         this.receiver = receiver;
         var kind = request.number() < 0 ? RequestTag.Kind.ID : RequestTag.Kind.SOURCE;
         tag = new RequestTag(kind, request.name(), Math.max(0, request.number()));
-        timeoutMillis = TimeUnit.NANOSECONDS.toMillis(BlockingAsk.saturatedNanos(timeout)) + 1;
-        deadline = system.clock().nanoTime() + BlockingAsk.saturatedNanos(timeout);
+        long nanos = Math.min(BlockingAsk.saturatedNanos(timeout), MAX_RETRY_NANOS);
+        timeoutMillis = TimeUnit.NANOSECONDS.toMillis(nanos) + 1;
+        deadline = system.clock().nanoTime() + nanos;
     }
 
     @Override

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -195,6 +196,12 @@ public final class PathTarget implements HostedPath {
     }
 
     @Override
+    public boolean awaitBriefly(BooleanSupplier done) {
+        var cell = cell();
+        return cell == null ? done.getAsBoolean() : cell.awaitBriefly(done);
+    }
+
+    @Override
     public void whenDurable(DeferredEffect effect) {
         var cell = cell();
         if (cell == null) {
@@ -261,8 +268,8 @@ public final class PathTarget implements HostedPath {
     @Nullable
     Cell cell() {
         var cell = environment.topLevel(names.getFirst());
-        for (var name : names.subList(1, names.size())) {
-            cell = cell == null ? null : Children.named(cell, name);
+        for (int depth = 1; cell != null && depth < names.size(); depth++) {
+            cell = Children.named(cell, names.get(depth));
         }
         return ofType(cell);
     }

@@ -16,6 +16,7 @@ import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.host.RequestStatus;
 import dev.casty.runtime.host.RequestTag;
 import dev.casty.runtime.host.StoredReplyTo;
+import dev.casty.runtime.telemetry.EffectCounters.Count;
 import dev.casty.spi.MessageCodecs;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -162,6 +163,10 @@ final class RequestReceiver {
             var reason = "an earlier attempt may have been handled, and its id may have been evicted since;"
                     + " increase the count of @RequestRetention";
             whenDurable(request.ask.replyEffect(noReply(request.message(), reason)));
+        } else if (known == null && isId && mayHaveExpired(request)) {
+            var reason = "an earlier attempt may have been handled, and its id may have expired since;"
+                    + " make the time of @RequestRetention longer than the ask's timeout";
+            whenDurable(request.ask.replyEffect(noReply(request.message(), reason)));
         } else if (known == null) {
             int limit = limitOf(isId ? RequestTable.ID : RequestTable.SOURCE);
             if (table.hasCapacity(isId ? RequestTable.ID : RequestTable.SOURCE, limit)) {
@@ -171,16 +176,19 @@ final class RequestReceiver {
         } else if (request.tag.sourceNumber() > known.number()) {
             return true;
         } else if (request.tag.sourceNumber() < known.number()) {
+            activation.count(Count.REQUESTS_REPEATED);
             boolean isVoid = activation.type().messages().replyOf(numberOf(request.message())) == void.class;
             var reason = "it has already handled a later number of this source, and keeps only the latest reply";
             whenDurable(request.ask.replyEffect(isVoid ? null : noReply(request.message(), reason)));
         } else if (numberOf(known.message()) != numberOf(request.message())
                 || known.message().differsFrom(request.fingerprint)) {
+            activation.count(Count.REQUESTS_IN_CONFLICT);
             // The id is left out, because it is the client's text and may be a secret.
             var text = activation.path + " did not handle " + Descriptions.name(request.message()) + ": its "
                     + (isId ? "id" : "source and number") + " must be new, but belonged to a different message";
             whenDurable(request.ask.replyEffect(new RequestStatus(RequestStatus.Kind.CONFLICT, text)));
         } else {
+            activation.count(Count.REQUESTS_REPEATED);
             repeat(request, known);
         }
         return false;
@@ -235,6 +243,8 @@ final class RequestReceiver {
     void handled(RequestMessage request, Request entry, @Nullable Answer answer) {
         if (request.ask instanceof DeliveredMessage call) {
             activation.parts.marks().mark(call.sequence(), call.number());
+        } else {
+            activation.count(Count.REQUESTS_HANDLED);
         }
         table.put(entry, limitOf(entry.prefix()));
         if (answer == null) {
@@ -429,6 +439,14 @@ final class RequestReceiver {
     /** Whether an id that was answered within this many milliseconds may have been evicted by newer ones. */
     private boolean mayHaveEvicted(long millis) {
         return millis > 0 && table.oldestIdExpiryIfFull(limitOf(RequestTable.ID)) >= retentionEndMillis() - millis;
+    }
+
+    /** Whether the ref has been retrying for about as long as an id is kept. */
+    private boolean mayHaveExpired(RequestMessage retry) {
+        long retentionMillis = activation.type().requestRetention().toMillis();
+        long ageMillis = retry.tag.number() - TimeUnit.NANOSECONDS.toMillis(retry.ask.nanosLeft());
+        // The age of a remote attempt excludes its time in transit, hence the margin.
+        return retry.tag.number() >= retentionMillis && ageMillis >= retentionMillis / 2;
     }
 
     long expiryOf(RequestTag tag) {

@@ -170,6 +170,16 @@ class OnceTest {
     }
 
     @Test
+    void aRetryFailsRatherThanRunAgainIfItsIdMayHaveExpired() {
+        var held = wallet().once("a").askAsync(new Wallet.Hold(), Duration.ofHours(2));
+
+        simulation.advance(Duration.ofMinutes(62));
+
+        assertThat(held).isCompletedExceptionally();
+        assertThat(held.exceptionNow()).isInstanceOf(NoReplyException.class).hasMessageContaining("may have expired");
+    }
+
+    @Test
     void unansweredRequestsAreNeverEvicted() {
         List.of("a", "b", "c")
                 .forEach(id -> wallet().once(id).askAsync(new Wallet.Hold()).isDone());

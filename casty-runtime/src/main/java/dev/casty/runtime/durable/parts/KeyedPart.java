@@ -54,10 +54,10 @@ abstract class KeyedPart<V> implements StatePart {
 
     /** Sets a key, or removes it if the value is null, as part of the running handler's change. */
     final void edit(String key, @Nullable V value) {
+        var previous = replace(key, value);
         if (!before.containsKey(key)) {
-            before.put(key, values.get(key));
+            before.put(key, previous);
         }
-        replace(key, value);
     }
 
     /** Sets a key between two handlers. No rollback undoes that, and it waits for the next entry. */
@@ -66,12 +66,14 @@ abstract class KeyedPart<V> implements StatePart {
         replace(key, value);
     }
 
-    private void replace(String key, @Nullable V value) {
+    /** Returns the previous value. */
+    private @Nullable V replace(String key, @Nullable V value) {
         var previous = values.remove(key);
         if (value != null) {
             values.put(key, value);
         }
         replaced(previous, value);
+        return previous;
     }
 
     @Override
@@ -86,8 +88,8 @@ abstract class KeyedPart<V> implements StatePart {
 
     @Override
     public final byte @Nullable [] change(StateEncoder encoder) {
-        if (before.isEmpty() && unwritten.isEmpty()) {
-            return null;
+        if (unwritten.isEmpty()) {
+            return before.isEmpty() ? null : encode(before.keySet(), encoder);
         }
         var keys = new LinkedHashSet<>(unwritten);
         keys.addAll(before.keySet());
