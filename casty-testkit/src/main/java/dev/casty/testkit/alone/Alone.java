@@ -35,13 +35,23 @@ public final class Alone<C extends GeneratedContext<?>> {
     private final C context;
     private Instant now = START;
 
-    private Alone(Class<C> type) {
-        context = ActorTypeLookup.context(type, new RecordingCell(log, () -> now));
+    private Alone(Class<C> type, String name) {
+        context = ActorTypeLookup.context(type, new RecordingCell(name, log, () -> now));
     }
 
     /** Creates an instance for the given generated context class, such as {@code CartContext.class}. */
     public static <C extends GeneratedContext<?>> Alone<C> with(Class<C> context) {
-        return new Alone<>(Objects.requireNonNull(context, "context"));
+        return with(context, "self");
+    }
+
+    /**
+     * Creates an instance for an actor with the given name. A keyed actor whose followers share its key needs the name of
+     * that key, such as {@code "cart-ada"}.
+     *
+     * @since 0.1.0
+     */
+    public static <C extends GeneratedContext<?>> Alone<C> with(Class<C> context, String name) {
+        return new Alone<>(Objects.requireNonNull(context, "context"), Objects.requireNonNull(name, "name"));
     }
 
     /** Returns the context to pass to handlers and lifecycle hooks. */
@@ -86,5 +96,15 @@ public final class Alone<C extends GeneratedContext<?>> {
     /** Returns the effects recorded so far, in order. Timers that have been canceled are omitted. */
     public List<Effect> effects() {
         return log.all();
+    }
+
+    /**
+     * Returns the events emitted so far, in order. Each one advances {@code ctx.position()}, and is recorded as an
+     * {@link Effect.Delivered} for each of its followers.
+     *
+     * @since 0.1.0
+     */
+    public List<Object> events() {
+        return log.events();
     }
 }

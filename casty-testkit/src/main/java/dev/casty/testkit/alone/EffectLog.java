@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Records the effects of a handler under test, and holds the stubbed replies to its asks. */
 final class EffectLog {
     private final List<Effect> effects = new ArrayList<>();
+    private final List<Object> events = new ArrayList<>();
     /** Newest first. */
     private final List<Rule<?>> rules = new ArrayList<>();
 
@@ -27,6 +28,15 @@ final class EffectLog {
 
     void add(Effect effect) {
         effects.add(effect);
+    }
+
+    List<Object> events() {
+        return List.copyOf(events);
+    }
+
+    void emit(Object event) {
+        events.add(event);
+        add(new Effect.Called("emit(" + event + ")"));
     }
 
     /** Records an effect that is removed again if it is canceled. */

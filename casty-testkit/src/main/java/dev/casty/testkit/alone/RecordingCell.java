@@ -11,6 +11,7 @@ import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.Handlers;
 import dev.casty.spi.Outcome;
 import dev.casty.spi.Target;
+import dev.casty.stream.EventPosition;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -23,13 +24,13 @@ import org.jspecify.annotations.Nullable;
 
 /** The cell behind the context of {@link Alone}, which records calls as effects instead of executing them. */
 final class RecordingCell implements ActorCell {
-    private static final String SELF = "/self";
-
+    private final String self;
     private final EffectLog log;
     private final RecordingSystem system;
     private final List<ActorRef> children = new ArrayList<>();
 
-    RecordingCell(EffectLog log, InstantSource clock) {
+    RecordingCell(String name, EffectLog log, InstantSource clock) {
+        self = "/" + name;
         this.log = log;
         system = new RecordingSystem(log, clock);
     }
@@ -45,14 +46,14 @@ final class RecordingCell implements ActorCell {
 
     @Override
     public Target target() {
-        return new RecordingTarget(log, SELF, this::system);
+        return new RecordingTarget(log, self, this::system);
     }
 
     // ---- other actors
 
     @Override
     public <C extends ActorRef> C actor(String name, ActorSpec<C> spec) {
-        var path = SELF + "/" + name;
+        var path = self + "/" + name;
         var child = spec.type().ref(new RecordingTarget(log, path, this::system));
         log.add(new Effect.Spawned(path));
         children.add(child);
@@ -250,6 +251,12 @@ final class RecordingCell implements ActorCell {
 
     @Override
     public void emit(Object event) {
-        called("emit(" + event + ")");
+        log.emit(event);
+    }
+
+    @Override
+    public EventPosition eventPosition() {
+        int number = log.events().size();
+        return number == 0 ? EventPosition.START : new EventPosition("%016x-%016x-".formatted(1, 1) + number);
     }
 }

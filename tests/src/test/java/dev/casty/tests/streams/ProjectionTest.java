@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.casty.SystemEvent;
 import dev.casty.depth.Depth;
 import dev.casty.journal.MemoryJournal;
+import dev.casty.stream.Emitted;
 import dev.casty.stream.EventPosition;
 import dev.casty.telemetry.StuckEffect;
 import dev.casty.testkit.Simulation;
+import dev.casty.testkit.alone.Alone;
+import dev.casty.testkit.alone.Effect;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -108,6 +111,35 @@ class ProjectionTest {
 
             assertThat(cart.ask(new Cart.Items())).isEmpty();
             simulation.follow(cart.events(EventPosition.START)).expectNothing(Duration.ofSeconds(1));
+        });
+    }
+
+    @Test
+    void anEmitterCanBeTestedWithoutASystem() {
+        var alone = Alone.with(CartContext.class, "basket-ada");
+
+        new Cart("ada").add(new Cart.Add("tea", 2), alone.context());
+
+        var added = new Cart.Added("tea", 2);
+        var position = alone.context().position();
+        assertThat(alone.events()).containsExactly(added);
+        assertThat(position.number()).isOne();
+        assertThat(alone.effects())
+                .contains(
+                        new Effect.Delivered("/popularity-tea", added),
+                        new Effect.Delivered("/exporter-ada", new Emitted<>("/basket-ada", position, added)));
+    }
+
+    @Test
+    void aFakeTakesThePlaceOfAFollower() {
+        Simulation.run(1, new MemoryJournal(), simulation -> {
+            simulation.provide(Warehouse.class, new Warehouse());
+            var popularity = simulation.fake("popularity-tea", PopularityRef.class);
+
+            CartRef.of(simulation.system(), "ada").ask(new Cart.Add("tea", 2));
+
+            popularity.expect(new Cart.Added("tea", 2));
+            popularity.expectNothing(Duration.ofMinutes(1));
         });
     }
 }
