@@ -66,4 +66,15 @@ public interface Inspector {
     default Optional<OtherNodes> others() {
         return Optional.empty();
     }
+
+    /**
+     * Returns the cluster-wide views of effects, stored actors and nodes, and the repairs. Unlike the other methods of
+     * an inspector, these keep an index and can change the system.
+     *
+     * @throws UnsupportedOperationException if this inspector is not one of Casty's own
+     * @since 0.1.0
+     */
+    default Operations operations() {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support operations");
+    }
 }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param reminders the pending reminders, earliest first
  * @param deliveries the pending outgoing deliveries, in order for each receiver
- * @param refused the dead letters: deliveries that their receivers could not handle. The {@code casty-journal} tool can
+ * @param refused the dead letters: deliveries that their receivers could not handle. {@link Operations#repair} can
  *     resend or drop them
  * @param omitted the total number of items that were left out of the three lists
  * @since 0.1.0

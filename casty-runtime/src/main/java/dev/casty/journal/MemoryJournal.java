@@ -149,6 +149,11 @@ public final class MemoryJournal implements Journal {
         }
 
         @Override
+        public String kind() {
+            return "memory";
+        }
+
+        @Override
         public boolean wakesActors() {
             return true;
         }

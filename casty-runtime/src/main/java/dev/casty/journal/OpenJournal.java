@@ -211,6 +211,16 @@ public interface OpenJournal extends AutoCloseable {
         return false;
     }
 
+    /**
+     * Returns the kind of storage, for display: {@code "file"}, {@code "memory"}, {@code "PostgreSQL"}, or by default
+     * {@code "custom"}.
+     *
+     * @since 0.1.0
+     */
+    default String kind() {
+        return "custom";
+    }
+
     /** Writes all queued entries and closes the journal. Blocks until they are durable. Later appends are rejected. */
     @Override
     void close();

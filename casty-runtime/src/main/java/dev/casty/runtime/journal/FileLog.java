@@ -201,6 +201,11 @@ public final class FileLog implements OpenJournal {
     }
 
     @Override
+    public String kind() {
+        return "file";
+    }
+
+    @Override
     public boolean wakesActors() {
         return true;
     }

@@ -103,6 +103,11 @@ public abstract class ForwardingJournal implements OpenJournal {
     }
 
     @Override
+    public String kind() {
+        return delegate.kind();
+    }
+
+    @Override
     public boolean wakesActors() {
         return delegate.wakesActors();
     }

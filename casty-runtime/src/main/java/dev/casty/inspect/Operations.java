@@ -1,0 +1,87 @@
+package dev.casty.inspect;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/**
+ * Finds and repairs problems while a system runs. On a cluster node it covers the whole cluster, and it includes
+ * passivated actors. Thread-safe; no method blocks, and the futures complete on an unspecified thread.
+ *
+ * <pre>{@code
+ * var operations = system.inspector().operations();
+ * var charges = EffectFilter.all().withStatus(Status.DEAD_LETTER).withMessage("Gateway.Charge");
+ * operations.effects(charges, "", 50).join().effects().forEach(System.out::println);
+ * operations.repair(RepairAction.RESEND, charges).join();
+ * }</pre>
+ *
+ * <p>This interface checks no permissions. Code that exposes it must authenticate its callers.
+ *
+ * @since 0.1.0
+ */
+public interface Operations {
+    /** The largest page size. */
+    int MAX_LIMIT = 500;
+
+    /**
+     * Lists one page of the effects that match a filter, ordered by actor. Reminders that are simply waiting for their
+     * time are listed only if the filter {@linkplain EffectFilter#ofActor names their actor}. A node or journal that
+     * doesn't respond is reported in {@link EffectPage#gaps}, and does not fail the future.
+     *
+     * @param cursor an empty string for the first page, and otherwise {@link EffectPage#next}
+     * @param limit the page size, from 1 to {@value #MAX_LIMIT}
+     * @throws IllegalArgumentException if the cursor or the limit is invalid
+     */
+    CompletableFuture<EffectPage> effects(EffectFilter filter, String cursor, int limit);
+
+    /** Like {@link #repair(RepairAction, EffectFilter, Consumer)}, without progress reports. */
+    default CompletableFuture<RepairResult> repair(RepairAction action, EffectFilter filter) {
+        return repair(action, filter, progress -> {});
+    }
+
+    /**
+     * Applies an action to each effect that matches a filter and that the action {@linkplain RepairAction#appliesTo
+     * applies to}. The future completes when the changes are durable, which may be before a resent message is handled.
+     * The work is done in paced batches, and canceling the future ends it after the current batch. It is safe to repeat
+     * an interrupted repair.
+     *
+     * @param progress receives the totals after each batch
+     * @throws IllegalArgumentException if the action is {@code DROP} and the filter has neither a status nor an id,
+     *     because it would then also drop healthy messages that happen to be in transit
+     */
+    CompletableFuture<RepairResult> repair(RepairAction action, EffectFilter filter, Consumer<RepairResult> progress);
+
+    /**
+     * Begins to restart an actor that is in memory, as its supervisor would, or ends its backoff. The restart doesn't
+     * count toward the restart limit. A path that starts with a slash refers to this node. If the actor can't be
+     * restarted, the result has the reason.
+     */
+    CompletableFuture<RepairResult> restart(String path);
+
+    /**
+     * Begins to passivate an actor without waiting for its idle timeout. A path that starts with a slash refers to this
+     * node. If the actor has no such timeout or has work in progress, the result says so.
+     */
+    CompletableFuture<RepairResult> passivate(String path);
+
+    /**
+     * Finds the actors with a stored state whose path contains a string, ignoring case. Actors with exactly that name
+     * or path come first, in addition to the limit. A call searches for about half a second, so in a large journal a
+     * page may be short or empty although more pages follow.
+     *
+     * @param cursor an empty string for the first page, and otherwise {@link StoredActorPage#next}
+     * @param limit the page size, from 1 to {@value #MAX_LIMIT}
+     * @throws IllegalArgumentException if the cursor or the limit is invalid
+     */
+    CompletableFuture<StoredActorPage> search(String text, String cursor, int limit);
+
+    /**
+     * Reads an actor's stored state without activating the actor, or returns an empty optional if it has none. The
+     * future fails with a {@link dev.casty.journal.JournalException} if the state can't be read within a few seconds.
+     */
+    CompletableFuture<Optional<ActorState>> state(String path);
+
+    /** Returns a report on each live node, ordered by address. A system outside a cluster has one. */
+    CompletableFuture<List<NodeReport>> nodes();
+}
