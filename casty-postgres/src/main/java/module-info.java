@@ -1,4 +1,4 @@
-/** A journal that stores the state of durable actors in PostgreSQL. */
+/** A journal that stores the state of durable actors in PostgreSQL, and a transactional outbox. */
 @SuppressWarnings("module") // dev.casty.journal.tool is built after this module
 module dev.casty.postgres {
     requires transitive dev.casty;
@@ -12,4 +12,7 @@ module dev.casty.postgres {
     exports dev.casty.postgres;
     exports dev.casty.postgres.journal to
             dev.casty.journal.tool;
+
+    provides dev.casty.spi.ActorTypes with
+            dev.casty.postgres.outbox.CastyActorTypes;
 }

@@ -48,6 +48,9 @@ public final class PostgresJournal implements SharedJournal {
     private final boolean migrates;
     private final int readers;
 
+    /** Lets an outbox refuse a journal that its system doesn't use. */
+    private volatile boolean wasOpened;
+
     private PostgresJournal(Database database, Duration lease, boolean migrates, int readers) {
         this.database = database;
         this.lease = lease;
@@ -176,6 +179,18 @@ public final class PostgresJournal implements SharedJournal {
         return StateRefresh.run(database, migrates);
     }
 
+    Database database() {
+        return database;
+    }
+
+    boolean migrates() {
+        return migrates;
+    }
+
+    boolean wasOpened() {
+        return wasOpened;
+    }
+
     private OpenOptions options() {
         int version = new QueryableStates().areWanted() ? Schema.STATES : Schema.ACTORS;
         return new OpenOptions(lease, version, migrates, readers, false);
@@ -183,11 +198,13 @@ public final class PostgresJournal implements SharedJournal {
 
     @Override
     public OpenJournal open() {
+        wasOpened = true;
         return PostgresLog.open(database, options());
     }
 
     @Override
     public OpenSharedJournal openShared() {
+        wasOpened = true;
         return SharedLog.open(database, options());
     }
 

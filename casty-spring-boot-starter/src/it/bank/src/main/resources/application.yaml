@@ -6,6 +6,7 @@ casty:
   postgres:
     enabled: true
     migrate: false
+    outbox: true
   dashboard:
     enabled: true
 server:
@@ -14,7 +15,7 @@ spring:
   main:
     banner-mode: off
   flyway:
-    locations: classpath:db/casty-postgres,classpath:db/migration
+    locations: classpath:db/casty-postgres,classpath:db/casty-outbox,classpath:db/migration
   jpa:
     open-in-view: false
     hibernate:

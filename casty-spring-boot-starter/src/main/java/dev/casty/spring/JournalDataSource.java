@@ -45,7 +45,7 @@ final class JournalDataSource implements AutoCloseable {
 
     /** Loaded only if HikariCP is present. */
     private static final class Hikari {
-        /** The writer, the registers and four readers, plus replacements for connections that are being aborted. */
+        /** The writer, the registers, the outbox and four readers, plus replacements for aborted connections. */
         private static final int MAX_CONNECTIONS = 10;
 
         /** The shortest that HikariCP allows. */

@@ -18,7 +18,7 @@ final class SystemLifecycle extends ShutdownStep implements ApplicationListener<
      * Higher phases stop first. Web servers, message listeners and executors, which call actors, are above this phase.
      * Connection factories, which actors call, are at 0 or below.
      */
-    private static final int PHASE = ExecutorConfigurationSupport.DEFAULT_PHASE / 2;
+    static final int PHASE = ExecutorConfigurationSupport.DEFAULT_PHASE / 2;
 
     private final ActorSystem system;
 

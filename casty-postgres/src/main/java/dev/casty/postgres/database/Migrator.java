@@ -22,7 +22,7 @@ public final class Migrator {
     private static final long RETRY_MILLIS = 500;
 
     /** Unlike {@code to_regclass}, this sees a table that was created while the transaction waited for a lock. */
-    private static final String VERSION_TABLES = """
+    private static final String COUNT_TABLES = """
         SELECT count(*) FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
         WHERE n.nspname = ?::name AND c.relname = ?::name
         """;
@@ -41,7 +41,7 @@ public final class Migrator {
      * @throws JournalException if the version is newer than this release
      */
     public int version() throws SQLException {
-        if (connection.queryLong(VERSION_TABLES, tables.schema(), tables.prefix() + "version") == 0) {
+        if (!exists("version")) {
             return 0;
         }
         int version = (int) connection.queryLong("SELECT max(version) FROM {version} WHERE version < " + ADDITIONS);
@@ -91,6 +91,53 @@ public final class Migrator {
         }
     }
 
+    /**
+     * Ensures that the outbox table exists. Several processes may call this concurrently.
+     *
+     * @throws JournalException if the table is missing and can't be created
+     */
+    public void requireOutbox(boolean migrates) throws SQLException {
+        if (exists("outbox")) {
+            return;
+        } else if (!migrates) {
+            throw new JournalException(manualOutbox("Automatic migration is turned off"));
+        }
+        try {
+            if (connection.inTransaction(this::createOutbox)) {
+                LOG.info("The table {} didn't exist, and was created", tables.name("outbox"));
+            }
+        } catch (SQLException e) {
+            if (SqlErrorKind.isPermissionDenied(e)) {
+                throw new JournalException(manualOutbox("The journal's user may not create it"), e);
+            }
+            throw e;
+        }
+    }
+
+    private boolean createOutbox() throws SQLException {
+        lockSchema();
+        if (exists("outbox")) {
+            return false;
+        }
+        connection.execute(new Schema(tables).outbox());
+        return true;
+    }
+
+    private String manualOutbox(String reason) {
+        return "the table " + tables.name("outbox") + " doesn't exist. " + reason
+                + ": run the statements of PostgresOutbox.script(journal) or the file " + Schema.OUTBOX
+                + ", and grant the journal's user all privileges on the table";
+    }
+
+    private boolean exists(String table) throws SQLException {
+        return connection.queryLong(COUNT_TABLES, tables.schema(), tables.prefix() + table) > 0;
+    }
+
+    /** The lock covers the whole schema, because journals with different prefixes may both have to create it. */
+    private void lockSchema() throws SQLException {
+        connection.query("SELECT pg_advisory_xact_lock(hashtext(?))", row -> true, "casty:" + tables.schema());
+    }
+
     private String manualMigration(int version, int needed, String reason) {
         return "the tables " + tables.describe() + (version == 0 ? " don't exist" : " have version " + version)
                 + ", and this program needs " + (version == 0 ? "version " : "") + needed + ". " + reason
@@ -117,8 +164,7 @@ public final class Migrator {
 
     private int migrate(int needed, long deadline) throws SQLException {
         connection.execute("SET LOCAL lock_timeout = " + Math.max(1, (deadline - System.nanoTime()) / 1_000_000));
-        // The lock covers the whole schema, because journals with different prefixes may both have to create it.
-        connection.query("SELECT pg_advisory_xact_lock(hashtext(?))", row -> true, "casty:" + tables.schema());
+        lockSchema();
         int version = version();
         if (version >= needed) {
             return version;

@@ -20,8 +20,11 @@ public final class Schema {
 
     static final int LATEST = STATES;
 
-    private static final String FOLDER = "/db/casty-postgres/";
+    private static final String FOLDER = "db/casty-postgres/";
     private static final List<String> FILES = List.of("V0.1__casty_actors.sql", "V0.2__casty_states.sql");
+
+    /** In its own folder, so that it reaches only the migration histories of applications that use the outbox. */
+    static final String OUTBOX = "db/casty-outbox/R__casty_outbox.sql";
 
     private final Tables tables;
 
@@ -46,14 +49,21 @@ public final class Schema {
         return steps(version, LATEST);
     }
 
+    /** Returns the statements that create the outbox table, which is independent of the table version. */
+    public String outbox() {
+        return read(OUTBOX);
+    }
+
     String steps(int from, int to) {
-        return IntStream.range(from, to).mapToObj(FILES::get).map(this::read).collect(Collectors.joining());
+        return IntStream.range(from, to)
+                .mapToObj(step -> read(FOLDER + FILES.get(step)))
+                .collect(Collectors.joining());
     }
 
     private String read(String file) {
-        try (var script = Schema.class.getResourceAsStream(FOLDER + file)) {
+        try (var script = Schema.class.getResourceAsStream("/" + file)) {
             if (script == null) {
-                throw new IllegalStateException("the jar of casty-postgres lacks " + FOLDER + file);
+                throw new IllegalStateException("the jar of casty-postgres lacks " + file);
             }
             var sql = new String(script.readAllBytes(), StandardCharsets.UTF_8);
             return tables.expand(sql.replaceAll("\\bcasty_(\\w+)", "{$1}"));

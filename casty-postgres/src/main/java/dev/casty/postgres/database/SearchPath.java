@@ -16,7 +16,7 @@ public final class SearchPath {
     private static final Logger LOG = LoggerFactory.getLogger(SearchPath.class);
 
     /** The row of the writer table that holds the record. Versions that don't know it ignore it. */
-    private static final long OWNER_ROW = -2;
+    public static final long OWNER_ROW = -2;
 
     private static final String SCHEMAS = """
         SELECT p.name, EXISTS (

@@ -14,7 +14,7 @@ public record Tables(String schema, String prefix) {
     /** PostgreSQL truncates names at 63 bytes, and the longest of ours has 16 after the prefix. */
     private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]{0,39}");
 
-    private static final Pattern PLACEHOLDER = Pattern.compile("(INDEX )?\\{(\\w+)}");
+    private static final Pattern PLACEHOLDER = Pattern.compile("(INDEX (?:IF NOT EXISTS )?)?\\{(\\w+)}");
 
     /**
      * Returns the names that a user has configured.

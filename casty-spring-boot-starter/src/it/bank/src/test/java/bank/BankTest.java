@@ -2,13 +2,17 @@ package bank;
 
 import static bank.Fixtures.call;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import dev.casty.ActorSystem;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
+import org.springframework.transaction.support.TransactionTemplate;
 
 @SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT)
 class BankTest {
@@ -35,6 +39,23 @@ class BankTest {
         assertThat(call("POST", port, "/accounts/bob/deposits/-1", true).statusCode())
                 .isEqualTo(500);
         assertThat(bookings.countByOwner("bob")).isZero();
+    }
+
+    @Test
+    void anOutboxMessageSharesTheOutcomeOfAJpaTransaction(
+            @Autowired Registration registration,
+            @Autowired TransactionTemplate transactions,
+            @Autowired ActorSystem system) {
+        transactions.executeWithoutResult(status -> {
+            registration.register("kim", 7);
+            status.setRollbackOnly();
+        });
+        registration.register("kim", 500);
+
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(WalletRef.of(system, "kim").ask(new Wallet.GetBalance()))
+                        .isEqualTo(500));
+        assertThat(bookings.countByOwner("kim")).isEqualTo(1);
     }
 
     @Test
