@@ -152,6 +152,11 @@ public final class SharedLog implements OpenSharedJournal {
     }
 
     @Override
+    public String kind() {
+        return log.kind();
+    }
+
+    @Override
     public List<Figure> figures() {
         return log.figures();
     }
