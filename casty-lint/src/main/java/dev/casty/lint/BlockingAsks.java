@@ -4,7 +4,10 @@ import com.sun.source.util.TreePath;
 import dev.casty.lint.ClassIndex.Reached;
 import java.util.List;
 
-/** Finds the asks that block an actor: {@code ask}, and {@code askAsync} followed by {@code join} or {@code get}. */
+/**
+ * Finds the blocking asks in an actor's source code, for deadlock detection: {@code ask}, and {@code askAsync} followed
+ * by {@code join} or {@code get}.
+ */
 final class BlockingAsks {
     private BlockingAsks() {}
 

@@ -10,7 +10,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Validates an actor's scope against the node's configuration when the actor is spawned. Thread-safe. */
+/**
+ * Checks at spawn that the actor and this node support the requested cluster scope, and falls back to the consistency
+ * level {@code ONE} on a development node without founders. Thread-safe.
+ */
 final class ScopeValidator {
     private static final Logger LOG = LoggerFactory.getLogger(ScopeValidator.class);
 

@@ -15,7 +15,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the tables in one transaction, and so sees a consistent snapshot. Not thread-safe. */
+/**
+ * Reads the states in a PostgreSQL journal in one transaction, so that the journal tool sees a consistent view. Not
+ * thread-safe.
+ */
 public final class TableSnapshot implements AutoCloseable {
     /** The number of small states that are in memory at once. */
     private static final int PAGE = 256;

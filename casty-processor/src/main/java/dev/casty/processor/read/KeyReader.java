@@ -12,7 +12,7 @@ import java.util.Optional;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.TypeElement;
 
-/** Reads an actor's {@code @Keyed} annotation. */
+/** Reads the name prefix and the idle timeout from an actor's {@code @Keyed} annotation. */
 final class KeyReader {
 
     static final ClassName KEYED = KnownTypes.annotation("Keyed");

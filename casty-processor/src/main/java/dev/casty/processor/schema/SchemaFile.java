@@ -9,7 +9,10 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.function.UnaryOperator;
 
-/** Reads and updates a schema file, which the compilations of several modules may use concurrently. */
+/**
+ * Reads and updates the baseline of the schema gate, a file that the compilations of several modules may use
+ * concurrently.
+ */
 public record SchemaFile(Path path) {
     private static final int MAX_TRIES = 500;
     private static final long PAUSE_MILLIS = 20;

@@ -7,8 +7,8 @@ import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the deliveries to a non-durable actor in order, although it can't deduplicate them. It rejects a late attempt
- * from a sender's previous activation once a newer delivery has arrived. Confined to the actor's thread.
+ * Rejects reliable deliveries that reach a non-durable actor out of order, but doesn't deduplicate retries. It rejects
+ * a late attempt from a sender's previous activation once a newer delivery has arrived. Confined to the actor's thread.
  */
 public final class TransientReceiver {
     /** The least recently used sequences are forgotten. */

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * A copy of a map's keys and values that is only meant to be iterated, in the original order. Copying the references
- * takes a third of the time that encoding them would.
+ * A shallow, ordered copy of a map in an actor's state, taken so that the map can be serialized later. Copying the
+ * references takes a third of the time that encoding them would.
  */
 final class MapSnapshot<K, V> extends AbstractMap<K, V> {
     private final K[] keys;

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Looks up the generated actor types on the class path by ref class, context class or accepted messages. */
+/** Finds the generated actor type that the test kit needs for a fake, a recording ref or a test context. */
 public final class ActorTypeLookup {
     private static final List<ActorType<?, ?>> ALL = TypeIndex.load().all().values().stream()
             .sorted(Comparator.<ActorType<?, ?>>comparingInt(
