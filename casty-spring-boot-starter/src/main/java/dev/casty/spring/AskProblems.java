@@ -4,12 +4,14 @@ import dev.casty.ActorStoppedException;
 import dev.casty.AskException;
 import dev.casty.AskInterruptedException;
 import dev.casty.AskTimeoutException;
+import dev.casty.InvalidKeyException;
 import dev.casty.MailboxFullException;
 import dev.casty.RequestConflictException;
 import dev.casty.UnhandledMessageException;
 import dev.casty.cluster.NodeUnreachableException;
 import dev.casty.cluster.OwnerUnavailableException;
 import dev.casty.cluster.QuorumUnavailableException;
+import dev.casty.journal.JournalUnavailableException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.Ordered;
@@ -30,8 +32,8 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 final class AskProblems {
     private static final Logger LOG = LoggerFactory.getLogger(AskProblems.class);
 
-    /** Spring calls this if any exception in the chain of causes is an {@link AskException}. */
-    @ExceptionHandler(AskException.class)
+    /** Spring calls this if any exception in the chain of causes has one of these classes. */
+    @ExceptionHandler({AskException.class, InvalidKeyException.class, JournalUnavailableException.class})
     ResponseEntity<ProblemDetail> handle(Exception thrown) throws Exception {
         for (var each : DeclaredStatus.chain(thrown).toList()) {
             if (each instanceof AskException failure) {
@@ -39,12 +41,24 @@ final class AskProblems {
                         .map(DeclaredStatus::toResponse)
                         .orElseGet(() -> answer(failure));
             }
+            if (each instanceof InvalidKeyException) {
+                LOG.debug("A request had an invalid key", each);
+                return problem(HttpStatus.BAD_REQUEST, "A key or id is empty, too long or not valid Unicode.");
+            }
+            if (each instanceof JournalUnavailableException) {
+                LOG.warn("A request failed because the journal is unavailable: {}", each.toString());
+                return problem(HttpStatus.SERVICE_UNAVAILABLE, "The storage is temporarily unavailable.");
+            }
             if (DeclaredStatus.of(each).isPresent()) {
                 break;
             }
         }
         // The application has chosen a status for the failed ask. Rethrowing passes it on to Spring's own handlers.
         throw thrown;
+    }
+
+    private static ResponseEntity<ProblemDetail> problem(HttpStatus status, String detail) {
+        return ResponseEntity.status(status).body(ProblemDetail.forStatusAndDetail(status, detail));
     }
 
     private static ResponseEntity<ProblemDetail> answer(AskException failure) {
@@ -83,7 +97,10 @@ final class AskProblems {
 
     private static String detailOf(AskException failure, HttpStatus status) {
         return switch (status) {
-            case CONFLICT -> "This can't be done in the present state.";
+            case CONFLICT ->
+                failure instanceof RequestConflictException
+                        ? "This idempotency key was already used for a different request."
+                        : "This can't be done in the present state.";
             case GATEWAY_TIMEOUT -> "There was no answer in time. This may have been done or not.";
             case SERVICE_UNAVAILABLE -> {
                 if (failure.mayHaveBeenProcessed()) {

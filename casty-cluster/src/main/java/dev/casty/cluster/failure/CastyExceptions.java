@@ -10,6 +10,7 @@ import dev.casty.ActorStoppedException;
 import dev.casty.AskCycleException;
 import dev.casty.AskInterruptedException;
 import dev.casty.AskTimeoutException;
+import dev.casty.InvalidKeyException;
 import dev.casty.MailboxFullException;
 import dev.casty.NoReplyException;
 import dev.casty.StateException;
@@ -38,6 +39,7 @@ final class CastyExceptions {
                 messageOnly(AskCycleException.class, AskCycleException::new),
                 messageOnly(AskInterruptedException.class, AskInterruptedException::new),
                 messageOnly(AskTimeoutException.class, AskTimeoutException::new),
+                messageOnly(InvalidKeyException.class, InvalidKeyException::new),
                 messageOnly(MailboxFullException.class, MailboxFullException::new),
                 messageOnly(NoReplyException.class, NoReplyException::new),
                 messageOnly(UnhandledMessageException.class, UnhandledMessageException::new),

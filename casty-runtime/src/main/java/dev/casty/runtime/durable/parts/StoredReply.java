@@ -1,5 +1,6 @@
 package dev.casty.runtime.durable.parts;
 
+import dev.casty.InvalidKeyException;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Surroundings;
@@ -38,8 +39,9 @@ public record StoredReply(State state, StoredMessage value, String reason) {
 
     private static final StoredReply ACKNOWLEDGED = new StoredReply(State.DONE, NOTHING, "");
 
-    /** The JDK exceptions that handlers commonly refuse with. Other than an application's, they have no codec. */
+    /** The exceptions that handlers commonly refuse with. Other than an application's, they have no codec. */
     private static final Map<String, Function<String, Throwable>> STANDARD_EXCEPTIONS = Map.of(
+            "dev.casty.InvalidKeyException", InvalidKeyException::new,
             "java.lang.IllegalArgumentException", IllegalArgumentException::new,
             "java.lang.IllegalStateException", IllegalStateException::new,
             "java.lang.UnsupportedOperationException", UnsupportedOperationException::new,
