@@ -92,6 +92,8 @@ public final class ReplicationServices {
     private final ReplicaNetwork network;
     private final ReplicatedActorLocator locator;
     private final KeyQueries keyQueries;
+    private final VersionStore versions;
+    private final ReplicaActivator activator;
 
     /** Creates the components. Blocks while it recovers their state from the journal. */
     @SuppressWarnings("this-escape") // no actor starts before the node does
@@ -153,12 +155,12 @@ public final class ReplicationServices {
                     this::strategyOf, this::specOf, loop, limits, storage.wakesActors(), closing, this::onDeletion);
         }
         actors = new ReplicatedActors(context, factory, targets, handovers, this::strategyOf, settings, actorJournal);
-        var versions = VersionStore.open(journal, loop, waker::onStateChanged);
+        versions = VersionStore.open(journal, loop, waker::onStateChanged);
         scopeCheck =
                 new ScopeConflictCheck(new LocalScopeLookup(actorJournal, privateJournal), links, view, loop, self);
         // In a shared journal all durable actors have the same scope.
         ScopeCheck check = mode.sharesJournal() ? (path, spec, done) -> done.accept(null) : scopeCheck;
-        var activator = new ReplicaActivator(actors, check, loop, self.address(), limits.maxMessageBytes());
+        activator = new ReplicaActivator(actors, check, loop, self.address(), limits.maxMessageBytes());
         var hints = new OwnerHints();
         coordinated = new CoordinatedReplication(
                 self.address(), replicaStore, activator, hints, context.local(), embeddedAuthority::unavailableReason);
@@ -196,7 +198,7 @@ public final class ReplicationServices {
         return strategyOf(name).residence(key, name);
     }
 
-    private ReplicationStrategy strategyOf(ReplicatedName name) {
+    ReplicationStrategy strategyOf(ReplicatedName name) {
         return name.consistency() == Consistency.ONE ? eventual : coordinated;
     }
 
@@ -428,5 +430,21 @@ public final class ReplicationServices {
 
     public KeyQueries keyQueries() {
         return keyQueries;
+    }
+
+    GenerationJournal journal() {
+        return journal;
+    }
+
+    ReplicaStore replicaStore() {
+        return replicaStore;
+    }
+
+    VersionStore versions() {
+        return versions;
+    }
+
+    ReplicaActivator activator() {
+        return activator;
     }
 }
