@@ -186,7 +186,7 @@ public final class DirectoryLookup implements ActorLocator {
             var request = new SpawnRequest(result.encoded(), null, self);
             if (lookUp(name, result.encoded().type(), request) instanceof Found found
                     && found.registration().host().equals(self)) {
-                var cell = cells.hosted(name);
+                var cell = cells.hostedForWakeUp(name);
                 if (cell != null) {
                     cell.checkReminders(below);
                 }

@@ -22,6 +22,7 @@ import dev.casty.runtime.host.HostedActor;
 import dev.casty.runtime.host.HostedSystem;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +67,16 @@ public final class RegisteredCells implements HostedActors {
     /** Returns the named actor, activating it if necessary, or null if it is not here or can't be created. */
     @Override
     public @Nullable HostedActor hosted(String name) {
+        return hosted(name, reason -> {});
+    }
+
+    /** Like {@link #hosted(String)}, for an actor that is due. */
+    @Nullable
+    HostedActor hostedForWakeUp(String name) {
+        return hosted(name, reason -> events.wakeUpRefused(ActorPaths.pathOf(name), reason));
+    }
+
+    private @Nullable HostedActor hosted(String name, Consumer<String> onRefused) {
         var registration = directory.find(name).orElse(null);
         var running = cells.get(name);
         if (registration == null
@@ -81,6 +92,7 @@ public final class RegisteredCells implements HostedActors {
         } catch (UnknownTypeException e) {
             events.publish(new SystemEvent.DeadLetter(
                     ActorPaths.pathOf(name), "the actor's state", String.valueOf(e.getMessage())));
+            onRefused.accept(String.valueOf(e.getMessage()));
             return null;
         }
     }

@@ -257,7 +257,15 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
         Objects.requireNonNull(cause, "cause");
         var text = asked.path() + " answered " + Descriptions.name(message()) + " with a failure: "
                 + Descriptions.describe(cause);
+        reportRefusal(cause);
         asked.whenDurable(new RefusalReply(this, text, cause));
+    }
+
+    /** Notifies the message listeners that the actor is about to answer with a failure. */
+    public final void reportRefusal(Throwable cause) {
+        if (content instanceof ObservedMessage observed) {
+            observed.refused(cause);
+        }
     }
 
     /** Returns the failure, or null if there is a reply. The ask must be done. */

@@ -205,6 +205,7 @@ final class Replier {
             cell.publish(new SystemEvent.HookFailed(cell.path(), "the CompletionStage for " + name, failure));
         } else {
             var text = cell.path() + " failed to answer " + name + ": " + Descriptions.describe(failure);
+            ask.reportRefusal(failure);
             cell.whenDurable(new RefusalReply(ask, text, failure));
         }
     }

@@ -405,7 +405,9 @@ final class RequestReceiver {
         var failure = answer.failure();
         if (failure == null) {
             return ask.replyEffect(answer.reply());
-        } else if (ask instanceof DeliveredMessage) {
+        }
+        ask.reportRefusal(failure);
+        if (ask instanceof DeliveredMessage) {
             return ask.replyEffect(new RequestStatus(RequestStatus.Kind.REFUSED, RequestStatus.reasonOf(failure)));
         }
         var text = activation.path + " answered " + Descriptions.name(ask.message()) + " with a failure: "

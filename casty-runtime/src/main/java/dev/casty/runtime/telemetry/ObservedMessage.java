@@ -28,6 +28,7 @@ public final class ObservedMessage extends Envelope implements MessageInfo {
     private long handled = -1;
     private @Nullable Object context;
     private @Nullable Object reply;
+    private @Nullable Object lastRun;
 
     ObservedMessage(MessageListeners listeners, Kind kind, ActorInfo receiver, Object message) {
         this.listeners = listeners;
@@ -88,6 +89,7 @@ public final class ObservedMessage extends Envelope implements MessageInfo {
         handled = -1;
         waited = listeners.nanoTime() - enqueuedAt;
         var running = listeners.begun(this, context);
+        lastRun = running;
         begunAt = listeners.nanoTime();
         return running;
     }
@@ -96,6 +98,13 @@ public final class ObservedMessage extends Envelope implements MessageInfo {
     public void ended(@Nullable Object running, @Nullable Throwable failure) {
         handled = listeners.nanoTime() - begunAt;
         listeners.ended(this, running, failure);
+    }
+
+    /** Reports an answer that is a failure, unless no handler has seen the message. */
+    public void refused(Throwable cause) {
+        if (waited >= 0) {
+            listeners.refused(this, lastRun, cause);
+        }
     }
 
     /** Reports that the caller has received a reply or a failure. */

@@ -1,10 +1,16 @@
 package dev.casty.tests.telemetry;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.ActorSystem;
+import dev.casty.RequestConflictException;
+import dev.casty.journal.Journal;
 import dev.casty.journal.MemoryJournal;
+import dev.casty.journal.Obstacle;
 import dev.casty.micrometer.CastyMetrics;
+import dev.casty.runtime.journal.ForwardingJournal;
+import dev.casty.stream.EventPosition;
 import dev.casty.telemetry.Figure;
 import dev.casty.testkit.Simulation;
 import dev.casty.tests.telemetry.other.Buyer.Complain;
@@ -12,6 +18,8 @@ import dev.casty.tests.telemetry.other.OtherBuyerRef;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -82,6 +90,54 @@ class EffectMetersTest {
             assertThat(values(system, "casty.calls", "Buyer", "refused")).containsExactly(1.0);
             assertThat(values(system, "casty.calls", "Buyer", "unknown")).containsExactly(2.0);
             assertThat(values(system, "casty.events", "Buyer")).containsExactly(4.0);
+        });
+    }
+
+    @Test
+    void onceRequestsAreCountedByOutcome() {
+        measured(simulation -> {
+            var buyer = BuyerRef.of(simulation.system(), "ada");
+            buyer.once("id").ask(BUY);
+            buyer.once("id").ask(BUY);
+            assertThatThrownBy(() -> buyer.once("id").ask(new Buyer.Complain()))
+                    .isInstanceOf(RequestConflictException.class);
+
+            assertThat(List.of("handled", "repeated", "conflict"))
+                    .allSatisfy(each -> assertThat(values(simulation.system(), "casty.once.requests", "Buyer", each))
+                            .containsExactly(1.0));
+        });
+    }
+
+    @Test
+    void aReaderIsCountedWhileItIsSubscribed() {
+        measured(simulation -> {
+            var reader =
+                    simulation.follow(BuyerRef.of(simulation.system(), "ada").events(EventPosition.START));
+            assertThat(values(simulation.system(), "casty.event.readers", "Buyer"))
+                    .containsExactly(1.0);
+
+            reader.cancel();
+            assertThat(values(simulation.system(), "casty.event.readers", "Buyer"))
+                    .containsExactly(0.0);
+        });
+    }
+
+    @Test
+    void aStalledJournalReportsTheDuration() {
+        var obstacle = new AtomicReference<Optional<Obstacle>>(Optional.empty());
+        Journal journal = () -> new ForwardingJournal(new MemoryJournal().open()) {
+            @Override
+            public Optional<Obstacle> obstacle() {
+                return obstacle.get();
+            }
+        };
+        Simulation.run(1, journal, simulation -> {
+            var system = simulation.system();
+            assertThat(values(system, "casty.journal.stalled")).containsExactly(0.0);
+
+            obstacle.set(Optional.of(new Obstacle("stalled", system.clock().instant(), false)));
+            simulation.advance(Duration.ofSeconds(45));
+            assertThat(values(system, "casty.journal.stalled")).containsExactly(45.0);
         });
     }
 
