@@ -70,7 +70,7 @@ public final class PlainEntries {
      */
     public static List<Entry> fromReplicated(List<Entry> replicated, EncodedSpec encoded) {
         var entries = ReplicatedEntry.unwrap(replicated);
-        return type(entries.subList(0, 1)) == null && entries.size() == 1
+        return entries.size() == 1 && entries.getFirst().payload().length == 1 // an empty map
                 ? List.of(new Entry(Entry.Kind.SNAPSHOT, singletonMap(TYPE, out -> out.packString(encoded.type()))))
                 : entries;
     }

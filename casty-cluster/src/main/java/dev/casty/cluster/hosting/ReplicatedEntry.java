@@ -68,8 +68,8 @@ public final class ReplicatedEntry {
         return ByteBufUtil.getBytes(out.writeBytes(payload));
     }
 
-    /** Returns whether the entry with the actor's spec was lost, and a change was written in its place. */
-    static boolean lacksSpec(List<Entry> replica) {
+    /** Returns whether a state begins with a change: it is a child's, or the entry with its spec was lost. */
+    public static boolean lacksSpec(List<Entry> replica) {
         return !replica.isEmpty() && replica.getFirst().payload()[0] == CHANGE;
     }
 

@@ -172,7 +172,12 @@ final class ClusterRescue {
     private void collectNewest() {
         actors.forEach((key, survivors) -> {
             if (survivors.journalIndex() != 0) {
-                write(first, OfflineReplica.PREFIX + key, OfflineReplica.entryOf(survivors.newest()));
+                var entries = survivors.newest().entries();
+                var whole = OfflineReplica.entryOf(survivors.newest());
+                write(
+                        first,
+                        OfflineReplica.PREFIX + key,
+                        entries.isEmpty() ? whole : ClusterStateForm.withWakeTime(whole, entries.getLast()));
             }
         });
         requireWritten(first);

@@ -11,7 +11,6 @@ import dev.casty.cluster.routing.ActorPaths;
 import dev.casty.cluster.routing.EncodedSpec;
 import dev.casty.journal.Entry;
 import dev.casty.journal.Stored;
-import dev.casty.journal.WakeTime;
 import dev.casty.runtime.journal.ConvertedState;
 import dev.casty.runtime.journal.StateConverter;
 import dev.casty.runtime.journal.StoredStates;
@@ -31,9 +30,15 @@ final class ClusterStateConverter implements StateConverter {
     private static final String LOCAL_PREFIX = "/";
 
     private final TargetJournalKind destination;
+    private final List<StoredStates> journals;
     private final NewestStateSelector selector;
     private final List<OfflineBindings> bindings;
     private final OfflineBindings newBindings = new OfflineBindings();
+
+    /** Converted last, because each needs its ancestor's spec, and a journal can't be read while it is iterated. */
+    private final List<ReplicatedChild> children = new ArrayList<>();
+
+    private record ReplicatedChild(int journal, String key, String rootKey) {}
 
     /** A state being converted. If it is not wrapped in the replicated format, its spec may be unknown. */
     private record SourceState(
@@ -43,6 +48,7 @@ final class ClusterStateConverter implements StateConverter {
             List<Entry> entries) {}
 
     ClusterStateConverter(List<StoredStates> journals, TargetJournalKind destination) {
+        this.journals = journals;
         this.destination = destination;
         selector = new NewestStateSelector(journals);
         bindings =
@@ -58,8 +64,35 @@ final class ClusterStateConverter implements StateConverter {
             var unreplicated = selector.unreplicatedState(journal, key, stored, key, bindings);
             return new ConvertedState(key, ConvertedState.NO_RANGE, unreplicated.entries());
         }
+        var rootKey = ClusterStateForm.parse(() -> replicatedRootOf(key));
+        if (!rootKey.equals(key)) {
+            children.add(new ReplicatedChild(journal, key, rootKey));
+            return null;
+        }
         var source = ClusterStateForm.parse(() -> readSource(journal, key, stored));
         return source == null || source.entries().isEmpty() ? null : ClusterStateForm.parse(() -> convert(source));
+    }
+
+    /** Returns the key of a replicated child's top-level ancestor. Any other key is returned unchanged. */
+    private static String replicatedRootOf(String key) {
+        for (var prefix : List.of(OfflineReplica.PREFIX, VersionStore.PREFIX)) {
+            if (key.startsWith(prefix)) {
+                return prefix
+                        + ReplicatedName.parse(key.substring(prefix.length())).root();
+            }
+        }
+        return key;
+    }
+
+    private @Nullable ConvertedState convertChild(ReplicatedChild child) {
+        var source = readSource(
+                child.journal(), child.key(), journals.get(child.journal()).read(child.key()));
+        if (source == null || source.entries().isEmpty()) {
+            return null;
+        }
+        var root = selector.peek(child.rootKey());
+        var spec = root.isEmpty() ? source.encoded() : ClusterStateForm.specOf(root);
+        return convert(new SourceState(source.name(), false, spec, plainEntries(source)));
     }
 
     private @Nullable SourceState readSource(int journal, String key, Stored stored) {
@@ -86,7 +119,10 @@ final class ClusterStateConverter implements StateConverter {
     }
 
     private static SourceState wrapped(String key, List<Entry> entries) {
-        return new SourceState(ReplicatedName.parse(key), true, ReplicatedEntry.encodedSpec(entries), entries);
+        var name = ReplicatedName.parse(key);
+        return ReplicatedEntry.lacksSpec(entries)
+                ? new SourceState(name, false, null, ReplicatedEntry.unwrap(entries))
+                : new SourceState(name, true, ReplicatedEntry.encodedSpec(entries), entries);
     }
 
     private static SourceState plain(String name, @Nullable EncodedSpec encoded, List<Entry> entries) {
@@ -116,7 +152,9 @@ final class ClusterStateConverter implements StateConverter {
         return new ConvertedState(
                 name.key(),
                 name.shard().range(),
-                entries.stream().map(ClusterStateConverter::withWakeTime).toList());
+                entries.stream()
+                        .map(each -> ClusterStateForm.withWakeTime(each, each))
+                        .toList());
     }
 
     /** The first entry is always a complete state, so it becomes a snapshot regardless of its kind. */
@@ -130,13 +168,6 @@ final class ClusterStateConverter implements StateConverter {
             wrapped.add(ReplicatedEntry.wrap(kind, each.payload(), encoded));
         }
         return wrapped;
-    }
-
-    private static Entry withWakeTime(Entry entry) {
-        long wakeMillis = ReplicatedEntry.wakeMillis(entry);
-        return wakeMillis == WakeTime.NEVER
-                ? entry
-                : new Entry(entry.kind(), WakeTime.put(wakeMillis, entry.payload()));
     }
 
     private ConvertedState toNodeJournal(SourceState source) {
@@ -169,6 +200,12 @@ final class ClusterStateConverter implements StateConverter {
 
     @Override
     public void finish(Consumer<ConvertedState> sink) {
+        for (var child : children) {
+            var converted = ClusterStateForm.parse(() -> convertChild(child));
+            if (converted != null) {
+                sink.accept(converted);
+            }
+        }
         newBindings.write(
                 (key, entry) -> sink.accept(new ConvertedState(key, ConvertedState.NO_RANGE, List.of(entry))));
     }

@@ -2,15 +2,18 @@ package dev.casty.cluster.offline;
 
 import dev.casty.cluster.admission.ClusterRenaming;
 import dev.casty.cluster.eventual.VersionStore;
+import dev.casty.cluster.hosting.PlainEntries;
 import dev.casty.cluster.hosting.ReplicatedEntry;
 import dev.casty.cluster.quorum.OfflineReplica;
 import dev.casty.cluster.quorum.ReplicatedName;
 import dev.casty.cluster.quorum.SharedStateStore;
 import dev.casty.cluster.routing.ActorPaths;
+import dev.casty.cluster.routing.EncodedSpec;
 import dev.casty.cluster.wire.MalformedException;
 import dev.casty.codec.CodecException;
 import dev.casty.journal.Entry;
 import dev.casty.journal.OpenJournal;
+import dev.casty.journal.WakeTime;
 import dev.casty.runtime.journal.StateConverter;
 import dev.casty.runtime.journal.StateForm;
 import dev.casty.runtime.journal.StoredStates;
@@ -77,13 +80,29 @@ public final class ClusterStateForm implements StateForm {
     @Override
     public Entry next(String key, List<Entry> journaled, Entry entry) {
         return parse(() -> {
-            var spec = Objects.requireNonNull(ReplicatedEntry.encodedSpec(replicaEntries(key, journaled)), "spec");
-            var wrapped = ReplicatedEntry.wrap(entry.kind(), entry.payload(), spec);
+            var wrapped = ReplicatedEntry.wrap(entry.kind(), entry.payload(), specOf(replicaEntries(key, journaled)));
             if (isShared(key)) {
-                return wrapped;
+                return withWakeTime(wrapped, wrapped);
             }
-            return isVersioned(key) ? nextVersion(journaled, wrapped) : OfflineReplica.next(journaled, wrapped);
+            return withWakeTime(
+                    isVersioned(key) ? nextVersion(journaled, wrapped) : OfflineReplica.next(journaled, wrapped),
+                    wrapped);
         });
+    }
+
+    /** Returns the spec of a non-empty state. A child has none before its first snapshot, so it gets only its type. */
+    static EncodedSpec specOf(List<Entry> replica) {
+        return ReplicatedEntry.lacksSpec(replica)
+                ? PlainEntries.encodedSpec(ReplicatedEntry.unwrap(replica))
+                : Objects.requireNonNull(ReplicatedEntry.encodedSpec(replica), "spec");
+    }
+
+    /** Prefixes a journal entry with the wake time of the last entry inside it, where the journal can't see that time. */
+    static Entry withWakeTime(Entry journaled, Entry last) {
+        long wakeMillis = ReplicatedEntry.wakeMillis(last);
+        return wakeMillis == WakeTime.NEVER
+                ? journaled
+                : new Entry(journaled.kind(), WakeTime.put(wakeMillis, journaled.payload()));
     }
 
     /**

@@ -13,6 +13,7 @@ import dev.casty.journal.Entry;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.journal.StoredStates;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -113,6 +114,21 @@ final class NewestStateSelector {
             warn("may have been deleted, because only stale replicas of them are here", name.key());
         }
         return newest.entries();
+    }
+
+    /** Returns the entries of the newest replica or version in any journal, without a warning if it is stale. */
+    List<Entry> peek(String key) {
+        var found = journals.stream().map(each -> each.read(key).entries()).filter(each -> !each.isEmpty());
+        if (key.startsWith(OfflineReplica.PREFIX)) {
+            return found.map(OfflineReplica::read)
+                    .max(Comparator.comparing(ReplicaState::head))
+                    .orElse(ReplicaState.EMPTY)
+                    .entries();
+        }
+        return found.map(VersionStore::decode)
+                .reduce((one, other) -> other.version().isLaterThan(one.version()) ? other : one)
+                .map(newest -> newest.entries())
+                .orElse(List.of());
     }
 
     /** Returns the entries of the newest {@code ONE} version. Among concurrent versions, the last write wins. */

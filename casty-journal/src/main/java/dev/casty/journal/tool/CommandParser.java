@@ -16,6 +16,7 @@ import dev.casty.journal.tool.command.RescueCommand;
 import dev.casty.journal.tool.command.ShowCommand;
 import dev.casty.journal.tool.command.VerifyDatabaseCommand;
 import dev.casty.journal.tool.command.VerifyDirectoryCommand;
+import dev.casty.journal.tool.console.Progress;
 import dev.casty.journal.tool.console.Suggestions;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.console.UsageException;
@@ -45,10 +46,12 @@ final class CommandParser {
                     + " id");
 
     private final List<StateForm> forms;
+    private final Progress progress;
     private final Map<String, Function<List<String>, Command>> commands = new LinkedHashMap<>();
 
-    CommandParser(List<StateForm> forms) {
+    CommandParser(List<StateForm> forms, Progress progress) {
         this.forms = forms;
+        this.progress = progress;
         add("list DIR", in -> new ListCommand(location(in)));
         add(
                 "show DIR PATH [--entries] [--full]",
@@ -58,7 +61,9 @@ final class CommandParser {
         add(new Syntax("copy FROM... TO [--dry-run] [--yes] [--cluster] [--alone]", COPY_HINT), this::copy);
         add("export DIR PATH FILE", in -> new ExportCommand(location(in), in.get(1), file(in.get(2))));
         add("import DIR FILE [--yes]", in -> new ImportCommand(location(in), file(in.get(1)), in.has(YES)));
-        add("delete DIR PATH --yes", in -> new DeleteCommand(location(in), in.get(1), in.has(YES)));
+        add(
+                "delete DIR PATH --yes [--purge]",
+                in -> new DeleteCommand(location(in), in.get(1), in.has(YES), in.has("--purge")));
         add("dead-letters DIR", in -> new ListDeadLettersCommand(location(in)));
         add("resend DIR PATH ID", in -> deadLetter(in, Action.RESEND));
         add("drop DIR PATH ID --yes", in -> deadLetter(in, Action.DROP));
@@ -117,7 +122,7 @@ final class CommandParser {
     private Command rescue(Parsed in) {
         var directories = in.operands().stream()
                 .skip(1)
-                .map(each -> new DirectoryLocation(file(each), forms))
+                .map(each -> new DirectoryLocation(file(each), forms, progress))
                 .toList();
         return new RescueCommand(List.of(in.get(0).split(",", -1)), directories, forms, in.has(YES));
     }
@@ -144,8 +149,8 @@ final class CommandParser {
     private JournalLocation location(String name) {
         try {
             return StateTables.isUrl(name)
-                    ? new DatabaseLocation(name, StateTables.at(name, System.getenv()), forms)
-                    : new DirectoryLocation(Path.of(name), forms);
+                    ? new DatabaseLocation(name, StateTables.at(name, System.getenv()), forms, progress)
+                    : new DirectoryLocation(Path.of(name), forms, progress);
         } catch (InvalidPathException e) {
             throw new UsageException(Text.printable(name) + " is not a valid directory name" + Text.localeHint(name));
         } catch (IllegalArgumentException e) {

@@ -27,6 +27,7 @@ final class Help {
           import DIR FILE           gives the actor that the file names the state in the file
               --yes                 also in place of the one that it has
           delete DIR PATH --yes     deletes the state of one actor
+              --purge               also its pending deliveries, dead letters and deduplication marks
           dead-letters DIR          the messages that actors have delivered, and their receivers can't handle
           resend DIR PATH ID        lets the actor that has delivered one send it once more
           drop DIR PATH ID --yes    drops it

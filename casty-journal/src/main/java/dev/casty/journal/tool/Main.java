@@ -3,6 +3,7 @@ package dev.casty.journal.tool;
 import dev.casty.codec.CodecException;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.tool.console.ExitStatus;
+import dev.casty.journal.tool.console.Progress;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.console.UsageException;
 import dev.casty.runtime.journal.StateForm;
@@ -13,6 +14,8 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.ServiceLoader;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,14 +23,18 @@ import org.jspecify.annotations.Nullable;
  * status.
  */
 public final class Main {
+    private static final long PROGRESS_SECONDS = 5;
+
     private final PrintStream out;
     private final PrintStream err;
     private final List<StateForm> forms;
+    private final Progress progress;
 
     Main(PrintStream out, PrintStream err, List<StateForm> forms) {
         this.out = out;
         this.err = err;
         this.forms = List.copyOf(forms);
+        progress = new Progress(err);
     }
 
     /** Runs one command and exits. */
@@ -39,14 +46,18 @@ public final class Main {
         var forms = ServiceLoader.load(StateForm.class).stream()
                 .map(ServiceLoader.Provider::get)
                 .toList();
-        int status = new Main(out, err, forms).run(List.of(args));
+        var tool = new Main(out, err, forms);
+        var unused = Executors.newSingleThreadScheduledExecutor(
+                        Thread.ofPlatform().daemon().factory())
+                .scheduleWithFixedDelay(tool.progress::report, PROGRESS_SECONDS, PROGRESS_SECONDS, TimeUnit.SECONDS);
+        int status = tool.run(List.of(args));
         out.flush();
         System.exit(status);
     }
 
     int run(List<String> args) {
         try {
-            return new CommandParser(forms).parse(args).run(out);
+            return new CommandParser(forms, progress).parse(args).run(out);
         } catch (UsageException e) {
             return failed(e.getMessage());
         } catch (NoSuchFileException e) {

@@ -91,4 +91,33 @@ class RequestsAndCallsTest {
         assertThat(next(other, "first")).isOne();
         assertThat(next(other, "second")).isEqualTo(2);
     }
+
+    @Test
+    void aDeletionKeepsTheIdsButNotTheFields() {
+        assertThat(next(journal, "second")).isEqualTo(2);
+
+        assertThat(run("delete", journal, "/counter", "--yes")).contains("A tombstone keeps");
+
+        assertThat(Run.of(directory, "delete", journal.toString(), "/counter", "--yes")
+                        .err())
+                .contains("already deleted", "--purge");
+        assertThat(next(journal, "second")).isEqualTo(2);
+        assertThat(next(journal, "third")).isOne();
+    }
+
+    @Test
+    void aPurgeKeepsNothing() {
+        assertThat(next(journal, "second")).isEqualTo(2);
+
+        run("delete", journal, "/counter", "--yes", "--purge");
+
+        assertThat(next(journal, "second")).isOne();
+    }
+
+    @Test
+    void entriesAreShownWithoutTheirMarkers() {
+        assertThat(run("show", journal, "/counter", "--entries"))
+                .contains("\"@requests\"")
+                .doesNotContain("(Casty with");
+    }
 }

@@ -3,10 +3,12 @@ package dev.casty.runtime.inspection;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.journal.Entry;
+import dev.casty.journal.WakeTime;
 import dev.casty.runtime.durable.format.FormatGuard;
 import dev.casty.runtime.durable.parts.StateParts;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 
@@ -46,6 +48,18 @@ public final class ReservedFields {
         var snapshot = withVersionMarker(exported);
         return StateParts.read(List.of(new Entry(Entry.Kind.SNAPSHOT, snapshot)))
                 .withPrefix(snapshot);
+    }
+
+    /** Returns an entry without its wake time and the format marker that follows it. */
+    public static byte[] withoutPrefix(byte[] payload) {
+        var in = new Unpacker(Unpooled.wrappedBuffer(payload));
+        if (WakeTime.isIn(payload)) {
+            in.skip();
+            if (FormatGuard.isIn(payload)) {
+                in.skip();
+            }
+        }
+        return Arrays.copyOfRange(payload, in.offset(), payload.length);
     }
 
     private static byte[] withVersionMarker(byte[] snapshot) {

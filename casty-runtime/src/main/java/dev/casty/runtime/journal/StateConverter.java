@@ -20,8 +20,8 @@ public interface StateConverter {
     @Nullable
     ConvertedState convert(int journal, String key, Stored stored);
 
-    /** Emits the metadata that the target journal also needs. Called after all states have been converted. */
-    void finish(Consumer<ConvertedState> metadata);
+    /** Emits the states that were deferred, and the metadata that the target also needs. Call it last. */
+    void finish(Consumer<ConvertedState> sink);
 
     /** Returns the reasons why copied states may be stale; empty if every state is known to be the latest. */
     List<Warning> warnings();

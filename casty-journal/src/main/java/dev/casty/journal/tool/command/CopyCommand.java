@@ -40,9 +40,12 @@ public record CopyCommand(List<JournalLocation> from, JournalLocation to, Set<St
         }
         var sources = new ArrayList<StoredStates>();
         try {
-            for (var each : from) {
-                if (isDamaged(each, sources, out)) {
-                    return ExitStatus.DAMAGED;
+            try (var step = to.progress().begin("opening", "journals", from.size())) {
+                for (var each : from) {
+                    if (isDamaged(each, sources, out)) {
+                        return ExitStatus.DAMAGED;
+                    }
+                    step.advance(1);
                 }
             }
             return copy(sources, out);
@@ -72,13 +75,13 @@ public record CopyCommand(List<JournalLocation> from, JournalLocation to, Set<St
     private int copy(List<StoredStates> sources, PrintStream out) throws IOException {
         var converter = converter(sources);
         if (options.contains(DRY_RUN)) {
-            var totals = new StateCopier(to, out).run(sources, converter, state -> {});
+            var totals = new StateCopier(to).run(sources, converter, state -> {});
             printSummary("would copy", totals, out);
             converter.warnings().forEach(each -> out.println(text(each)));
             return ExitStatus.OK;
         }
         try (var target = to.target()) {
-            var copier = new StateCopier(to, out);
+            var copier = new StateCopier(to);
             var totals = copier.run(sources, converter, target::put);
             requireConfirmed(converter);
             copier.verify(target);

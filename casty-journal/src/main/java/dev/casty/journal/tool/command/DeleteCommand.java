@@ -1,5 +1,6 @@
 package dev.casty.journal.tool.command;
 
+import dev.casty.codec.CodecException;
 import dev.casty.journal.Entry;
 import dev.casty.journal.tool.command.JournalEditor.Edit;
 import dev.casty.journal.tool.console.Text;
@@ -8,13 +9,25 @@ import dev.casty.journal.tool.location.JournalLocation;
 import dev.casty.journal.tool.location.JournalView;
 import dev.casty.journal.tool.state.ActorState;
 import dev.casty.journal.tool.state.ReplayResult;
+import dev.casty.journal.tool.state.StoredActor;
 import dev.casty.journal.tool.state.StoredActors;
+import dev.casty.runtime.inspection.OfflineDeletion;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** Deletes the state of one actor. */
-public record DeleteCommand(JournalLocation location, String path, boolean confirmed) implements Command {
+/**
+ * Deletes the state of one actor, as {@code ctx.deleteState()} does.
+ *
+ * @param purges whether to discard the pending deliveries, deduplication marks and all else that a tombstone would keep
+ */
+public record DeleteCommand(JournalLocation location, String path, boolean confirmed, boolean purges)
+        implements Command {
     private static final Entry DELETION = new Entry(Entry.Kind.DELETION, new byte[0]);
+    private static final String TOMBSTONE =
+            "A tombstone keeps its deliveries and deduplication marks for as long as they"
+                    + " are needed. If its class no longer exists, discard them with --purge";
 
     @Override
     public int run(PrintStream out) throws IOException {
@@ -23,7 +36,8 @@ public record DeleteCommand(JournalLocation location, String path, boolean confi
     }
 
     private Edit plan(JournalView view) throws IOException {
-        var actor = new StoredActors(view, location).get(path);
+        var actors = new StoredActors(view, location);
+        var actor = actors.get(path);
         var key = actor.key();
         if (key.isDeleted()
                 || ReplayResult.replay(view, actor, new ActorState()).isDeleted()) {
@@ -34,6 +48,36 @@ public record DeleteCommand(JournalLocation location, String path, boolean confi
                     + Text.printable(path) + " (" + Text.count(key.state().size(), "entry", "entries") + ", "
                     + Text.bytes(key.bytes()) + "). Check it with `show`, then add --yes");
         }
-        return new Edit(actor, DELETION, "deleted the state of " + Text.printable(path));
+        var message = "deleted the state of " + Text.printable(path);
+        var state = purges ? null : read(view, actor);
+        if (state == null) {
+            return new Edit(actor, DELETION, purges ? message : message + ". It was unreadable, so nothing was kept");
+        } else if (state.isTombstone()) {
+            throw new UsageException("the state of " + Text.printable(path) + " was already deleted. " + TOMBSTONE);
+        }
+        if (state.stashed() > 0) {
+            message += ", including " + Text.count(state.stashed(), "stashed message", "stashed messages");
+        }
+        var entry = state.delete(System.currentTimeMillis(), anyHasWork(view, actors.below(actor)));
+        return new Edit(actor, entry, entry.kind() == Entry.Kind.DELETION ? message : message + ". " + TOMBSTONE);
+    }
+
+    private static boolean anyHasWork(JournalView view, List<StoredActor> actors) throws IOException {
+        for (var each : actors) {
+            var state = read(view, each);
+            if (state != null && state.hasPendingWork()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns null if the state is unreadable. */
+    private static @Nullable OfflineDeletion read(JournalView view, StoredActor actor) throws IOException {
+        try {
+            return new OfflineDeletion(actor.path(), actor.entries(view));
+        } catch (CodecException e) {
+            return null;
+        }
     }
 }

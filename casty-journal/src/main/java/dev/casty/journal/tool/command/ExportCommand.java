@@ -23,7 +23,8 @@ public record ExportCommand(JournalLocation location, String path, Path file) im
     @Override
     public int run(PrintStream out) throws IOException {
         try (var view = location.inspect()) {
-            var actor = new StoredActors(view, location).get(path);
+            var actors = new StoredActors(view, location);
+            var actor = actors.get(path);
             var state = new ActorState();
             var result = ReplayResult.replay(view, actor, state);
             check(actor, result);
@@ -31,6 +32,13 @@ public record ExportCommand(JournalLocation location, String path, Path file) im
             out.println("wrote the state of " + Text.printable(actor.path()) + ", as of entry "
                     + Text.number(actor.key().sequence()) + ", to " + Text.printable(file.toString())
                     + ". If a system runs, what it changes from now on is not in there");
+            var children = actors.below(actor);
+            if (!children.isEmpty()) {
+                out.println("The file doesn't include the actor's "
+                        + Text.count(children.size(), "descendant", "descendants") + ", such as "
+                        + Text.printable(children.getFirst().path())
+                        + ". To move them too, export each of them, or use `copy`");
+            }
             return view.reportDamage(out);
         }
     }

@@ -4,6 +4,7 @@ import dev.casty.codec.ValueType;
 import dev.casty.journal.tool.console.Suggestions;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.state.ActorState;
+import dev.casty.runtime.inspection.ReservedFields;
 import java.util.Map;
 
 /**
@@ -13,8 +14,8 @@ import java.util.Map;
 record ImportCheck(ActorState stored, ActorState imported) {
     /** Describes the first mismatch, as text to follow the actor's path. Returns an empty string if there is none. */
     String mismatch() {
-        if (stored.type().isEmpty()) {
-            return ""; // the actor was created but never changed
+        if (stored.type().isEmpty() || stored.isTombstone()) {
+            return ""; // the actor was created but never changed, or has been deleted
         } else if (!stored.type().equals(imported.type())) {
             return "is a " + Text.printable(stored.type()) + ", and the file has the state of a "
                     + Text.printable(imported.type());
@@ -34,7 +35,9 @@ record ImportCheck(ActorState stored, ActorState imported) {
     private static String mismatch(Map.Entry<String, ValueType> field, Map<String, ValueType> storedTypes) {
         var name = Text.printable(field.getKey());
         var kind = storedTypes.get(field.getKey());
-        if (kind == null) {
+        if (ReservedFields.KEYS.contains(field.getKey())) {
+            return ""; // these parts come and go
+        } else if (kind == null) {
             return "has no field " + name + Suggestions.hint(field.getKey(), storedTypes.keySet());
         } else if (kind != ValueType.NIL
                 && field.getValue() != ValueType.NIL

@@ -12,13 +12,17 @@ import dev.casty.journal.tool.state.ExportedState;
 import dev.casty.journal.tool.state.ReplayResult;
 import dev.casty.journal.tool.state.StoredActor;
 import dev.casty.journal.tool.state.StoredActors;
+import dev.casty.runtime.inspection.StoredDeliveries;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Sets an actor's state from a file that {@link ExportCommand} wrote. */
 public record ImportCommand(JournalLocation location, Path file, boolean confirmed) implements Command {
@@ -84,10 +88,22 @@ public record ImportCommand(JournalLocation location, Path file, boolean confirm
         var mismatch = new ImportCheck(before, after).mismatch();
         if (!mismatch.isEmpty()) {
             throw failure(Text.printable(actor.path()) + " " + mismatch);
-        } else if (!confirmed) {
+        } else if (!confirmed && losesData(before, after)) {
             throw failure("this would permanently replace the state of " + Text.printable(actor.path()) + " ("
                     + Text.count(actor.key().state().size(), "entry", "entries") + ", "
                     + Text.bytes(actor.key().bytes()) + "). Export it first if you may need it, then add --yes");
         }
+    }
+
+    /** Replacing a tombstone loses data only if the file lacks one of its messages. */
+    private static boolean losesData(ActorState before, ActorState after) {
+        return !before.isTombstone() || !messageIds(after).containsAll(messageIds(before));
+    }
+
+    private static Set<String> messageIds(ActorState state) {
+        var all = state.deliveries();
+        return Stream.concat(all.pending().stream(), all.deadLetters().stream())
+                .map(StoredDeliveries.Message::id)
+                .collect(Collectors.toSet());
     }
 }

@@ -4,15 +4,19 @@ import dev.casty.journal.Entry;
 import dev.casty.journal.Journal;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
+import dev.casty.journal.QueryableState;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.tool.console.ExitStatus;
 import dev.casty.journal.tool.location.JournalLocation;
 import dev.casty.journal.tool.location.JournalView;
 import dev.casty.journal.tool.state.StoredActor;
+import dev.casty.runtime.inspection.ReservedFields;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a command that appends one entry to one actor's state, in a journal that no actor system has open.
@@ -45,7 +49,12 @@ record JournalEditor(JournalLocation location, String failurePrefix, String dama
         var form = edit.actor().form();
         try (var open = open(journal)) {
             var stored = open.read(key);
-            append(open, key, stored.sequence() + 1, form.next(key, stored.entries(), edit.entry()));
+            append(
+                    open,
+                    key,
+                    stored.sequence() + 1,
+                    form.next(key, stored.entries(), edit.entry()),
+                    ReservedFields.isTombstone(List.of(edit.entry())));
         }
         out.println(edit.message());
         form.advice(key).lines().forEach(out::println);
@@ -60,7 +69,7 @@ record JournalEditor(JournalLocation location, String failurePrefix, String dama
         }
     }
 
-    private static void append(OpenJournal journal, String key, long sequence, Entry entry) {
+    private static void append(OpenJournal journal, String key, long sequence, Entry entry, boolean isTombstone) {
         var durable = new CompletableFuture<Void>();
         journal.append(key, sequence, entry.kind(), entry.payload(), new Receipt() {
             @Override
@@ -71,6 +80,11 @@ record JournalEditor(JournalLocation location, String failurePrefix, String dama
             @Override
             public void failed(JournalException cause) {
                 durable.completeExceptionally(cause);
+            }
+
+            @Override
+            public @Nullable QueryableState queryableState() {
+                return isTombstone ? QueryableState.DELETED : null;
             }
         });
         try {

@@ -10,6 +10,7 @@ import dev.casty.journal.tool.location.JournalView;
 import dev.casty.journal.tool.state.ActorState;
 import dev.casty.journal.tool.state.StoredActor;
 import dev.casty.journal.tool.state.StoredActors;
+import dev.casty.runtime.inspection.ReservedFields;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Instant;
@@ -25,7 +26,7 @@ public record ListCommand(JournalLocation location) implements Command {
         try (var view = location.inspect()) {
             var actors = new StoredActors(view, location);
             var table = new TextTable("actor", "class", " sequence", " entries", " bytes", "");
-            for (var actor : actors.all()) {
+            actors.forEach(actor -> {
                 var key = actor.key();
                 var type = type(view, actor);
                 table.add(
@@ -36,8 +37,12 @@ public record ListCommand(JournalLocation location) implements Command {
                         Text.number(key.bytes()),
                         key.missing() > 0
                                 ? "entry " + Text.number(key.missing()) + " is missing"
-                                : type.equals(DELETED) ? "deleted" : wakeTime(view, actor));
-            }
+                                : type.equals(DELETED)
+                                        ? "deleted"
+                                        : isTombstone(view, actor)
+                                                ? "deleted, with a tombstone"
+                                                : wakeTime(view, actor));
+            });
             if (actors.all().isEmpty()) {
                 out.println("no actor has a state here");
             } else {
@@ -49,6 +54,15 @@ public record ListCommand(JournalLocation location) implements Command {
                         + " the nodes of a cluster remember what they have agreed on, and where actors are.");
             }
             return view.reportDamage(out);
+        }
+    }
+
+    private static boolean isTombstone(JournalView view, StoredActor actor) throws IOException {
+        var entries = actor.key().state();
+        try {
+            return !entries.isEmpty() && ReservedFields.isTombstone(actor.entries(view, entries.getFirst()));
+        } catch (CodecException e) {
+            return false;
         }
     }
 

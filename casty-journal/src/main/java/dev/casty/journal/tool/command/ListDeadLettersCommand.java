@@ -11,21 +11,22 @@ import dev.casty.runtime.inspection.StoredDeliveries.Message;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Lists dead letters: deliveries that their receivers repeatedly failed to handle, kept in their senders' states. */
 public record ListDeadLettersCommand(JournalLocation location) implements Command {
     @Override
     public int run(PrintStream out) throws IOException {
         try (var view = location.inspect()) {
-            boolean hasLetters = false;
-            for (var actor : new StoredActors(view, location).all()) {
+            var found = new AtomicLong();
+            new StoredActors(view, location).forEach(actor -> {
                 var state = new ActorState();
                 ReplayResult.replay(view, actor, state);
                 var letters = letters(actor, state, out);
                 letters.forEach(each -> print(actor, each, out));
-                hasLetters |= !letters.isEmpty();
-            }
-            if (!hasLetters) {
+                found.addAndGet(letters.size());
+            });
+            if (found.get() == 0) {
                 out.println("there are no dead letters here");
             }
             return view.reportDamage(out);

@@ -11,6 +11,7 @@ import dev.casty.journal.tool.state.StoredActor;
 import dev.casty.journal.tool.state.StoredActors;
 import dev.casty.journal.tool.value.MessagePackFormatter;
 import dev.casty.journal.tool.value.PrintLimits;
+import dev.casty.runtime.inspection.ReservedFields;
 import dev.casty.runtime.journal.offline.JournalReport.EntryReport;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -88,7 +89,8 @@ public record ShowCommand(JournalLocation location, String path, boolean entries
             return unwrapped.isEmpty()
                     ? "nothing, or a part of something larger"
                     : unwrapped.stream()
-                            .map(each -> MessagePackFormatter.format(each.payload(), limits())
+                            .map(each -> MessagePackFormatter.format(
+                                            ReservedFields.withoutPrefix(each.payload()), limits())
                                     .text(2))
                             .collect(Collectors.joining(System.lineSeparator() + "  "));
         } catch (CodecException e) {

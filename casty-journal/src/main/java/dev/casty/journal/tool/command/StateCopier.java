@@ -11,7 +11,6 @@ import dev.casty.journal.tool.state.ActorState;
 import dev.casty.runtime.journal.ConvertedState;
 import dev.casty.runtime.journal.StateConverter;
 import dev.casty.runtime.journal.StoredStates;
-import java.io.PrintStream;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -21,10 +20,9 @@ import org.jspecify.annotations.Nullable;
  * only one state, or a few small ones, in memory at a time.
  */
 final class StateCopier {
-    private static final long PROGRESS_INTERVAL = 1_000_000;
 
     private final JournalLocation location;
-    private final PrintStream out;
+
     private final StateChecksum checksum = new StateChecksum();
     private long actors;
     private long entries;
@@ -32,24 +30,31 @@ final class StateCopier {
     private long reminders;
     private long deliveries;
 
-    StateCopier(JournalLocation location, PrintStream out) {
+    StateCopier(JournalLocation location) {
         this.location = location;
-        this.out = out;
     }
 
     /** Converts every state and passes it to {@code target}. Returns a summary of the totals. */
     String run(List<StoredStates> sources, StateConverter converter, Consumer<ConvertedState> target) {
-        for (int index = 0; index < sources.size(); index++) {
-            int journal = index;
-            sources.get(index).forEach((key, stored) -> {
-                var converted = convert(converter, journal, key, stored);
-                if (converted != null) {
-                    target.accept(converted);
-                    record(converted);
+        try (var step = location.progress().begin("copying", "actors", 0)) {
+            Consumer<ConvertedState> sink = state -> {
+                target.accept(state);
+                if (location.isActorKey(state.key())) {
+                    record(state);
+                    step.advance(1);
                 }
-            });
+            };
+            for (int index = 0; index < sources.size(); index++) {
+                int journal = index;
+                sources.get(index).forEach((key, stored) -> {
+                    var converted = convert(converter, journal, key, stored);
+                    if (converted != null) {
+                        sink.accept(converted);
+                    }
+                });
+            }
+            converter.finish(sink);
         }
-        converter.finish(target);
         return Text.count(actors, "actor", "actors") + " with " + Text.count(reminders, "reminder", "reminders")
                 + " and " + Text.count(deliveries, "delivery", "deliveries") + " to come, "
                 + Text.count(entries, "entry", "entries") + ", " + Text.bytes(bytes);
@@ -78,18 +83,18 @@ final class StateCopier {
             reminders += state.reminderCount();
             deliveries += state.deliveries().pending().size();
         }
-        if (++actors % PROGRESS_INTERVAL == 0) {
-            out.println(Text.number(actors) + " actors so far");
-        }
+        actors++;
     }
 
     /** Reads back the whole target and compares it with what was copied. */
     void verify(CopyTarget target) {
         var written = new StateChecksum();
-        try (var states = target.readBack()) {
+        try (var step = location.progress().begin("verifying", "actors", actors);
+                var states = target.readBack()) {
             states.forEach((key, stored) -> {
                 if (location.isActorKey(key)) {
                     written.add(key, stored.entries());
+                    step.advance(1);
                 }
             });
         }

@@ -26,6 +26,8 @@ public record VerifyDatabaseCommand(DatabaseLocation location, boolean explains)
             for (var actor : actors.all()) {
                 bytes += actor.key().bytes();
                 deleted += actor.key().isDeleted() ? 1 : 0;
+            }
+            actors.forEach(actor -> {
                 if (!actor.key().state().isEmpty()
                         && !broken.containsKey(actor.key().key())) {
                     var result = ReplayResult.replay(view, actor, new ActorState());
@@ -35,7 +37,7 @@ public record VerifyDatabaseCommand(DatabaseLocation location, boolean explains)
                                 "entry " + Text.number(result.failedSequence()) + ": " + result.reason());
                     }
                 }
-            }
+            });
             out.println(Text.count(actors.all().size() - deleted, "actor", "actors") + ", " + Text.number(deleted)
                     + " deleted; " + Text.bytes(bytes));
             long orphanedRows = view.orphanedRows();

@@ -1,6 +1,7 @@
 package dev.casty.journal.tool.location;
 
 import dev.casty.journal.Journal;
+import dev.casty.journal.tool.console.Progress;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.postgres.journal.StateTables;
 import dev.casty.runtime.journal.StateForm;
@@ -14,7 +15,8 @@ import java.util.Objects;
  * @param url the URL as it was typed
  * @param forms the formats in which other modules store states
  */
-public record DatabaseLocation(String url, StateTables tables, List<StateForm> forms) implements JournalLocation {
+public record DatabaseLocation(String url, StateTables tables, List<StateForm> forms, Progress progress)
+        implements JournalLocation {
     @Override
     public DatabaseView inspect() {
         return new DatabaseView(tables.read(), this);

@@ -34,9 +34,12 @@ public final class DatabaseView implements JournalView {
     DatabaseView(TableSnapshot reading, DatabaseLocation location) {
         this.reading = reading;
         this.location = location;
-        for (var next = reading.keysAfter(""); !next.isEmpty(); next = reading.keysAfter(next.getLast())) {
-            read(next);
-            next.forEach(each -> keys.put(each, report(each, page.getOrDefault(each, new Stored(0, List.of())))));
+        try (var step = location.progress().begin("reading " + location, "keys", 0)) {
+            for (var next = reading.keysAfter(""); !next.isEmpty(); next = reading.keysAfter(next.getLast())) {
+                read(next);
+                next.forEach(each -> keys.put(each, report(each, page.getOrDefault(each, new Stored(0, List.of())))));
+                step.advance(next.size());
+            }
         }
         reading.deleted().forEach((key, number) -> keys.put(key, deleted(key, number)));
     }

@@ -2,6 +2,7 @@ package dev.casty.journal.tool.location;
 
 import dev.casty.journal.FileJournal;
 import dev.casty.journal.Journal;
+import dev.casty.journal.tool.console.Progress;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.console.UsageException;
 import dev.casty.runtime.journal.StateForm;
@@ -21,7 +22,7 @@ import java.util.List;
  *
  * @param forms the formats in which other modules store states
  */
-public record DirectoryLocation(Path path, List<StateForm> forms) implements JournalLocation {
+public record DirectoryLocation(Path path, List<StateForm> forms, Progress progress) implements JournalLocation {
     @Override
     public DirectoryView inspect() throws IOException {
         check();
@@ -29,7 +30,9 @@ public record DirectoryLocation(Path path, List<StateForm> forms) implements Jou
     }
 
     private DirectoryView openView() throws IOException {
-        return new DirectoryView(JournalInspection.of(path), this);
+        try (var step = progress.begin("reading " + this, "segments", 0)) {
+            return new DirectoryView(JournalInspection.of(path, step::set), this);
+        }
     }
 
     /** Also accepts an empty directory. */

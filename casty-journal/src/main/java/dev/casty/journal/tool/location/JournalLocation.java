@@ -1,6 +1,7 @@
 package dev.casty.journal.tool.location;
 
 import dev.casty.journal.Journal;
+import dev.casty.journal.tool.console.Progress;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.runtime.journal.StateForm;
 import dev.casty.runtime.journal.StoredStates;
@@ -11,6 +12,9 @@ import java.util.List;
 public sealed interface JournalLocation permits DirectoryLocation, DatabaseLocation {
     /** Returns the formats in which other modules store states. */
     List<StateForm> forms();
+
+    /** Returns where work on this journal reports its progress. */
+    Progress progress();
 
     default StateForm formOf(String key) {
         return forms().stream().filter(each -> each.covers(key)).findFirst().orElse(PlainForm.INSTANCE);

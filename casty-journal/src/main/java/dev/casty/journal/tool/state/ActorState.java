@@ -41,6 +41,10 @@ public final class ActorState {
         return state.type();
     }
 
+    public boolean isTombstone() {
+        return state.isTombstone();
+    }
+
     /** Returns the number of pending reminders. */
     public int reminderCount() {
         return reminders.count();
@@ -93,7 +97,7 @@ public final class ActorState {
         if (state.hasBehaviors()) {
             snapshot.put(StoredState.BEHAVIORS, state.behaviors(), new byte[0]);
         }
-        reminders.putInto(snapshot, fields.keySet().stream().anyMatch(ReservedFields.KEYS::contains));
+        reminders.putInto(snapshot);
         return snapshot.toBytes();
     }
 

@@ -26,9 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param path the actor's path
  * @param snapshot the whole state as one journal entry
  */
-@SuppressWarnings("ArrayRecordComponent")
-public // never compared
-record ExportedState(String path, byte[] snapshot) {
+@SuppressWarnings("ArrayRecordComponent") // never compared
+public record ExportedState(String path, byte[] snapshot) {
     private static final String FORMAT = "format";
     private static final String ACTOR = "actor";
     private static final String STATE = "state";
@@ -101,10 +100,12 @@ record ExportedState(String path, byte[] snapshot) {
         } catch (CodecException e) {
             throw new UsageException("\"state\" is not a valid actor state: " + Text.printable(e.getMessage()));
         }
-        if (parsed.type().isEmpty()) {
+        var keys = parsed.fieldTypes().keySet();
+        // An actor that has only refused a call has stored neither fields nor its class.
+        if (parsed.type().isEmpty() && (keys.isEmpty() || !ReservedFields.KEYS.containsAll(keys))) {
             throw new UsageException("\"state\" lacks \"@type\", the class of the actor");
         }
-        for (var name : parsed.fieldTypes().keySet()) {
+        for (var name : keys) {
             if (name.startsWith("@") && !RESERVED_KEYS.contains(name) && !ReservedFields.KEYS.contains(name)) {
                 throw new UsageException("unknown key " + Text.printable(name) + " in the state"
                         + Suggestions.hint(name, RESERVED_KEYS) + "; field names must not start with @");

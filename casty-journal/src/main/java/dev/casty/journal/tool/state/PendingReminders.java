@@ -26,8 +26,8 @@ final class PendingReminders {
         return reminders.pending().size();
     }
 
-    /** Adds the pending reminders to a snapshot, and the stored spec if any effect may have to reactivate the actor. */
-    void putInto(SnapshotBuilder snapshot, boolean hasOtherEffects) {
+    /** Adds the pending reminders to a snapshot, and the stored spec. */
+    void putInto(SnapshotBuilder snapshot) {
         var pending = reminders.pending();
         if (!pending.isEmpty()) {
             var all = Unpooled.buffer();
@@ -35,7 +35,7 @@ final class PendingReminders {
             pending.forEach(each -> all.writeBytes(each.serialized()));
             snapshot.put(StoredState.REMINDERS, ByteBufUtil.getBytes(all), new byte[0]);
         }
-        if (reminders.spec().length > 0 && (hasOtherEffects || !pending.isEmpty())) {
+        if (reminders.spec().length > 0) {
             snapshot.put(StoredState.SPEC, reminders.spec(), new byte[0]);
         }
     }

@@ -5,8 +5,10 @@ import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.console.UsageException;
 import dev.casty.journal.tool.location.JournalLocation;
 import dev.casty.journal.tool.location.JournalView;
+import java.io.IOException;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -33,6 +35,30 @@ public final class StoredActors {
     /** Returns the actors, sorted by path. */
     public Collection<StoredActor> all() {
         return actors.values();
+    }
+
+    /** An action that reads an actor from the journal. */
+    public interface Visitor {
+        void visit(StoredActor actor) throws IOException;
+    }
+
+    /** Visits the actors in the order of their paths, and reports the progress. */
+    public void forEach(Visitor visitor) throws IOException {
+        try (var step = location.progress().begin("decoding", "actors", actors.size())) {
+            for (var each : actors.values()) {
+                visitor.visit(each);
+                step.advance(1);
+            }
+        }
+    }
+
+    /** Returns an actor's children and their descendants. */
+    public List<StoredActor> below(StoredActor ancestor) {
+        var prefix = ancestor.path() + "/";
+        return actors.tailMap(prefix).values().stream()
+                .takeWhile(each -> each.path().startsWith(prefix))
+                .filter(each -> !each.key().isDeleted())
+                .toList();
     }
 
     /** Returns the number of keys that belong to no actor. */

@@ -18,10 +18,12 @@ import java.util.function.Supplier;
  * shown as {@code h'00ff'}.
  */
 public final class MessagePackFormatter extends ValueWalker<TextTree> {
+    private final byte[] source;
     private final PrintLimits limits;
 
     private MessagePackFormatter(byte[] bytes, PrintLimits limits) {
         super(new Unpacker(Unpooled.wrappedBuffer(bytes)), Integer.MAX_VALUE);
+        source = bytes;
         this.limits = limits;
     }
 
@@ -31,7 +33,15 @@ public final class MessagePackFormatter extends ValueWalker<TextTree> {
      * @throws CodecException if the bytes are malformed
      */
     public static TextTree format(byte[] bytes, PrintLimits limits) {
-        return new MessagePackFormatter(bytes, limits).read(TypeShape.UNKNOWN);
+        return new MessagePackFormatter(bytes, limits).next();
+    }
+
+    private TextTree next() {
+        boolean isMarked = isExact() && SortMark.isAt(source, in.offset());
+        var tree = read(TypeShape.UNKNOWN);
+        return isMarked && tree instanceof Group group
+                ? new Group(SortMark.KEYWORD + group.brackets(), group.items(), group.omitted())
+                : tree;
     }
 
     private boolean isExact() {
@@ -75,12 +85,12 @@ public final class MessagePackFormatter extends ValueWalker<TextTree> {
 
     @Override
     protected TextTree array(TypeShape.Elements form, Cursor cursor) {
-        return group("[]", cursor, () -> new Item(null, read(form.element())));
+        return group("[]", cursor, () -> new Item(null, next()));
     }
 
     @Override
     protected TextTree map(TypeShape.Entries form, Cursor cursor) {
-        return group("{}", cursor, () -> new Item(read(form.key()).line(), read(form.value())));
+        return group("{}", cursor, () -> new Item(next().line(), next()));
     }
 
     private TextTree group(String brackets, Cursor cursor, Supplier<Item> reader) {

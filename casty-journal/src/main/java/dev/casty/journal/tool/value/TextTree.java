@@ -15,10 +15,18 @@ public sealed interface TextTree {
     /**
      * An array or a map.
      *
-     * @param brackets the opening and the closing bracket
+     * @param brackets the opening and the closing bracket, after an optional keyword
      * @param omitted the number of items that were left out
      */
-    record Group(String brackets, List<Item> items, long omitted) implements TextTree {}
+    record Group(String brackets, List<Item> items, long omitted) implements TextTree {
+        String opening() {
+            return brackets.substring(0, brackets.length() - 1);
+        }
+
+        char closing() {
+            return brackets.charAt(brackets.length() - 1);
+        }
+    }
 
     /**
      * An element of an array or an entry of a map.
@@ -55,7 +63,7 @@ public sealed interface TextTree {
     }
 
     private static void printLines(Group group, int indent, StringBuilder out) {
-        out.append(group.brackets().charAt(0));
+        out.append(group.opening());
         var separator = "";
         for (var item : group.items()) {
             newLine(separator, indent + 2, out);
@@ -68,7 +76,7 @@ public sealed interface TextTree {
             out.append(more(group));
         }
         newLine("", indent, out);
-        out.append(group.brackets().charAt(1));
+        out.append(group.closing());
     }
 
     private static void newLine(String separator, int indent, StringBuilder out) {
@@ -78,7 +86,7 @@ public sealed interface TextTree {
     /** Appends the tree on one line. Gives up and returns false as soon as the line is too long. */
     private static boolean tryInline(TextTree tree, int end, StringBuilder out) {
         if (tree instanceof Group group) {
-            out.append(group.brackets().charAt(0));
+            out.append(group.opening());
             var separator = "";
             for (var item : group.items()) {
                 out.append(separator).append(item.key() == null ? "" : item.key() + ": ");
@@ -88,7 +96,7 @@ public sealed interface TextTree {
                 separator = ", ";
             }
             out.append(group.omitted() > 0 ? separator + more(group) : "");
-            out.append(group.brackets().charAt(1));
+            out.append(group.closing());
         } else {
             out.append(((Leaf) tree).text());
         }

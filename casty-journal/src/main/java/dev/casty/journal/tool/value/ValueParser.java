@@ -11,7 +11,7 @@ import java.util.HexFormat;
 
 /**
  * Parses the text of an export file back into MessagePack. The syntax is JSON, except that map keys may be any value,
- * {@code h'00ff'} is binary data, and {@code 0.1f} is a {@code float}.
+ * {@code h'00ff'} is binary data, {@code 0.1f} is a {@code float}, and a collection may have a {@link SortMark}.
  */
 public final class ValueParser {
     static final String FLOAT_SUFFIX = "f";
@@ -51,7 +51,7 @@ public final class ValueParser {
         } else if (text.peek() == '"') {
             new Packer(out).packString(text.string());
         } else {
-            word(out, text.word());
+            word(out, text.word(), depth);
         }
     }
 
@@ -88,15 +88,32 @@ public final class ValueParser {
         out.writeBytes(entries);
     }
 
-    private void word(ByteBuf out, String word) {
+    private void word(ByteBuf out, String word, int depth) {
         var packer = new Packer(out);
         switch (word) {
             case "null" -> packer.packNil();
             case "true" -> packer.packBoolean(true);
             case "false" -> packer.packBoolean(false);
             case "h" -> packer.packBinary(binary());
+            case SortMark.KEYWORD -> sorted(out, depth);
             default -> number(packer, word);
         }
+    }
+
+    private void sorted(ByteBuf out, int depth) {
+        boolean isMap = text.peek() == '{';
+        if (!isMap && text.peek() != '[') {
+            throw text.expected("{..} or [..] after " + SortMark.KEYWORD);
+        }
+        var plain = Unpooled.buffer();
+        value(plain, depth);
+        var in = new Unpacker(plain.duplicate());
+        int size = isMap ? in.unpackMapHeader() : in.unpackArrayHeader();
+        if (size > SortMark.MAX_SIZE) {
+            throw text.expected("at most " + SortMark.MAX_SIZE + " elements in the previous sorted collection");
+        }
+        SortMark.writeHeader(out, isMap, size);
+        out.writeBytes(plain.skipBytes(in.offset()));
     }
 
     private byte[] binary() {
@@ -113,7 +130,8 @@ public final class ValueParser {
             if (word.matches("-?[0-9]+")) {
                 packer.packLong(Long.parseLong(word));
             } else if (word.endsWith(FLOAT_SUFFIX)) {
-                packer.packFloat(Float.parseFloat(word));
+                // Java accepts the suffix only after digits.
+                packer.packFloat(Float.parseFloat(word.replaceFirst("(NaN|Infinity)f$", "$1")));
             } else if (word.endsWith("d")) { // Double.parseDouble would accept this suffix
                 throw new NumberFormatException();
             } else {

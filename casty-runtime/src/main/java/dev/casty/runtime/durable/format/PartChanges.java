@@ -11,9 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param wakeMillis the actor's new wake time
  * @param needsEntry whether these changes alone justify a journal entry
  */
-@SuppressWarnings("ArrayRecordComponent")
-public // never compared
-record PartChanges(byte[] @Nullable [] values, long wakeMillis, boolean needsEntry) {
+@SuppressWarnings("ArrayRecordComponent") // never compared
+public record PartChanges(byte[] @Nullable [] values, long wakeMillis, boolean needsEntry) {
     private static final byte[] NEVER = WakeTime.put(WakeTime.NEVER, new byte[0]);
 
     /** Returns the number of changed parts. */
@@ -46,7 +45,7 @@ record PartChanges(byte[] @Nullable [] values, long wakeMillis, boolean needsEnt
     }
 
     /** Writes the keys and values. */
-    void write(Packer out) {
+    public void write(Packer out) {
         for (int part = 0; part < values.length; part++) {
             var value = values[part];
             if (value != null) {

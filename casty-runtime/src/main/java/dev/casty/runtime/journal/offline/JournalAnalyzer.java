@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,10 +49,11 @@ final class JournalAnalyzer {
     }
 
     /** Analyzes these files, which must be sorted by segment number. */
-    JournalReport run(Map<Long, StorageFile> files) throws IOException {
+    JournalReport run(Map<Long, StorageFile> files, BiConsumer<Integer, Integer> progress) throws IOException {
         var numbers = new ArrayList<>(files.keySet());
         for (var each : files.entrySet()) {
             analyze(each.getKey(), each.getValue(), each.getKey().equals(numbers.getLast()));
+            progress.accept(analyzed.size(), numbers.size());
         }
         return report(numbers);
     }

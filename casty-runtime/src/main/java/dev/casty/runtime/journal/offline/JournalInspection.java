@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,11 +46,16 @@ public final class JournalInspection implements Closeable {
      * concurrently and the read is retried.
      */
     public static JournalInspection of(Path directory) throws IOException {
+        return of(directory, (done, total) -> {});
+    }
+
+    /** Like {@link #of(Path)}, and reports the number of segments that have been read, and their total. */
+    public static JournalInspection of(Path directory, BiConsumer<Integer, Integer> progress) throws IOException {
         var storage = new ReadOnlyStorage(directory);
         @Nullable String previousError = null;
         for (int attempt = 1; ; attempt++) {
             try {
-                var inspection = readOnce(storage);
+                var inspection = readOnce(storage, progress);
                 var recoveryError = inspection.report.recoveryError();
                 if (recoveryError == null || recoveryError.equals(previousError) || attempt == MAX_ATTEMPTS) {
                     return inspection;
@@ -65,7 +71,8 @@ public final class JournalInspection implements Closeable {
     }
 
     /** Reads the sync mark before the segments, so that everything it covers is already in them. */
-    private static JournalInspection readOnce(ReadOnlyStorage storage) throws IOException {
+    private static JournalInspection readOnce(ReadOnlyStorage storage, BiConsumer<Integer, Integer> progress)
+            throws IOException {
         var place = readMark(storage);
         var recoveryError = JournalAnalyzer.recoveryError(storage, place);
         var files = new TreeMap<Long, StorageFile>();
@@ -76,7 +83,7 @@ public final class JournalInspection implements Closeable {
                     files.put(number, storage.open(Segment.name(number)));
                 }
             }
-            return new JournalInspection(files, new JournalAnalyzer(place, recoveryError).run(files));
+            return new JournalInspection(files, new JournalAnalyzer(place, recoveryError).run(files, progress));
         } catch (IOException | RuntimeException e) {
             closeAll(files);
             throw e;

@@ -15,6 +15,11 @@ import java.util.function.Consumer;
 final class RestorableJournal implements Journal {
     private MemoryJournal journal = new MemoryJournal();
     private Runnable beforeOpen = () -> {};
+    private final Consumer<OpenJournal> atEachStart;
+
+    RestorableJournal(Consumer<OpenJournal> atEachStart) {
+        this.atEachStart = atEachStart;
+    }
 
     /** Passes a copy of the contents to the task before the journal is next opened. Its edits take effect. */
     void whileClosed(Consumer<Map<String, List<Entry>>> task) {
@@ -32,7 +37,9 @@ final class RestorableJournal implements Journal {
     public OpenJournal open() {
         beforeOpen.run();
         beforeOpen = () -> {};
-        return journal.open();
+        var open = journal.open();
+        atEachStart.accept(open);
+        return open;
     }
 
     private Map<String, List<Entry>> contents() {

@@ -1,5 +1,6 @@
 package dev.casty.tests.guarantees.execution;
 
+import dev.casty.journal.OpenJournal;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.Simulation;
 import dev.casty.tests.guarantees.oracle.Kind;
@@ -61,6 +62,11 @@ public final class Runner {
      * @throws AssertionError if the simulation fails, for example in a livelock
      */
     public static Trace run(Program program, Set<Kind> kinds) {
+        return run(program, kinds, any -> {});
+    }
+
+    /** Like {@link #run(Program, Set)}, and passes the journal of a single node to a task before each of its starts. */
+    public static Trace run(Program program, Set<Kind> kinds, Consumer<OpenJournal> atEachStart) {
         var trace = new AtomicReference<Trace>();
         // Simulated threads are virtual. Any other thread belongs to a system that another test has left running.
         try (var log = new LogRecorder(Thread::isVirtual)) {
@@ -74,7 +80,7 @@ public final class Runner {
                 trace.set(new Runner(new Cluster(new SimulatedEnvironment(simulation, world), world), world, kinds)
                         .run());
             };
-            var journal = new RestorableJournal();
+            var journal = new RestorableJournal(atEachStart);
             switch (program.storage()) {
                 case FILE ->
                     Simulation.run(program.seed(), journal, simulation -> {
