@@ -3,7 +3,7 @@ package dev.casty.inspect;
 /**
  * Size statistics of an actor system's journal.
  *
- * @param place the directory of the journal's files; empty if it has no files
+ * @param place the directory of the journal's files, or the kind of database; otherwise empty
  * @param states the number of actors with a stored state; may be an estimate for a large database
  * @param segments the number of segment files; 0 if the journal has no files
  * @param bytes the total size of the segment files

@@ -1,6 +1,8 @@
 package dev.casty.cluster.eventual;
 
 import dev.casty.cluster.hosting.ReplicatedEntry;
+import dev.casty.cluster.quorum.ReplicatedName;
+import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.storage.FailureReceipt;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.versions.VectorVersion;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ObjLongConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -128,6 +131,13 @@ public final class VersionStore {
     /** Returns all replicas by actor key. Lookups are thread-safe. */
     Map<String, LocalReplica> replicas() {
         return replicas;
+    }
+
+    /** Returns the shards in which this node has a replica. */
+    public Stream<Shard> shards() {
+        return replicas.keySet().stream()
+                .map(key -> ReplicatedName.parse(key).shard())
+                .distinct();
     }
 
     LocalReplica getOrCreate(String key) {

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -58,6 +59,21 @@ public final class ReplicaActivator {
         });
     }
 
+    /** Runs a task that changes an actor's stored state, and delays the actor's activation until it has completed. */
+    public <T> CompletableFuture<T> whileInactive(ShardAccess shard, String key, Supplier<CompletableFuture<T>> task) {
+        var waiters = new ArrayList<Waiter>();
+        if (actors.resident(key) != null
+                || actors.isEvicting(shard.shard())
+                || inProgress.putIfAbsent(key, waiters) != null) {
+            return CompletableFuture.failedFuture(new IllegalStateException("it is starting, stopping or moving"));
+        }
+        return task.get()
+                .whenComplete((any, failure) -> loop.execute(() -> {
+                    inProgress.remove(key);
+                    waiters.forEach(each -> each.retry().run());
+                }));
+    }
+
     private void start(ShardAccess shard, ActivationRequest request, Stored state) {
         if (ReplicatedEntry.lacksSpec(state.entries())) {
             repair(shard, request, state);
@@ -98,6 +114,8 @@ public final class ReplicaActivator {
                 && !requested.equals(stored)
                 && ReservedFields.isTombstone(
                         ReplicatedEntry.unwrap(state.entries().subList(0, 1)));
+        // A copied state lacks its class if the actor has only refused a call.
+        startsIncarnation |= stored.type().isEmpty();
         if (requested == null
                 || !startsIncarnation && (!stored.type().equals(requested.type()) || actors.canCreate(stored))) {
             complete(

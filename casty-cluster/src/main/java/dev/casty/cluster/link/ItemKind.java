@@ -81,6 +81,10 @@ public final class ItemKind {
 
     /** The response to {@link #KEYS}. */
     public static final int KEYS_REPLY = 51;
+    /** An operator's request to list or repair effects, or to read states. */
+    public static final int ADMIN = 60;
+    /** The response to {@link #ADMIN}. */
+    public static final int ADMIN_REPLY = 61;
 
     private ItemKind() {}
 

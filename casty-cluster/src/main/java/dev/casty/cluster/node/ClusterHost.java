@@ -10,7 +10,9 @@ import dev.casty.cluster.routing.RefCodec;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.host.ActorEndpoint;
+import dev.casty.runtime.host.AdminChannel;
 import dev.casty.runtime.host.HostedActor;
+import dev.casty.runtime.host.ShardedStates;
 import dev.casty.runtime.host.SystemHost;
 import dev.casty.spi.Target;
 import java.util.concurrent.CompletableFuture;
@@ -148,5 +150,15 @@ final class ClusterHost implements SystemHost {
         return ReplicatedName.isKey(path)
                 ? wiring.replication().residence(path)
                 : wiring.directory().cells().ownership();
+    }
+
+    @Override
+    public ShardedStates shardedStates() {
+        return wiring.shards();
+    }
+
+    @Override
+    public AdminChannel adminChannel() {
+        return wiring.items().admin();
     }
 }

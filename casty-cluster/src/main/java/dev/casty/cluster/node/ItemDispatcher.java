@@ -28,7 +28,8 @@ record ItemDispatcher(
         NamedTargets targets,
         DirectoryServices directory,
         ReplicationServices replication,
-        InspectionRequests inspection) {
+        InspectionRequests inspection,
+        AdminRequests admin) {
     void received(PeerLink from, ByteBuf item) {
         int kind = readByte(item);
         switch (kind) {
@@ -69,6 +70,8 @@ record ItemDispatcher(
             case ItemKind.INSPECT_REPLY -> inspection.onResponse(item);
             case ItemKind.KEYS -> replication.keyQueries().onQuery(from, item);
             case ItemKind.KEYS_REPLY -> replication.keyQueries().onResponse(item);
+            case ItemKind.ADMIN -> admin.onRequest(from, item);
+            case ItemKind.ADMIN_REPLY -> admin.onResponse(item);
             default -> throw new MalformedException("unknown item kind " + kind);
         }
     }

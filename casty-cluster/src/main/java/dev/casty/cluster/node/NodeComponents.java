@@ -85,6 +85,7 @@ final class NodeComponents {
     private final ReplicationServices replication;
     private final PeerDiscovery discovery;
     private final InspectionRequests inspection;
+    private final NodeShards shards;
     private final DistributedDeadlockDetector deadlocks;
     private final ItemDispatcher items;
     private volatile SeedStatus seeds;
@@ -198,6 +199,7 @@ final class NodeComponents {
                 settings,
                 this::isClosing,
                 new StartupHold(localConfig.holdsBackgroundWork()));
+        shards = new NodeShards(replication, mode, loop);
         discovery = switch (mode) {
             case StorageMode.WithFounders founders -> PeerDiscovery.SEEDS_ONLY;
             case StorageMode.WithAuthority external -> new AddressBookDiscovery(this, external.authority());
@@ -220,7 +222,8 @@ final class NodeComponents {
                 targets,
                 directory,
                 replication,
-                inspection);
+                inspection,
+                new AdminRequests(view, links, local, limits, match));
     }
 
     // ---- components
@@ -299,6 +302,10 @@ final class NodeComponents {
 
     InspectionRequests inspection() {
         return inspection;
+    }
+
+    NodeShards shards() {
+        return shards;
     }
 
     ProgramCompatibility match() {

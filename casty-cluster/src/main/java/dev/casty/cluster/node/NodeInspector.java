@@ -12,6 +12,7 @@ import dev.casty.inspect.ClusterReport.Missing;
 import dev.casty.inspect.ClusterReport.Replica;
 import dev.casty.inspect.Inspector;
 import dev.casty.inspect.JournalSummary;
+import dev.casty.inspect.Operations;
 import dev.casty.inspect.OtherNodes;
 import dev.casty.inspect.RunningHandler;
 import dev.casty.inspect.StateHistory;
@@ -53,6 +54,11 @@ record NodeInspector(NodeComponents wiring, Inspector local, MemberEventPublishe
     @Override
     public List<RunningHandler> handlers() {
         return local.handlers();
+    }
+
+    @Override
+    public Operations operations() {
+        return local.operations();
     }
 
     @Override

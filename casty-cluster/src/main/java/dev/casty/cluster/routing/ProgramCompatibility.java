@@ -20,15 +20,19 @@ import org.jspecify.annotations.Nullable;
 public final class ProgramCompatibility {
     /** Announced like a class, which versions without keyed actors ignore because they don't have it. */
     private static final String KEYED = "@keyed";
+    /** Announced in the same way by the versions that answer admin requests. */
+    private static final String ADMIN = "@admin";
 
     private final TypeIndex types;
     private final ConstructorsInUse own = new ConstructorsInUse();
     private final Set<Peer> announced = ConcurrentHashMap.newKeySet();
     private final Set<Peer> withKeyedActors = ConcurrentHashMap.newKeySet();
+    private final Set<Peer> withAdmin = ConcurrentHashMap.newKeySet();
     private volatile @Nullable String incompatibility;
 
     public ProgramCompatibility(TypeIndex types) {
         this.types = types;
+        own.add(ADMIN, "");
         if (!types.keys().isEmpty()) {
             own.add(KEYED, "");
         }
@@ -49,6 +53,9 @@ public final class ProgramCompatibility {
         ConstructorsInUse.read(announcement).all().forEach((name, signatures) -> {
             if (name.equals(KEYED)) {
                 withKeyedActors.add(from);
+                return;
+            } else if (name.equals(ADMIN)) {
+                withAdmin.add(from);
                 return;
             }
             var type = findType(name);
@@ -99,6 +106,7 @@ public final class ProgramCompatibility {
     /** Forgets a process that is permanently gone. */
     public void forget(Peer peer) {
         announced.remove(peer);
+        withAdmin.remove(peer);
         withKeyedActors.remove(peer);
     }
 
@@ -110,5 +118,10 @@ public final class ProgramCompatibility {
     /** Returns whether a peer's program has keyed classes, so that the peer answers queries for keys. */
     public boolean hasKeyedActors(Peer peer) {
         return withKeyedActors.contains(peer);
+    }
+
+    /** Returns false for a peer that would treat an admin request as malformed. */
+    public boolean answersAdminRequests(Peer peer) {
+        return withAdmin.contains(peer);
     }
 }

@@ -132,6 +132,11 @@ public final class PostgresLog implements OpenJournal {
     }
 
     @Override
+    public String kind() {
+        return "PostgreSQL";
+    }
+
+    @Override
     public boolean wakesActors() {
         return true;
     }

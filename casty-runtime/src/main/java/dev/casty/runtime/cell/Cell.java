@@ -510,6 +510,17 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
     }
 
     @Override
+    public String messageName() {
+        var message = isMarked(Marks.IN_HOOK) ? null : current();
+        return message == null ? "" : message.getClass().getSimpleName();
+    }
+
+    @Override
+    public long wallMillis() {
+        return environment().clock().wallMillis();
+    }
+
+    @Override
     public void settleSoon() {
         tellSystem(SystemMessage.Settled.INSTANCE);
     }

@@ -238,7 +238,9 @@ abstract class ScheduledCell extends NamedCell implements Task {
             environment().dispatcher().execute(this);
         } else {
             // Workers must not wait for the journal: at startup, more actors recover than there are workers.
-            persistence.prefetch(() -> environment().dispatcher().execute(this));
+            persistence.prefetch(
+                    environment().effects().stateLocks(),
+                    () -> environment().dispatcher().execute(this));
         }
     }
 

@@ -244,6 +244,19 @@ final class Supervisor {
         }
     }
 
+    /** Restarts the actor for an operator, or ends its backoff. Returns false if it can do neither now. */
+    boolean restartNow() {
+        if (cell.is(CellState.BACKING_OFF) && restart != null) {
+            cell.tellSystem(new SystemMessage.BackoffOver(restart.failure()));
+            return true;
+        } else if (!cell.isRunning() || cell.instanceIfAny() == null) {
+            return false;
+        }
+        var cause = new IllegalStateException("an operator has asked for a restart");
+        beginRestart(new Restart(new ActorFailure(cause, null, false), 0, 0));
+        return true;
+    }
+
     private void beginRestart(Restart next) {
         cell.enter(CellState.RESTARTING);
         restart = next;

@@ -78,7 +78,7 @@ final class CoalescedEntry implements Draft {
     public synchronized byte[] finish() {
         var all = Objects.requireNonNull(changes, "changes");
         changes = null;
-        return all.payload();
+        return appender.stamp(all.payload(), all.message());
     }
 
     @Override

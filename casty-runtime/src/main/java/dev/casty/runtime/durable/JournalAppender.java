@@ -7,6 +7,7 @@ import dev.casty.journal.QueryableState;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.dispatch.Dispatcher;
 import dev.casty.runtime.durable.format.ChangeEntry;
+import dev.casty.runtime.durable.format.EntryStamp;
 import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.runtime.host.StateLostException;
 import java.util.List;
@@ -22,11 +23,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class JournalAppender {
     private static final long CHECK_NANOS = 100_000_000;
+    /** A larger entry gets no stamp, which would mean copying it. */
+    private static final int MAX_STAMPED_BYTES = 1 << 20;
 
     private final OpenJournal journal;
     private final Dispatcher dispatcher;
     /** Called after a failure, and after each receipt while notifications are enabled. */
-    private final Runnable onReceipt;
+    private final SettleRequest onReceipt;
 
     /** The number of the last appended entry. */
     private long lastAppended;
@@ -45,7 +48,7 @@ final class JournalAppender {
     /** The last entry, if it may still be coalesced. */
     private @Nullable CoalescedEntry latest;
 
-    JournalAppender(OpenJournal journal, Dispatcher dispatcher, Runnable onReceipt) {
+    JournalAppender(OpenJournal journal, Dispatcher dispatcher, SettleRequest onReceipt) {
         this.journal = journal;
         this.dispatcher = dispatcher;
         this.onReceipt = onReceipt;
@@ -75,7 +78,9 @@ final class JournalAppender {
             List<DeferredEffect> effects) {
         latest = null;
         var entry = newEntry(null, state, effects);
-        journal.append(path, lastAppended, kind, payload, entry);
+        boolean isStamped = kind != Entry.Kind.DELETION
+                && payload.length <= Math.min(MAX_STAMPED_BYTES, journal.maxPayloadBytes(path) - EntryStamp.MAX_BYTES);
+        journal.append(path, lastAppended, kind, isStamped ? stamp(payload, messageName()) : payload, entry);
         if (kind != Entry.Kind.SNAPSHOT) {
             lastChange = lastAppended;
         }
@@ -88,10 +93,19 @@ final class JournalAppender {
             append(path, Entry.Kind.CHANGE, changes.payload(), state, effects);
             return;
         }
-        var entry = newEntry(changes, state, effects);
+        var entry = newEntry(changes.causedBy(messageName()), state, effects);
         latest = entry;
         journal.append(path, lastAppended, entry);
         lastChange = lastAppended;
+    }
+
+    private String messageName() {
+        return onReceipt.actor().messageName();
+    }
+
+    /** Thread-safe, so that coalesced changes are stamped only once, when they are written. */
+    byte[] stamp(byte[] payload, String message) {
+        return new EntryStamp(onReceipt.actor().wallMillis(), message).appendTo(payload);
     }
 
     private CoalescedEntry newEntry(
@@ -120,7 +134,7 @@ final class JournalAppender {
     boolean coalesce(ChangeEntry merged, List<DeferredEffect> effects) {
         return latest != null
                 && latest.changes() != null
-                && latest.coalesce(merged, queryableState(merged.queryable()), effects);
+                && latest.coalesce(merged.causedBy(messageName()), queryableState(merged.queryable()), effects);
     }
 
     // ---- receipts, on any thread

@@ -87,10 +87,12 @@ public final class Persistence {
     // ---- recovery
 
     /** Starts reading the state before the actor's first turn, and runs the callback when the read has completed. */
-    public void prefetch(Runnable whenRead) {
-        var started = new StateRead(journal, key);
-        pendingRead = started;
-        started.whenDone(whenRead);
+    public void prefetch(StateLocks locks, Runnable whenRead) {
+        locks.whenUnlocked(key, () -> {
+            var started = new StateRead(journal, key);
+            pendingRead = started;
+            started.whenDone(whenRead);
+        });
     }
 
     /** Restores the state into a new instance, and returns its behavior stack, bottom first. */

@@ -23,6 +23,12 @@ public interface PersistentActor {
 
     void requestStop();
 
+    /** Returns the simple class name of the message that is being handled, or an empty string. */
+    String messageName();
+
+    /** Returns the wall-clock time in epoch milliseconds. Thread-safe. */
+    long wallMillis();
+
     /** Called within the deleting handler's change, just before the state is deleted. */
     default TombstoneData beforeDeletion() {
         return new TombstoneData(false, null);

@@ -33,4 +33,8 @@ final class SettleRequest implements Runnable {
     void reset() {
         requested = false;
     }
+
+    PersistentActor actor() {
+        return actor;
+    }
 }

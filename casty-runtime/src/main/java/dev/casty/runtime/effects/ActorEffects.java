@@ -1,15 +1,20 @@
 package dev.casty.runtime.effects;
 
+import dev.casty.inspect.EffectReport;
 import dev.casty.runtime.ask.DeliveredMessage;
 import dev.casty.runtime.ask.RequestAttempt;
 import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.host.StoredReplyTo;
 import dev.casty.runtime.host.WakeUpPoller;
+import dev.casty.runtime.repair.ActorRepair;
+import dev.casty.runtime.repair.EffectListing;
 import dev.casty.spi.GeneratedRef;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +29,7 @@ public final class ActorEffects {
     private @Nullable ReminderRunner reminders;
     private @Nullable RequestReceiver requests;
     private @Nullable EventEmitter emitter;
+    private @Nullable RunningRepairs repairs;
     private boolean isClosed;
 
     /** Whether this child has reminders, as last reported to its top-level ancestor; null if never reported. */
@@ -138,10 +144,45 @@ public final class ActorEffects {
         }
     }
 
+    // ---- for operators
+
+    /** Whether an effect is pending or failing, other than a scheduled reminder. Other threads get an estimate. */
+    public boolean hasUnfinished() {
+        return !activation.failures.isEmpty() || activation.parts.hasMessages();
+    }
+
+    public List<EffectReport> list(EffectListing listing) {
+        return repairs().list(listing);
+    }
+
+    public void repair(ActorRepair repair, Consumer<ActorRepair.Outcome> done) {
+        repairs().apply(repair, done);
+    }
+
+    private RunningRepairs repairs() {
+        if (repairs == null) {
+            repairs = new RunningRepairs(activation, this::sender);
+        }
+        return repairs;
+    }
+
+    /** Notifies the index of effects that an activation with something to list begins or ends. */
+    private void notifyIndex() {
+        var changed = activation.system.changedActors();
+        if (changed.isEnabled()
+                && (hasUnfinished()
+                        || activation.parts.hasOutbox()
+                                && activation.parts.outbox().hasDeadLetters())) {
+            changed.add(activation.path);
+        }
+    }
+
     // ---- lifecycle
 
     /** Resumes the stored work after the actor has started or restarted. */
     public void started() {
+        activation.system.changedActors().noLongerStranded(activation.path);
+        notifyIndex();
         if (activation.parts.hasMarks()) {
             receiver().removeExpiredMarks();
         }
@@ -221,6 +262,7 @@ public final class ActorEffects {
     private void end(boolean isMoving) {
         if (!isClosed) {
             isClosed = true;
+            notifyIndex();
             if (sender != null) {
                 sender.close(isMoving);
             }

@@ -168,6 +168,17 @@ final class CallSender {
         }
     }
 
+    /** Continues a call that an operator has ended, or forgets one whose result an operator has dropped. */
+    void repaired(String id) {
+        var call = Objects.requireNonNull(open.get(id), id);
+        if (table.get(id) == null) {
+            call.close();
+        } else {
+            call.resolve(call.stored().reply());
+            withdraw.accept(id);
+        }
+    }
+
     /** A restart has discarded the queued and stashed results. */
     void restarted() {
         waiting.addAll(offered);

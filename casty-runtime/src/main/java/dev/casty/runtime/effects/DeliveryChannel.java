@@ -1,5 +1,6 @@
 package dev.casty.runtime.effects;
 
+import dev.casty.runtime.durable.parts.OutboxEntry;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
@@ -113,6 +114,20 @@ final class DeliveryChannel {
         if (unsent.peekFirst() == head) {
             unsent.removeFirst();
         }
+    }
+
+    @Nullable
+    PendingDelivery find(OutboxEntry entry) {
+        return unconfirmed.stream()
+                .filter(each -> each.entry == entry)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Removes a delivery behind the head. An attempt in flight keeps its place in the window until it ends. */
+    void remove(PendingDelivery delivery) {
+        unconfirmed.remove(delivery);
+        unsent.remove(delivery);
     }
 
     /** Ends the round. Nothing is sent until {@link #resume}. */

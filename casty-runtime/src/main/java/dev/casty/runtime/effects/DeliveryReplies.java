@@ -57,6 +57,15 @@ final class DeliveryReplies {
         }
     }
 
+    boolean isQueued(Destination from) {
+        return queued.contains(from);
+    }
+
+    /** Forgets the reply to a delivery that has been dropped. */
+    void forget(Destination from) {
+        waiting.remove(from);
+    }
+
     void restarted() {
         waiting.addAll(queued);
         queued.clear();
@@ -141,6 +150,7 @@ final class DeliveryReplies {
             if (attempts.isExhausted()) {
                 activation.failures.clear(subject().key());
                 call.finalFailure = cause;
+                call.attempts = attempts.total();
                 sender.advance(from);
             } else {
                 waiting.add(from);

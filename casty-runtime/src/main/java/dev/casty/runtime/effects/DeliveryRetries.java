@@ -49,6 +49,7 @@ final class DeliveryRetries {
                     : activation.failures.failed(subject, policy, isPermanent || isGone, failure);
             if (attempts.isExhausted()) {
                 delivery.finalFailure = failure;
+                delivery.attempts = attempts.total();
             }
             backOff(destination, attempts);
         } else if (isCurrentRound) {

@@ -2,6 +2,7 @@ package dev.casty.runtime.effects;
 
 import dev.casty.SystemEvent;
 import dev.casty.codec.CodecException;
+import dev.casty.runtime.durable.parts.DeadLetterNote;
 import dev.casty.runtime.durable.parts.DeliverySequence;
 import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.durable.parts.StoredMessage;
@@ -185,8 +186,14 @@ final class EffectContext {
     /**
      * Keeps a message that this actor could not handle as a dead letter to itself, and returns the id to resend it by.
      */
-    String keepDeadLetter(StoredMessage message, String cause) {
-        return parts.outbox().addDeadLetter(openSequence(host.self(), null), message, cause);
+    String keepDeadLetter(StoredMessage message, String cause, int attempts) {
+        return parts.outbox().addDeadLetter(openSequence(host.self(), null), message, noteDeadLetter(cause, attempts));
+    }
+
+    /** Announces a new dead letter to the index of effects, and returns the note to store with it. */
+    String noteDeadLetter(String cause, int attempts) {
+        system.changedActors().add(path);
+        return new DeadLetterNote(cause, attempts, system.clock().instant()).text();
     }
 
     /** Returns the effect that reports a dead letter. */

@@ -63,19 +63,23 @@ final class FailureTracker {
         return isEmpty;
     }
 
+    synchronized boolean isFailing(String key) {
+        return failing.containsKey(key);
+    }
+
     synchronized boolean hasFailing() {
         return !failing.isEmpty();
     }
 
     /** Records a failure of the handler. */
     AttemptHistory failed(Subject subject, RetryPolicy policy, boolean isPermanent, Throwable cause) {
-        var text = Descriptions.describe(cause);
+        var text = Descriptions.withRootCause(cause);
         return update(subject, text, before -> before.failed(policy, isPermanent, now(), system.random()));
     }
 
     /** Records an attempt that failed through no fault of the handler. */
     AttemptHistory missed(Subject subject, Throwable cause) {
-        return update(subject, Descriptions.describe(cause), before -> before.missed(now(), system.random()));
+        return update(subject, Descriptions.withRootCause(cause), before -> before.missed(now(), system.random()));
     }
 
     /** Starts the clock for an attempt that has had no answer for a while. */
@@ -96,6 +100,15 @@ final class FailureTracker {
     synchronized long waitNanos(String key) {
         var known = find(key);
         return known == null ? 0 : known.attempts().waitNanos(now());
+    }
+
+    /** Allows the next attempt now. Returns false if the effect has not failed. */
+    synchronized boolean endBackoff(String key) {
+        var known = find(key);
+        if (known != null) {
+            update(known.subject(), known.lastCause(), before -> before.retryingAt(now()));
+        }
+        return known != null;
     }
 
     void clear(OutboxEntry delivery) {

@@ -52,21 +52,24 @@ final class OutboxRecovery {
     }
 
     /** Returns null if this program can't resolve the address, for example because the class was removed. */
-    private static @Nullable GeneratedRef receiverOf(DeliverySequence sequence, EffectContext activation) {
+    static @Nullable GeneratedRef receiverOf(DeliverySequence sequence, EffectContext activation) {
         var surroundings = activation.host.surroundings();
         try {
             var address = new Unpacker(Unpooled.wrappedBuffer(sequence.receiver()), surroundings);
             return GeneratedRef.of(Addresses.of(surroundings).unpackAnyActor(address));
         } catch (CodecException e) {
-            sequence.pending().stream().findFirst().ifPresent(first -> {
-                activation.failures.missed(FailureTracker.Subject.of(first, "an unknown actor"), e);
-                activation
-                        .system
-                        .events()
-                        .publish(
-                                new SystemEvent.HookFailed(activation.path, "resuming its deliveries", e),
-                                activation.type().actorClass());
-            });
+            sequence.pending().stream()
+                    .findFirst()
+                    .filter(first -> !activation.failures.isFailing(first.id()))
+                    .ifPresent(first -> {
+                        activation.failures.missed(FailureTracker.Subject.of(first, "an unknown actor"), e);
+                        activation
+                                .system
+                                .events()
+                                .publish(
+                                        new SystemEvent.HookFailed(activation.path, "resuming its deliveries", e),
+                                        activation.type().actorClass());
+                    });
             if (sequence.isDone()) {
                 activation.parts.outbox().close(sequence);
             }

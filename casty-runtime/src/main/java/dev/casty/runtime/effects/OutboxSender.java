@@ -119,7 +119,8 @@ final class OutboxSender {
         delivery.content = content;
         long now = activation.nanoTime();
         destination.lastUsedNanos = now;
-        outbox.wakeAt(activation.wallMillis() + SWEEP_MILLIS);
+        delivery.entry.addedAt(activation.wallMillis());
+        outbox.wakeAt(delivery.entry.addedMillis() + SWEEP_MILLIS);
         if (destination.channel.addIfNext(delivery)) {
             activation.hold(newAttempt(destination, delivery, now).withContent(content, activation));
         } else {
@@ -270,14 +271,17 @@ final class OutboxSender {
     }
 
     private void deadLetter(Destination destination, PendingDelivery head, Throwable failure) {
-        var cause = Descriptions.describe(failure);
+        var cause = Descriptions.withRootCause(failure);
         var reply = head.reply;
         var content = head.content;
         if (destination.current == head.entry.sequence()) {
             // A backup with this dead letter then has the sequence's final number, so a resend gets an unused one.
             destination.current = null;
         }
-        outbox.deadLetter(head.entry, reply == null ? cause : "its reply could not be handled: " + cause);
+        outbox.deadLetter(
+                head.entry,
+                activation.noteDeadLetter(
+                        reply == null ? cause : "its reply could not be handled: " + cause, head.attempts));
         activation.commit(
                 reply == null
                         ? activation.deadLetter(
@@ -322,7 +326,7 @@ final class OutboxSender {
 
     // ---- calls
 
-    private CallSender calls() {
+    CallSender calls() {
         if (calls == null) {
             calls = new CallSender(activation, this::withdraw);
         }
@@ -349,6 +353,44 @@ final class OutboxSender {
                     && (head.lastAttempt != null || destination.retry != null && destination.retry.isSet())) {
                 retries.resumeAfterDeadLetter(destination);
             }
+        }
+    }
+
+    // ---- repairs
+
+    DeliveryReplies replies() {
+        return replies;
+    }
+
+    /**
+     * Returns the destination of a sequence, or null if this program can't resolve its receiver. A sequence that had
+     * only dead letters is tracked again, so that it is closed when it is done.
+     */
+    @Nullable
+    Destination reopen(DeliverySequence sequence) {
+        var receiver = OutboxRecovery.receiverOf(sequence, activation);
+        if (receiver == null) {
+            return null;
+        }
+        var destination =
+                destinations.computeIfAbsent(Destination.keyOf(receiver), key -> new Destination(receiver, receivers));
+        if (!destination.sequences.contains(sequence)) {
+            destination.sequences.add(sequence);
+        }
+        sweep.setWithin(SWEEP_NANOS);
+        return destination;
+    }
+
+    /** Continues a channel whose head has been dropped from the outbox. */
+    void dropHead(Destination destination, PendingDelivery head) {
+        if (head.lastAttempt != null) {
+            head.lastAttempt.withdraw();
+        }
+        replies.forget(destination);
+        removeHead(destination, head, true);
+        if (!recovered.contains(destination)) {
+            retries.resumeAfterDeadLetter(destination);
+            advance(destination);
         }
     }
 

@@ -28,6 +28,9 @@ final class PendingDelivery {
     @Nullable
     Throwable finalFailure;
 
+    /** The number of attempts up to the final failure. */
+    int attempts;
+
     PendingDelivery(OutboxEntry entry) {
         this.entry = entry;
     }

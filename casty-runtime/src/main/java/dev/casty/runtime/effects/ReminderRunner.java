@@ -216,20 +216,18 @@ final class ReminderRunner {
         @Override
         public void failed(Throwable cause) {
             var policy = RetryPolicy.REMINDER.forHandlerOf(message(), activation.type());
-            if (activation
-                    .failures
-                    .failed(subjectOf(reminder), policy, policy.aborts(cause), cause)
-                    .isExhausted()) {
-                deadLetter(Descriptions.describe(cause));
+            var attempts = activation.failures.failed(subjectOf(reminder), policy, policy.aborts(cause), cause);
+            if (attempts.isExhausted()) {
+                deadLetter(Descriptions.withRootCause(cause), attempts.total());
             }
         }
 
         /** A tick is reported but not kept, since a series that always fails would fill the state. */
-        private void deadLetter(String cause) {
+        private void deadLetter(String cause, int attempts) {
             activation.failures.clear(keyOf(reminder));
             reminders.take(reminder);
             var outcome = reminder.intervalMillis() == 0
-                    ? "it is kept as the dead letter " + activation.keepDeadLetter(reminder.message(), cause)
+                    ? "it is kept as the dead letter " + activation.keepDeadLetter(reminder.message(), cause, attempts)
                     : "this tick is skipped";
             activation.commit(activation.deadLetter(
                     activation.path,

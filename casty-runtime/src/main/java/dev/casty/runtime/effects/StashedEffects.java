@@ -102,7 +102,7 @@ final class StashedEffects {
         if (attempts.isExhausted()) {
             activation.failures.clear(subject.key());
             activation.parts.stash().remove(item);
-            var id = activation.keepDeadLetter(item.message(), Descriptions.describe(cause));
+            var id = activation.keepDeadLetter(item.message(), Descriptions.withRootCause(cause), attempts.total());
             activation.commit(activation.deadLetter(
                     activation.path,
                     message,

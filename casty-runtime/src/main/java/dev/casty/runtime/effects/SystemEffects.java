@@ -2,10 +2,12 @@ package dev.casty.runtime.effects;
 
 import dev.casty.Cancellable;
 import dev.casty.Health;
+import dev.casty.runtime.durable.StateLocks;
 import dev.casty.runtime.event.EventBus;
 import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.host.Platform;
 import dev.casty.runtime.host.WakeUpGate;
+import dev.casty.runtime.repair.ChangedActors;
 import dev.casty.runtime.stream.EventWatches;
 import dev.casty.runtime.time.Clock;
 import dev.casty.runtime.time.RateLimit;
@@ -52,6 +54,8 @@ public final class SystemEffects {
     private final Set<List<Class<?>>> discardedResults = ConcurrentHashMap.newKeySet();
 
     private final RateLimit refusalWarnings = new RateLimit(1, Duration.ofMinutes(1));
+    private final ChangedActors changedActors = new ChangedActors();
+    private final StateLocks stateLocks = new StateLocks();
     private final Cancellable holdCheck;
     private volatile @Nullable Instant heldTooLongSince;
     private final ClockCorrectionWatch clockWatch = new ClockCorrectionWatch();
@@ -135,15 +139,32 @@ public final class SystemEffects {
 
     // ---- for operators
 
+    public ChangedActors changedActors() {
+        return changedActors;
+    }
+
+    public StateLocks stateLocks() {
+        return stateLocks;
+    }
+
+    /** Lets an actor whose stored state has been repaired be reactivated without any backoff. */
+    public void repaired(String path) {
+        wakeControl.activated(path);
+        changedActors.noLongerStranded(path);
+        registry.takeHistory(path);
+    }
+
     /** Reports that this node can't create a clustered actor that is due. The journal repeats that every few seconds. */
     public void wakeUpRefused(String path, String reason) {
         wakeControl.refused(path);
+        changedActors.stranded(path, reason);
         if (refusalWarnings.take(clock().nanoTime()) >= 0) {
             warnOfStranded(path, reason);
         }
     }
 
     public void warnOfStranded(String path, String reason) {
+        changedActors.stranded(path, reason);
         events.warn(
                 WakeUpGate.class,
                 path + " has a reminder or a delivery that is due, but " + reason

@@ -132,4 +132,7 @@ public interface HostedSystem extends ActorSystem, EventSource {
 
     /** Publishes an event to the log and the subscribers. */
     void publish(SystemEvent event);
+
+    /** Answers a request that another node has sent through its {@link AdminChannel}. */
+    CompletableFuture<byte[]> answerAdmin(byte[] request);
 }

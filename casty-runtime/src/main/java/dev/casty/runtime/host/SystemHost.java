@@ -65,4 +65,8 @@ public interface SystemHost {
     default @Nullable Object ownership(String path) {
         return this;
     }
+
+    ShardedStates shardedStates();
+
+    AdminChannel adminChannel();
 }

@@ -89,7 +89,7 @@ public final class StoredDeliveries {
     /**
      * Extracts the path from a serialized address: a plain string, or the only part of a cluster's that has a slash.
      */
-    static String path(byte[] address) {
+    public static String path(byte[] address) {
         var in = new Unpacker(Unpooled.wrappedBuffer(address));
         in.unpackArrayHeader();
         in.skip(); // the class

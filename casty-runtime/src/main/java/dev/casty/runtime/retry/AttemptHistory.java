@@ -41,6 +41,10 @@ public record AttemptHistory(
         return retryAtNanos - nowNanos;
     }
 
+    public AttemptHistory retryingAt(long nanos) {
+        return new AttemptHistory(failures, misses, sinceNanos, firstFailureNanos, nanos, isExhausted);
+    }
+
     public int total() {
         return (int) Math.min((long) failures + misses, Integer.MAX_VALUE);
     }

@@ -203,4 +203,9 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
     public ActorEndpoint eventWatches() {
         return environment.streams().watches();
     }
+
+    @Override
+    public CompletableFuture<byte[]> answerAdmin(byte[] request) {
+        return operations().answer(request);
+    }
 }

@@ -8,6 +8,7 @@ import dev.casty.Events;
 import dev.casty.Health;
 import dev.casty.inspect.Inspector;
 import dev.casty.journal.OpenJournal;
+import dev.casty.runtime.cell.ActorTree;
 import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.Environment;
 import dev.casty.runtime.cell.PathTarget;
@@ -20,6 +21,7 @@ import dev.casty.runtime.host.SystemHost;
 import dev.casty.runtime.host.WakeUpPoller;
 import dev.casty.runtime.jfr.RecordingMonitor;
 import dev.casty.runtime.keys.BlockingReads;
+import dev.casty.runtime.operations.SystemOperations;
 import dev.casty.runtime.spawn.SpawnRules;
 import dev.casty.runtime.spec.DependencyCheck;
 import dev.casty.runtime.telemetry.SystemListeners;
@@ -59,6 +61,7 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
     private final TopLevelActors actors = new TopLevelActors();
     private final CellEnvironment environment;
     private final LocalKeyedActors keyed;
+    private final SystemOperations operations;
     /** Null unless the system accepts scoped specs. Set before any actor runs. */
     private @Nullable ScopedSpecAdapter scopedSpecs;
 
@@ -73,6 +76,8 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
             journal.onWrite(listeners::journalWritten);
         }
         environment = new CellEnvironment(this, config, platform, listeners, actors, journal, host);
+        operations = new SystemOperations(
+                config.name(), environment, platform, new ActorTree(actors), environment::types, journal, host);
         keyed = new LocalKeyedActors(environment, new BlockingReads(platform, config.askTimeout()));
     }
 
@@ -112,6 +117,10 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
 
     public final Environment environment() {
         return environment;
+    }
+
+    final SystemOperations operations() {
+        return operations;
     }
 
     final CellEnvironment cellEnvironment() {
@@ -211,6 +220,7 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
         figures.addAll(environment.effects().figures());
         if (journal != null) {
             figures.addAll(journal.figures());
+            figures.addAll(operations.figures());
             // At least a second, because the wall clock may have been set back.
             figures.add(STALLED.of(journal.obstacle()
                     .map(each -> Math.max(1, each.since().until(clock().instant(), ChronoUnit.SECONDS)))
@@ -242,6 +252,7 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
     }
 
     private void stopWakeUps() {
+        operations.close();
         environment.effects().close();
         environment.streams().close();
         var poller = ownWakeUpPoller();

@@ -1,12 +1,12 @@
 package dev.casty.runtime.system;
 
-import dev.casty.ActorSystem;
 import dev.casty.codec.CodecException;
 import dev.casty.inspect.ActorPage;
 import dev.casty.inspect.ActorQuery;
 import dev.casty.inspect.ActorReport;
 import dev.casty.inspect.Inspector;
 import dev.casty.inspect.JournalSummary;
+import dev.casty.inspect.Operations;
 import dev.casty.inspect.RunningHandler;
 import dev.casty.inspect.StateHistory;
 import dev.casty.inspect.SystemReport;
@@ -41,14 +41,14 @@ final class SystemInspector implements Inspector {
 
     private static final Stored EMPTY = new Stored(0, List.of());
 
-    private final ActorSystem system;
+    private final LocalSystem system;
     private final CellEnvironment environment;
     private final @Nullable OpenJournal journal;
     private final Platform platform;
     private final ActorTree tree;
 
     SystemInspector(
-            ActorSystem system,
+            LocalSystem system,
             CellEnvironment environment,
             @Nullable OpenJournal journal,
             Platform platform,
@@ -106,6 +106,11 @@ final class SystemInspector implements Inspector {
     @Override
     public List<RunningHandler> handlers() {
         return running().report();
+    }
+
+    @Override
+    public Operations operations() {
+        return system.operations();
     }
 
     @Override
@@ -175,15 +180,24 @@ final class SystemInspector implements Inspector {
 
     @Override
     public CompletableFuture<Optional<JournalSummary>> journal() {
-        return switch (journal) {
-            case null -> CompletableFuture.completedFuture(Optional.empty());
-            case FileLog log -> log.describe().thenApplyAsync(Optional::of, platform.callbacks());
-            case OpenJournal other ->
-                CompletableFuture.completedFuture(other)
-                        .thenComposeAsync(OpenJournal::countStates, platform.callbacks())
-                        .thenApplyAsync(
-                                count -> Optional.of(new JournalSummary("", count, 0, 0, 0)), platform.callbacks());
-        };
+        if (journal == null) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        var place = Set.of("memory", "custom").contains(journal.kind()) ? "" : journal.kind();
+        var files = journal instanceof FileLog log
+                ? log.describe()
+                : CompletableFuture.completedFuture(new JournalSummary(place, 0, 0, 0, 0));
+        return files.thenComposeAsync(
+                summary -> system.operations()
+                        .countActors()
+                        .thenApply(count -> Optional.of(new JournalSummary(
+                                summary.place(),
+                                count,
+                                summary.segments(),
+                                summary.bytes(),
+                                summary.neededBytes(),
+                                summary.roomBytes()))),
+                platform.callbacks());
     }
 
     /** Reads an actor's stored state, which the actor may be writing concurrently. */

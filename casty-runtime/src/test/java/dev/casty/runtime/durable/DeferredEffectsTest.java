@@ -24,7 +24,8 @@ class DeferredEffectsTest {
 
     private final List<String> world = new ArrayList<>();
     private final SlowJournal journal = new SlowJournal();
-    private final JournalAppender appends = new JournalAppender(journal, new ManualDispatcher(), () -> {});
+    private final JournalAppender appends =
+            new JournalAppender(journal, new ManualDispatcher(), new SettleRequest(new StubActor()));
     private final DeferredEffects effects =
             new DeferredEffects("/cart", journal, appends, new SettleRequest(new StubActor()));
 
@@ -167,6 +168,16 @@ class DeferredEffectsTest {
 
     /** An actor that ignores notifications, because the test settles explicitly. */
     private static final class StubActor implements PersistentActor {
+        @Override
+        public String messageName() {
+            return "";
+        }
+
+        @Override
+        public long wallMillis() {
+            return 0;
+        }
+
         @Override
         public void settleSoon() {}
 

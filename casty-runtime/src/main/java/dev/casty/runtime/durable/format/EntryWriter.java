@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The map may be preceded by a {@link dev.casty.journal.WakeTime}, which is also a map. An entry has one if the
  * actor has a pending wake-up, or if the entry contains any of the {@linkplain #PART_KEYS parts}. The stash and
- * all later parts also need a {@linkplain FormatGuard marker}.
+ * all later parts also need a {@linkplain FormatGuard marker}. An {@link EntryStamp} may follow the map.
  */
 public final class EntryWriter {
     public static final String TYPE = "@type";
@@ -61,6 +61,15 @@ public final class EntryWriter {
 
     public static int partIndex(String key) {
         return PART_KEYS.stream().map(Key::name).toList().indexOf(key);
+    }
+
+    /** Encodes an entry that changes only parts, which needs no class. */
+    public static byte[] write(PartChanges parts, StateEncoder encoder) {
+        return encoder.encode(out -> {
+            parts.writePrefix(out);
+            out.packMapHeader(parts.count());
+            parts.write(out);
+        });
     }
 
     public static byte[] write(StateType<?> type, StateDelta delta, StateEncoder encoder) {

@@ -57,6 +57,11 @@ public final class CallTable extends KeyedPart<CallTable.Call> {
         note(call.id(), call.with(call.isOrphan(), outcome));
     }
 
+    /** Ends a call with an unknown outcome, as part of the current change. */
+    public void abandon(Call call) {
+        add(call.with(call.isOrphan(), StoredReply.none("an operator has dropped the call")));
+    }
+
     /** Keeps the results of all calls from reaching a later incarnation. */
     void orphanAll() {
         all().forEach(each -> edit(each.id(), each.with(true, each.reply())));

@@ -41,8 +41,12 @@ public final class DeliverySequence {
         this.storedSpec = storedSpec;
     }
 
-    /** A delivery that has used up its attempts. */
-    public record DeadLetter(OutboxEntry entry, String reason) {}
+    /** A delivery that has used up its attempts, with the text of its {@link DeadLetterNote}. */
+    public record DeadLetter(OutboxEntry entry, String note) {
+        public String reason() {
+            return DeadLetterNote.parse(note).cause();
+        }
+    }
 
     public long id() {
         return id;

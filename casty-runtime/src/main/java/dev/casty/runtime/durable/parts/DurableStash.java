@@ -53,6 +53,15 @@ public final class DurableStash implements StatePart {
         return items.values().stream().filter(each -> !removed.contains(each)).toList();
     }
 
+    public @Nullable Item get(String id) {
+        return items.get(id);
+    }
+
+    /** Other threads get an estimate. */
+    public boolean isEmpty() {
+        return items.size() <= removed.size();
+    }
+
     public boolean contains(Item item) {
         return items.get(item.id()) == item && !removed.contains(item);
     }

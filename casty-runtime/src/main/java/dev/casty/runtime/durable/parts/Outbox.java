@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -126,6 +127,7 @@ public final class Outbox implements StatePart {
      * has extended any given sequence, because only one activation could.
      */
     void merge(Outbox base, Outbox theirs) {
+        base.sequences().forEach(each -> adoptRepairs(each, theirs));
         for (var other : theirs.sequences()) {
             var ours = sequences.get(other.id());
             var known = ours != null ? ours : base.sequences.get(other.id());
@@ -135,6 +137,22 @@ public final class Outbox implements StatePart {
             }
             if (ours != null) {
                 adopt(ours, other, knownUpTo);
+            }
+        }
+    }
+
+    /** Removes the dead letters that an operator has resent or dropped in the other version alone. */
+    private void adoptRepairs(DeliverySequence base, Outbox theirs) {
+        var ours = sequences.get(base.id());
+        if (ours == null || ours.lastNumber != base.lastNumber) {
+            return;
+        }
+        for (var dead : base.deadLetters) {
+            var entry = dead.entry();
+            var kept = theirs.findDeadLetter(entry.id());
+            if (kept == null || kept.number() != entry.number()) {
+                changeSequence(
+                        ours, () -> ours.dropDeadLetter(entry.number()), out -> OutboxFormat.writeDrop(entry, out));
             }
         }
     }
@@ -151,7 +169,7 @@ public final class Outbox implements StatePart {
             ours.pending.stream()
                     .filter(each -> each.number() == dead.entry().number())
                     .findFirst()
-                    .ifPresent(each -> deadLetterWithChange(each, dead.reason()));
+                    .ifPresent(each -> deadLetterWithChange(each, dead.note()));
         }
         if (theirs.pending.isEmpty() && theirs.lastNumber > after) {
             changeSequence(
@@ -252,6 +270,45 @@ public final class Outbox implements StatePart {
         unfinished += (isUnfinished ? 1 : 0) - (sequence.isCountedUnfinished ? 1 : 0);
         sequence.countedPending = size;
         sequence.isCountedUnfinished = isUnfinished;
+    }
+
+    // ---- an operator's repairs, which are outcomes too
+
+    public boolean hasDeadLetters() {
+        return sequences.values().stream().anyMatch(each -> !each.deadLetters.isEmpty());
+    }
+
+    public @Nullable OutboxEntry findPending(String id) {
+        return find(id, sequence -> sequence.pending.stream());
+    }
+
+    public @Nullable OutboxEntry findDeadLetter(String id) {
+        return find(id, sequence -> sequence.deadLetters.stream().map(DeliverySequence.DeadLetter::entry));
+    }
+
+    private @Nullable OutboxEntry find(String id, Function<DeliverySequence, Stream<OutboxEntry>> among) {
+        int dash = id.indexOf('-');
+        long number = Long.parseLong(id.substring(dash + 1));
+        return Stream.ofNullable(sequences.get(Long.parseUnsignedLong(id, 0, dash, 16)))
+                .flatMap(among)
+                .filter(each -> each.firstNumber() == number)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Moves a dead letter to the end of its sequence, and returns its new entry. */
+    public OutboxEntry resend(OutboxEntry deadLetter) {
+        var sequence = deadLetter.sequence();
+        sequence.resend(deadLetter.firstNumber(), deadLetter.message());
+        updateCounts(sequence);
+        outcomes.add(out -> OutboxFormat.writeResend(deadLetter, out));
+        return sequence.pending.getLast();
+    }
+
+    public void drop(OutboxEntry deadLetter) {
+        deadLetter.sequence().dropDeadLetter(deadLetter.number());
+        updateCounts(deadLetter.sequence());
+        outcomes.add(out -> OutboxFormat.writeDrop(deadLetter, out));
     }
 
     // ---- as a part of the state

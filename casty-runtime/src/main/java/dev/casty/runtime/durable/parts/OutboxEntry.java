@@ -15,6 +15,7 @@ public final class OutboxEntry {
     private byte @Nullable [] header;
 
     private boolean isRolledBack;
+    private long addedMillis;
 
     OutboxEntry(DeliverySequence sequence, long number, long firstNumber, StoredMessage message) {
         this.sequence = sequence;
@@ -54,6 +55,15 @@ public final class OutboxEntry {
     /** Whether the handler that added the entry has failed. */
     public boolean isRolledBack() {
         return isRolledBack;
+    }
+
+    /** Returns when the entry was added. That is not stored, so it is 0 after a recovery. */
+    public long addedMillis() {
+        return addedMillis;
+    }
+
+    public void addedAt(long millis) {
+        addedMillis = millis;
     }
 
     void rollBack() {

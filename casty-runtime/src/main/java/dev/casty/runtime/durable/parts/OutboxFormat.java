@@ -69,7 +69,7 @@ public final class OutboxFormat {
         elements.add(out -> writeOpened(sequence, out));
         for (var each : sequence.deadLetters) {
             elements.add(each.entry()::write);
-            elements.add(out -> writeDeadLetter(each.entry(), each.reason(), out));
+            elements.add(out -> writeDeadLetter(each.entry(), each.note(), out));
         }
         var carrier = sequence.lastConfirmed;
         if (carrier != null && sequence.isDone()) {
@@ -78,6 +78,14 @@ public final class OutboxFormat {
         long settled = sequence.settledUpTo();
         elements.add(out -> writeConfirmed(sequence, settled, out));
         sequence.pending.forEach(each -> elements.add(each::write));
+        var last = sequence.pending.peekLast();
+        if (last != null && last.number() < sequence.lastNumber) {
+            // The last delivery was dropped. The receiver may have seen its number, so a resend must not get it.
+            var dropped = new OutboxEntry(sequence, sequence.lastNumber, sequence.lastNumber, last.message());
+            elements.add(dropped::write);
+            elements.add(out -> writeDeadLetter(dropped, "", out));
+            elements.add(out -> writeDrop(dropped, out));
+        }
         return elements;
     }
 }

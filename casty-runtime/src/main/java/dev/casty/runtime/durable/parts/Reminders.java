@@ -44,6 +44,10 @@ public final class Reminders implements StatePart {
         return ticks;
     }
 
+    public Stream<Reminder> all() {
+        return inOrder.stream();
+    }
+
     /** Returns the reminders that are {@linkplain Reminder#isTicking ticking}. */
     public Stream<Reminder> ticking() {
         return inOrder.stream().filter(Reminder::isTicking);

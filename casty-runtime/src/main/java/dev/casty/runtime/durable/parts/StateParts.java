@@ -143,6 +143,13 @@ public final class StateParts {
         return hasPendingReminder() || hasOpenCalls() || hasOutbox() && outbox().pending() > 0;
     }
 
+    /** Whether a delivery, a call or a stashed message is unfinished. Other threads get an estimate. */
+    public boolean hasMessages() {
+        return all[OUTBOX] instanceof Outbox outbox && outbox.pending() > 0
+                || all[CALLS] instanceof CallTable calls && !calls.isEmpty()
+                || all[STASH] instanceof DurableStash stash && !stash.isEmpty();
+    }
+
     public boolean hasPendingReminder() {
         return hasReminders() && reminders().wakeMillis() != WakeTime.NEVER;
     }

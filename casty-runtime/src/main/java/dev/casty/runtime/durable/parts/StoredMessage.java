@@ -46,7 +46,8 @@ public record StoredMessage(String type, String signature, byte[] bytes) {
 
     /** Returns the name of the message's class without its package, for logs. */
     public String simpleName() {
-        return type.substring(type.lastIndexOf('.') + 1).replace('$', '.');
+        return type.substring(Math.max(type.lastIndexOf('.') + 1, isCall() ? CALL.length() : 0))
+                .replace('$', '.');
     }
 
     static StoredMessage read(Unpacker in) {

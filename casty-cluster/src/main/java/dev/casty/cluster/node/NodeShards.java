@@ -1,0 +1,196 @@
+package dev.casty.cluster.node;
+
+import dev.casty.cluster.Consistency;
+import dev.casty.cluster.eventual.VersionStore;
+import dev.casty.cluster.hosting.PlainEntries;
+import dev.casty.cluster.hosting.ReplicatedEntry;
+import dev.casty.cluster.hosting.ReplicationStrategy;
+import dev.casty.cluster.hosting.ShardAccess;
+import dev.casty.cluster.quorum.OfflineReplica;
+import dev.casty.cluster.quorum.ReplicatedName;
+import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.routing.ActorPaths;
+import dev.casty.cluster.transport.Loop;
+import dev.casty.cluster.wire.MalformedException;
+import dev.casty.journal.Entry;
+import dev.casty.journal.OpenJournal;
+import dev.casty.journal.Stored;
+import dev.casty.runtime.host.ShardedStates;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Implements {@link ShardedStates} on the event loop, for replicas and for a shared journal. */
+final class NodeShards implements ShardedStates {
+    /** Other nodes may change a {@code ONE} actor during a partition, so the token of its shard expires. */
+    private static final long UNCOORDINATED_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private final ReplicationServices replication;
+    private final StorageMode mode;
+    private final Loop loop;
+    /** The tokens of the last call of {@link #shards}. */
+    private Map<Shard, Tenure> tenures = Map.of();
+
+    /** A shard may be closed and reopened under the same ownership, so the token also has a starting time. */
+    private record Tenure(Object ownership, long sinceNanos) {}
+
+    NodeShards(ReplicationServices replication, StorageMode mode, Loop loop) {
+        this.replication = replication;
+        this.mode = mode;
+        this.loop = loop;
+    }
+
+    private <T> CompletableFuture<T> onLoop(Supplier<CompletableFuture<T>> task) {
+        return CompletableFuture.completedFuture(true).thenComposeAsync(any -> task.get(), loop::execute);
+    }
+
+    @Override
+    public CompletableFuture<Shards> shards() {
+        return onLoop(() -> {
+            var stored = stored().toList();
+            var current = new HashMap<Shard, Tenure>();
+            var owned = new HashMap<String, Object>();
+            Stream.concat(stored.stream(), isShared() ? Shard.allSharedForSingletons().stream() : Stream.empty())
+                    .forEach(shard -> {
+                        var tenure = tenureOf(shard);
+                        if (tenure != null) {
+                            current.put(shard, tenure);
+                            owned.put(shard.toString(), tenure);
+                        }
+                    });
+            tenures = current;
+            return CompletableFuture.completedFuture(
+                    new Shards(stored.stream().map(Shard::toString).collect(Collectors.toSet()), owned));
+        });
+    }
+
+    private Stream<Shard> stored() {
+        var store = replication.replicaStore();
+        return isShared()
+                ? Shard.allShared().stream()
+                : Stream.concat(
+                        store.shards().stream().filter(each -> store.size(each) > 0),
+                        replication.versions().shards());
+    }
+
+    private @Nullable Tenure tenureOf(Shard shard) {
+        var owners = replication.owners();
+        Object ownership = null;
+        if (shard.consistency() != Consistency.ONE) {
+            ownership = owners == null ? null : owners.ownershipToken(shard);
+        } else if (strategyOf(shard).isLocal(shard)) {
+            ownership = loop.nanoTime() / UNCOORDINATED_NANOS;
+        }
+        var known = tenures.get(shard);
+        return ownership == null
+                ? null
+                : known != null && known.ownership().equals(ownership) ? known : new Tenure(ownership, loop.nanoTime());
+    }
+
+    private ReplicationStrategy strategyOf(Shard shard) {
+        return replication.strategyOf(new ReplicatedName(shard.consistency(), shard.replicas(), ""));
+    }
+
+    private CompletableFuture<ShardAccess> access(Shard shard) {
+        var access = new CompletableFuture<ShardAccess>();
+        strategyOf(shard).access(shard, access::complete, outcome -> access.completeExceptionally(ownerChanged()));
+        return access;
+    }
+
+    private static IllegalStateException ownerChanged() {
+        return new IllegalStateException("its owner is changing");
+    }
+
+    @Override
+    public CompletableFuture<?> claim(List<String> shards) {
+        return onLoop(() -> CompletableFuture.allOf(shards.stream()
+                .map(each -> access(Shard.parse(each)).handle((here, elsewhere) -> true))
+                .toArray(CompletableFuture<?>[]::new)));
+    }
+
+    @Override
+    public CompletableFuture<?> append(String path, Function<List<Entry>, byte[]> change) {
+        return onLoop(() -> access(ReplicatedName.parse(path).shard())
+                .thenCompose(shard ->
+                        replication.activator().whileInactive(shard, path, () -> append(shard, path, change))));
+    }
+
+    private static CompletableFuture<Boolean> append(
+            ShardAccess shard, String path, Function<List<Entry>, byte[]> change) {
+        var read = new CompletableFuture<Optional<Stored>>();
+        shard.read(path, stored -> read.complete(Optional.ofNullable(stored)));
+        return read.thenCompose(found -> {
+            var stored = found.orElseThrow(NodeShards::ownerChanged);
+            var payload = change.apply(ReplicatedEntry.unwrap(stored.entries()));
+            if (payload.length == 0) {
+                return CompletableFuture.completedFuture(false);
+            }
+            var written = new CompletableFuture<Boolean>();
+            var noSpec = PlainEntries.encodedSpec(List.of()); // only a snapshot stores one
+            shard.append(
+                    path,
+                    stored.sequence() + 1,
+                    ReplicatedEntry.wrap(Entry.Kind.CHANGE, payload, noSpec),
+                    ShardedStates.receiptFor(written));
+            return written;
+        });
+    }
+
+    @Override
+    public String shardOf(String path) {
+        try {
+            return ReplicatedName.isKey(path)
+                    ? ReplicatedName.parse(path).shard().toString()
+                    : "";
+        } catch (MalformedException mistyped) {
+            return "";
+        }
+    }
+
+    @Override
+    public OpenJournal journal() {
+        return mode instanceof StorageMode.WithSharedJournal shared ? shared.view() : replication.journal();
+    }
+
+    @Override
+    public boolean isShared() {
+        return mode.sharesJournal();
+    }
+
+    @Override
+    public @Nullable String pathOfKey(String key) {
+        for (var prefix : List.of(OfflineReplica.PREFIX, VersionStore.PREFIX)) {
+            if (key.startsWith(prefix)) {
+                return key.substring(prefix.length());
+            }
+        }
+        return ActorPaths.isClusterPath(key) ? key : null;
+    }
+
+    @Override
+    public List<String> pathsOf(String name) {
+        return isShared()
+                ? List.of(
+                        ReplicatedName.ofShared(name).key(),
+                        ReplicatedName.ofSharedSingleton(name).key())
+                : Stream.concat(
+                                Stream.of(ActorPaths.pathOf("") + name),
+                                ReplicatedName.allOf(name).map(ReplicatedName::key))
+                        .toList();
+    }
+
+    @Override
+    public @Nullable Duration lease() {
+        var owners = replication.owners();
+        return owners == null ? null : Duration.ofNanos(owners.leaseNanosLeft());
+    }
+}

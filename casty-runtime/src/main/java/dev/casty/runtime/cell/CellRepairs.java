@@ -1,0 +1,95 @@
+package dev.casty.runtime.cell;
+
+import dev.casty.inspect.EffectReport;
+import dev.casty.runtime.durable.Persistence;
+import dev.casty.runtime.repair.ActorRepair;
+import dev.casty.runtime.repair.EffectListing;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** An operator's requests to an actor in memory. Each runs between two messages. The methods are thread-safe. */
+public final class CellRepairs {
+    private CellRepairs() {}
+
+    /** Returns whether a cell may read or write its state. */
+    public static boolean isActive(Cell cell) {
+        return !cell.is(CellState.PASSIVATED) && !cell.isStopped();
+    }
+
+    /** Estimates whether an actor has pending or failing effects, without giving it a turn. */
+    public static boolean hasUnfinishedEffects(Cell cell) {
+        var cold = cell.coldIfAny();
+        var effects = cold == null ? null : cold.effects;
+        return effects != null && effects.hasUnfinished();
+    }
+
+    /** Lists an actor's effects. The result is empty if the actor doesn't have its state in memory. */
+    public static CompletableFuture<Optional<List<EffectReport>>> list(Cell cell, EffectListing listing) {
+        return inTurn(cell, result -> {
+            var persistence = loaded(cell);
+            var parts = persistence == null ? null : persistence.state().partsIfAny();
+            result.complete(Optional.ofNullable(persistence)
+                    .map(state -> parts != null && parts.hasEffects()
+                            ? CellEffects.of(cell, state).list(listing)
+                            : List.of()));
+        });
+    }
+
+    public static CompletableFuture<ActorRepair.Outcome> repair(Cell cell, ActorRepair repair) {
+        return inTurn(cell, result -> {
+            var persistence = loaded(cell);
+            if (persistence == null) {
+                result.complete(ActorRepair.Outcome.unfinished("it is stopping, or has not recovered its state"));
+            } else {
+                CellEffects.of(cell, persistence).repair(repair, result::complete);
+            }
+        });
+    }
+
+    private static @Nullable Persistence loaded(Cell cell) {
+        var persistence = cell.persistence();
+        boolean isEnding = cell.isTerminating() || cell.isStopping() || cell.is(CellState.PASSIVATING);
+        return persistence != null && !isEnding && persistence.isLoaded() && persistence.lost() == null
+                ? persistence
+                : null;
+    }
+
+    /** Begins a restart. The result is the reason for a refusal, or an empty string. */
+    public static CompletableFuture<String> restart(Cell cell) {
+        return inTurn(
+                cell, result -> result.complete(Supervisor.of(cell).restartNow() ? "" : "it has no running instance"));
+    }
+
+    /** Begins a passivation. The result is the reason for a refusal, or an empty string. */
+    public static CompletableFuture<String> passivate(Cell cell) {
+        return inTurn(cell, result -> {
+            if (cell.cold().passivation == null) {
+                result.complete("it is neither keyed nor spawned with passivateAfter");
+                return;
+            }
+            Passivation.passivateIfIdle(cell);
+            result.complete(
+                    cell.is(CellState.PASSIVATING)
+                            ? ""
+                            : "it is not idle: it has messages, children, timers, watches or unfinished effects");
+        });
+    }
+
+    /** Skips the task if the caller has given up by then. */
+    private static <T> CompletableFuture<T> inTurn(Cell cell, Consumer<CompletableFuture<T>> task) {
+        var result = new CompletableFuture<T>();
+        cell.runInTurn(() -> {
+            try {
+                if (!result.isDone()) {
+                    task.accept(result);
+                }
+            } catch (RuntimeException e) {
+                result.completeExceptionally(e);
+            }
+        });
+        return result;
+    }
+}

@@ -1,0 +1,106 @@
+package dev.casty.runtime.operations;
+
+import dev.casty.codec.Packer;
+import dev.casty.codec.Unpacker;
+import dev.casty.runtime.host.SystemHost;
+import dev.casty.runtime.operations.AdminWire.Call;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Sends a request to several nodes, which may include this one, and collects their answers. Thread-safe. */
+record NodeCalls(
+        String self, NodeOperations local, @Nullable SystemHost host, AsyncSteps steps) {
+    /** Longer than a node waits for its journal, so that it can name the cause itself. */
+    private static final long TIMEOUT_MILLIS = 3_000;
+
+    /** The answers and the reasons for missing answers, by node. */
+    record Answers(Map<String, Unpacker> bodies, Map<String, String> failures) {
+        List<String> gaps() {
+            return failures.entrySet().stream()
+                    .map(each -> each.getKey() + ": " + each.getValue())
+                    .toList();
+        }
+    }
+
+    /** The nodes that answer, and the reasons why they don't own all actors. */
+    record Owners(List<String> nodes, List<String> gaps) {}
+
+    List<String> all() {
+        return Stream.concat(Stream.of(self), host == null ? Stream.empty() : host.adminChannel().others().stream())
+                .distinct()
+                .toList();
+    }
+
+    CompletableFuture<Answers> send(Collection<String> nodes, Call call, Consumer<Packer> arguments) {
+        var request = AdminWire.encode(out -> {
+            out.packString(call.name());
+            arguments.accept(out);
+        });
+        var answers = new Answers(new ConcurrentSkipListMap<>(), new ConcurrentSkipListMap<>());
+        return AsyncSteps.forAll(
+                        nodes,
+                        node -> send(node, request).handle((body, failure) -> {
+                            if (failure == null) {
+                                answers.bodies().put(node, AdminWire.reader(body));
+                            } else {
+                                answers.failures().put(node, AsyncSteps.reason(failure));
+                            }
+                            return true;
+                        }))
+                .thenApply(any -> answers);
+    }
+
+    private CompletableFuture<byte[]> send(String node, byte[] request) {
+        return steps.within(
+                TIMEOUT_MILLIS,
+                "the node",
+                host == null || node.equals(self)
+                        ? local.answer(request)
+                        : host.adminChannel().send(node, request));
+    }
+
+    /** Ensures that each shard with states has an owner. After a failure, an idle shard has none until it is used. */
+    CompletableFuture<Owners> findOwners() {
+        return findOwners(all(), Set.of());
+    }
+
+    private CompletableFuture<Owners> findOwners(Collection<String> nodes, Set<String> toClaim) {
+        return send(nodes, Call.SHARDS, out -> AdminWire.writeStrings(out, toClaim))
+                .thenCompose(answers -> {
+                    var unowned = new TreeSet<String>();
+                    answers.bodies().values().forEach(in -> unowned.addAll(AdminWire.readStrings(in)));
+                    answers.bodies()
+                            .values()
+                            .forEach(in -> AdminWire.readStrings(in).forEach(unowned::remove));
+                    var gaps = new ArrayList<>(answers.gaps());
+                    if (!unowned.isEmpty() && toClaim.isEmpty() && gaps.isEmpty()) {
+                        return findOwners(nodes, unowned);
+                    } else if (!unowned.isEmpty()) {
+                        gaps.add(unowned.size() + " shards have no owner that answers, so their actors are left out");
+                    }
+                    return CompletableFuture.completedFuture(
+                            new Owners(List.copyOf(answers.bodies().keySet()), gaps));
+                });
+    }
+
+    CompletableFuture<EffectMatches> effects(EffectQuery query) {
+        return findOwners()
+                .thenCompose(owners -> send(owners.nodes(), Call.EFFECTS, query::write)
+                        .thenApply(answers -> {
+                            var matches = new EffectMatches(query);
+                            answers.bodies().forEach(matches::merge);
+                            matches.gaps.addAll(owners.gaps());
+                            matches.gaps.addAll(answers.gaps());
+                            return matches;
+                        }));
+    }
+}

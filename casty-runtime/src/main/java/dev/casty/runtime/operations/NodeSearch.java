@@ -1,0 +1,105 @@
+package dev.casty.runtime.operations;
+
+import dev.casty.codec.CodecException;
+import dev.casty.codec.Packer;
+import dev.casty.codec.Unpacker;
+import dev.casty.inspect.StoredActorPage.Match;
+import dev.casty.journal.Entry;
+import dev.casty.runtime.inspection.ReservedFields;
+import dev.casty.runtime.repair.ActorClasses;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+
+/** Searches the stored paths of one node, and reads only the states that match. Thread-safe. */
+record NodeSearch(ActorAccess actors) {
+    /**
+     * The progress of a search on one node.
+     *
+     * @param page the journal's cursor for a page of keys
+     * @param after the last path of that page that has been returned
+     */
+    record Position(String page, String after) {
+        static final Position START = new Position("", "");
+
+        void write(Packer out) {
+            out.packString(page);
+            out.packString(after);
+        }
+
+        static Position read(Unpacker in) {
+            return new Position(in.unpackString(), in.unpackString());
+        }
+    }
+
+    /** The matches in one page of keys. After the last page, the next position is the start. */
+    record Found(List<Match> matches, Position next) {
+        void write(Packer out) {
+            AdminWire.writeList(out, matches, ReportCodec::writeMatch);
+            next.write(out);
+        }
+
+        static Found read(Unpacker in) {
+            return new Found(AdminWire.readList(in, ReportCodec::readMatch), Position.read(in));
+        }
+    }
+
+    /** Finds the actors that have exactly this name or path. */
+    CompletableFuture<List<Match>> exact(String text) {
+        return searched()
+                .thenCompose(isSearched -> read(actors.states().pathsOf(text).stream()
+                        .filter(isSearched)
+                        .toList()));
+    }
+
+    /** Finds the other actors whose path contains the text. */
+    CompletableFuture<Found> next(String text, Position from, int limit) {
+        var exact = actors.states().pathsOf(text);
+        var part = text.toLowerCase(Locale.ROOT);
+        var listing = actors.steps()
+                .within(
+                        ActorAccess.JOURNAL_MILLIS,
+                        "the journal",
+                        actors.states().paths(from.page()));
+        return searched()
+                .thenCompose(isSearched -> listing.thenCompose(page -> {
+                    var paths = page.keys().stream()
+                            .filter(each ->
+                                    each.toLowerCase(Locale.ROOT).contains(part) && each.compareTo(from.after()) > 0)
+                            .filter(isSearched.and(each -> !exact.contains(each)))
+                            .sorted()
+                            .limit(limit + 1L)
+                            .toList();
+                    var next = paths.size() > limit
+                            ? new Position(from.page(), paths.get(limit - 1))
+                            : new Position(page.next(), "");
+                    return read(paths.stream().limit(limit).toList()).thenApply(matches -> new Found(matches, next));
+                }));
+    }
+
+    /** One node searches all of a shared journal. Otherwise each node searches the actors that it owns. */
+    private CompletableFuture<Predicate<String>> searched() {
+        return actors.states()
+                .ownership()
+                .thenApply(owned -> path -> actors.states().isShared() || owned.includes(path));
+    }
+
+    private CompletableFuture<List<Match>> read(List<String> paths) {
+        return AsyncSteps.forAll(paths, path -> actors.read(path).thenApply(stored -> match(path, stored.entries())))
+                .thenApply(all -> all.stream().flatMap(Optional::stream).toList());
+    }
+
+    /** A clustered actor that was only read has an entry that names no class. */
+    private Optional<Match> match(String path, List<Entry> entries) {
+        try {
+            var type = ActorClasses.storedName(entries);
+            return type.isEmpty() || ReservedFields.isTombstone(entries)
+                    ? Optional.empty()
+                    : Optional.of(new Match(path, actors.classes().displayName(type), actors.node()));
+        } catch (CodecException malformed) {
+            return Optional.of(new Match(path, "(unreadable)", actors.node()));
+        }
+    }
+}

@@ -1,0 +1,188 @@
+package dev.casty.runtime.operations;
+
+import dev.casty.codec.Packer;
+import dev.casty.inspect.ActorState;
+import dev.casty.inspect.EffectFilter;
+import dev.casty.inspect.EffectPage;
+import dev.casty.inspect.NodeReport;
+import dev.casty.inspect.Operations;
+import dev.casty.inspect.RepairAction;
+import dev.casty.inspect.RepairResult;
+import dev.casty.inspect.StoredActorPage;
+import dev.casty.journal.JournalUnavailableException;
+import dev.casty.journal.OpenJournal;
+import dev.casty.runtime.cell.ActorTree;
+import dev.casty.runtime.cell.Environment;
+import dev.casty.runtime.host.Platform;
+import dev.casty.runtime.host.SystemHost;
+import dev.casty.runtime.operations.AdminWire.Call;
+import dev.casty.runtime.repair.ActorClasses;
+import dev.casty.runtime.spec.TypeIndex;
+import dev.casty.telemetry.Figure;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The {@link Operations} of one system, and the entry point for the admin requests of other nodes. */
+public final class SystemOperations implements Operations {
+    private final AsyncSteps steps;
+    private final NodeStates states;
+    private final NodeOperations local;
+    private final NodeCalls calls;
+    private final EffectGauges gauges;
+
+    /** Creates the components, which do nothing until they are used. */
+    public SystemOperations(
+            String node,
+            Environment environment,
+            Platform platform,
+            ActorTree tree,
+            Supplier<TypeIndex> types,
+            @Nullable OpenJournal journal,
+            @Nullable SystemHost host) {
+        steps = new AsyncSteps(platform);
+        states = new NodeStates(environment, journal, host);
+        var actors = new ActorAccess(node, environment, tree, states, new ActorClasses(types), steps);
+        var index = new EffectIndex(actors);
+        local = new NodeOperations(actors, index, steps.nanoTime());
+        calls = new NodeCalls(node, local, host, steps);
+        gauges = new EffectGauges(index, platform.clock());
+    }
+
+    @Override
+    public CompletableFuture<EffectPage> effects(EffectFilter filter, String cursor, int limit) {
+        var after = cursor.isEmpty() ? EffectPosition.START : AdminWire.fromCursor(cursor, EffectPosition::read);
+        var query = new EffectQuery(Objects.requireNonNull(filter, "filter"), after, checkLimit(limit), false);
+        return steps.start(() -> calls.effects(query).thenApply(EffectMatches::toPage));
+    }
+
+    private static int checkLimit(int limit) {
+        if (limit < 1 || limit > MAX_LIMIT) {
+            throw new IllegalArgumentException("limit must be from 1 to " + MAX_LIMIT + ", but was " + limit);
+        }
+        return limit;
+    }
+
+    @Override
+    public CompletableFuture<RepairResult> repair(
+            RepairAction action, EffectFilter filter, Consumer<RepairResult> progress) {
+        if (action == RepairAction.DROP
+                && filter.statuses().isEmpty()
+                && filter.id().isEmpty()) {
+            throw new IllegalArgumentException("the filter for DROP must have a status or an id, but was " + filter);
+        }
+        return new BulkRepair(calls, action, filter, Objects.requireNonNull(progress, "progress")).run();
+    }
+
+    @Override
+    public CompletableFuture<RepairResult> restart(String path) {
+        return control(Call.RESTART, path);
+    }
+
+    @Override
+    public CompletableFuture<RepairResult> passivate(String path) {
+        return control(Call.PASSIVATE, path);
+    }
+
+    private CompletableFuture<RepairResult> control(Call call, String path) {
+        var nodes = path.startsWith("/") ? List.of(calls.self()) : calls.all();
+        return calls.send(nodes, call, out -> out.packString(path)).thenApply(answers -> {
+            var results = answers.bodies().values().stream()
+                    .flatMap(in -> AdminWire.readStrings(in).stream())
+                    .toList();
+            if (results.contains("")) {
+                return new RepairResult(1, 0, 0, List.of());
+            }
+            var reason = path + ": " + (results.isEmpty() ? "it is not in memory" : results.getFirst());
+            return new RepairResult(
+                    0,
+                    0,
+                    1,
+                    Stream.concat(Stream.of(reason), answers.gaps().stream()).toList());
+        });
+    }
+
+    @Override
+    public CompletableFuture<StoredActorPage> search(String text, String cursor, int limit) {
+        var from = cursor.isEmpty()
+                ? ClusterSearch.Cursor.START
+                : AdminWire.fromCursor(cursor, ClusterSearch.Cursor::read);
+        var search = new ClusterSearch(calls, steps, Objects.requireNonNull(text, "text"), checkLimit(limit));
+        return steps.start(
+                () -> states.isShared() ? search.inSharedJournal(calls.self(), from) : search.onEachNode(from));
+    }
+
+    @Override
+    public CompletableFuture<Optional<ActorState>> state(String path) {
+        Objects.requireNonNull(path, "path");
+        return steps.start(() -> calls.findOwners().thenCompose(owners -> state(path, owners)))
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(new JournalUnavailableException(
+                        "the state of " + path + " can't be read: " + AsyncSteps.reason(failure), failure)));
+    }
+
+    private CompletableFuture<Optional<ActorState>> state(String path, NodeCalls.Owners owners) {
+        var host = calls.host();
+        Consumer<Packer> arguments = out -> {
+            out.packString(path);
+            out.packInt(host == null ? Integer.MAX_VALUE : host.adminChannel().maxBytes() / 2);
+        };
+        return calls.send(owners.nodes(), Call.STATE, arguments).thenCompose(answers -> {
+            var found = new ArrayList<ActorState>();
+            boolean hasOwner = false;
+            for (var in : answers.bodies().values()) {
+                hasOwner |= in.unpackBoolean();
+                found.addAll(AdminWire.readList(in, ReportCodec::readState));
+            }
+            var gaps = Stream.concat(answers.gaps().stream(), owners.gaps().stream())
+                    .toList();
+            if (hasOwner || !found.isEmpty() || gaps.isEmpty()) {
+                // Each node may have a local actor with this path.
+                return CompletableFuture.completedFuture(found.stream()
+                        .max(Comparator.comparing(each -> each.node().equals(calls.self()))));
+            }
+            return states.isShared()
+                    ? local.read(path)
+                    : CompletableFuture.failedFuture(new IllegalStateException(String.join("; ", gaps)));
+        });
+    }
+
+    @Override
+    public CompletableFuture<List<NodeReport>> nodes() {
+        return calls.send(calls.all(), Call.NODE, out -> {}).thenApply(answers -> {
+            var reports = new TreeMap<String, NodeReport>();
+            answers.bodies().forEach((node, in) -> reports.put(node, ReportCodec.readNode(in)));
+            answers.failures()
+                    .forEach((node, reason) -> reports.put(
+                            node,
+                            new NodeReport(node, false, "", Duration.ZERO, null, "", false, -1, List.of(reason))));
+            return List.copyOf(reports.values());
+        });
+    }
+
+    /** Answers the request of another node. */
+    public CompletableFuture<byte[]> answer(byte[] request) {
+        return local.answer(request);
+    }
+
+    /** Counts the actors in this node's journal, without the cluster's own keys. */
+    public CompletableFuture<Long> countActors() {
+        return states.count();
+    }
+
+    public List<Figure> figures() {
+        return gauges.read();
+    }
+
+    public void close() {
+        steps.close();
+    }
+}

@@ -1,0 +1,58 @@
+package dev.casty.runtime.repair;
+
+import dev.casty.codec.CodecException;
+import dev.casty.journal.Entry;
+import dev.casty.runtime.inspection.StoredState;
+import dev.casty.runtime.spec.TypeIndex;
+import dev.casty.spi.ActorType;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Looks up stored class names, and remembers the missing ones, because each miss searches the class path. Thread-safe. */
+public final class ActorClasses {
+    private final Supplier<TypeIndex> types;
+    private final Map<String, String> missing = new ConcurrentHashMap<>();
+
+    public ActorClasses(Supplier<TypeIndex> types) {
+        this.types = types;
+    }
+
+    /** Returns the class with a stable name, or null. */
+    public @Nullable ActorType<?, ?> find(String stableName) {
+        if (stableName.isEmpty() || missing.containsKey(stableName)) {
+            return null;
+        }
+        try {
+            return types.get().require(stableName);
+        } catch (CodecException e) {
+            missing.put(stableName, String.valueOf(e.getMessage()));
+            return null;
+        }
+    }
+
+    /** Returns why this program can't create actors of a class, or an empty string. */
+    public String problem(String stableName) {
+        return find(stableName) == null ? missing.getOrDefault(stableName, "") : "";
+    }
+
+    public String displayName(String stableName) {
+        var type = find(stableName);
+        return type == null ? withoutPackage(stableName) : type.name();
+    }
+
+    public static String withoutPackage(String name) {
+        return name.substring(name.lastIndexOf('.') + 1).replace('$', '.');
+    }
+
+    /** Returns the stable name of the class that wrote a state, or an empty string. */
+    public static String storedName(List<Entry> entries) {
+        var state = new StoredState();
+        for (var each = entries.iterator(); each.hasNext() && state.type().isEmpty(); ) {
+            state.add(each.next().payload());
+        }
+        return state.type();
+    }
+}
