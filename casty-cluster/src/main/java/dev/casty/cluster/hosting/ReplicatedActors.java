@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * forwarded. Confined to the event loop unless stated otherwise.
  */
 public final class ReplicatedActors implements ShardActors, HostedActors {
-    /** How many actors are remembered for forwarding late messages. */
+    /** How many recently created actors are remembered for forwarding late messages. */
     private static final int MAX_REMEMBERED = 10_000;
 
     private final NodeAddress self;
@@ -44,13 +45,19 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
     private final HandoverOrdering handovers;
     private final Function<ReplicatedName, ReplicationStrategy> strategies;
     private final StateJournal journal;
-    private final Map<String, Resident> residents = new ConcurrentHashMap<>();
+    private final ShardIndex<Resident> residents = new ShardIndex<>(Resident::shard);
     /** The specs of running and starting actors. An actor may write before it is registered as a resident. */
     private final Map<String, EncodedSpec> specs = new ConcurrentHashMap<>();
 
     private final ShardEvictions evictions;
     /** The passivated actors of each owned shard. Other nodes still send their messages here. */
     private final Map<Shard, Map<String, ActorType<?, ?>>> passivated = new HashMap<>();
+
+    /**
+     * The actors that each shard had when this node last handed it over. Other nodes may have a route to any of them,
+     * however many there are. The shard's next handover replaces them.
+     */
+    private final Map<Shard, Map<String, ActorType<?, ?>>> handedOver = new HashMap<>();
 
     /** Holds only the type, because a reference to the target would keep the actor's cell in memory. */
     private final Map<String, ActorType<?, ?>> remembered = new LinkedHashMap<>() {
@@ -105,7 +112,8 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
         residents.put(key, new Resident(cell, encoded, target, shard));
         // Needed even without local senders: when the actor moves, new messages must not overtake its queued ones.
         handovers.started(cell, target);
-        forgetPassivated(shard, key);
+        forget(passivated, shard, key);
+        forget(handedOver, shard, key);
         var idleTimeout = factory.passivateAfter(encoded);
         if (!idleTimeout.isZero()) {
             cell.passivateAfter(idleTimeout, target);
@@ -125,8 +133,8 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
         }
     }
 
-    private void forgetPassivated(Shard shard, String key) {
-        passivated.computeIfPresent(shard, (any, keys) -> {
+    private static void forget(Map<Shard, Map<String, ActorType<?, ?>>> actors, Shard shard, String key) {
+        actors.computeIfPresent(shard, (any, keys) -> {
             keys.remove(key);
             return keys.isEmpty() ? null : keys;
         });
@@ -160,7 +168,11 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
         if (resident != null) {
             return resident.target();
         }
-        var type = passivatedIn(ReplicatedName.parse(key).shard()).getOrDefault(key, remembered.get(key));
+        var shard = ReplicatedName.parse(key).shard();
+        var type = passivatedIn(shard).getOrDefault(key, remembered.get(key));
+        if (type == null) {
+            type = handedOver.getOrDefault(shard, Map.of()).get(key);
+        }
         if (type == null) {
             type = factory.keyedType(key);
         }
@@ -222,7 +234,7 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
 
     /** Retires an actor, running or passivated, that now belongs to another node. */
     public void movedAway(Shard shard, String key) {
-        forgetPassivated(shard, key);
+        forget(passivated, shard, key);
         retire(key);
     }
 
@@ -259,31 +271,31 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
     /** Late messages to a deleted actor need no forwarding. */
     @Override
     public void tombstonePurged(String key) {
-        if (!residents.containsKey(key)) {
+        if (residents.get(key) == null) {
             remembered.remove(key);
         }
     }
 
     @Override
     public void lost(Shard shard) {
-        passivated.remove(shard);
-        for (var each : List.copyOf(residents.values())) {
-            if (each.shard().equals(shard)) {
-                each.cell().retire(each.target());
-            }
+        var idle = Objects.requireNonNullElse(passivated.remove(shard), Map.<String, ActorType<?, ?>>of());
+        var running = residents.valuesOf(shard);
+        if (isEvicting(shard)) {
+            var types = handedOver.computeIfAbsent(shard, any -> new HashMap<>());
+            types.putAll(idle);
+            running.forEach(each -> types.put(each.cell().path(), each.cell().actorType()));
         }
+        running.forEach(each -> each.cell().retire(each.target()));
     }
 
     @Override
     public void evict(Shard shard, Runnable evicted) {
+        handedOver.remove(shard);
         evictions.start(shard, () -> lost(shard), evicted);
     }
 
     private List<HostedActor> residentsOf(Shard shard) {
-        return residents.values().stream()
-                .filter(each -> each.shard().equals(shard))
-                .map(Resident::cell)
-                .toList();
+        return residents.valuesOf(shard).stream().map(Resident::cell).toList();
     }
 
     boolean isEvicting(Shard shard) {

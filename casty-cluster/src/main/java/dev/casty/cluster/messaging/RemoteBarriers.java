@@ -6,7 +6,6 @@ import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.wire.Primitives;
 import dev.casty.runtime.host.Barrier;
 import io.netty.buffer.ByteBuf;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -53,9 +52,10 @@ public final class RemoteBarriers {
 
     /** Handles the notification that a sent barrier was reached. */
     public void reached(PeerLink from, ByteBuf item) {
-        var known = sent.get(Primitives.readVarint(item));
+        long number = Primitives.readVarint(item);
+        var known = sent.get(number);
         if (known != null && known.link() == from) {
-            sent.values().remove(known);
+            sent.remove(number);
             known.barrier().reach();
         }
     }
@@ -63,7 +63,7 @@ public final class RemoteBarriers {
     /** Releases the barriers sent to a node that was declared dead. */
     public void failed(PeerLink link) {
         var lost = sent.values().stream().filter(each -> each.link() == link).toList();
-        sent.values().removeAll(List.copyOf(lost));
+        sent.values().removeIf(each -> each.link() == link);
         lost.forEach(each -> each.barrier().reach());
     }
 }

@@ -5,7 +5,6 @@ import dev.casty.cluster.placement.StableHash;
 import dev.casty.cluster.wire.MalformedException;
 import dev.casty.cluster.wire.Primitives;
 import io.netty.buffer.ByteBuf;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
@@ -36,10 +35,6 @@ public record Shard(Consistency consistency, int replicas, int number) implement
 
     /** The order is part of the wire protocol. */
     private static final List<Consistency> LEVELS = List.of(Consistency.ONE, Consistency.QUORUM, Consistency.ALL);
-
-    private static final Comparator<Shard> ORDER = Comparator.comparing(Shard::consistency)
-            .thenComparingInt(Shard::replicas)
-            .thenComparingInt(Shard::number);
 
     public Shard {
         if (replicas < SHARED || replicas > MAX_REPLICAS || number < 0 || number >= 2 * COUNT) {
@@ -138,7 +133,13 @@ public record Shard(Consistency consistency, int replicas, int number) implement
 
     @Override
     public int compareTo(Shard other) {
-        return ORDER.compare(this, other);
+        // Not a Comparator chain, which is slow until it is fully compiled; every write looks up its shard.
+        if (consistency != other.consistency) {
+            return consistency.compareTo(other.consistency);
+        }
+        return replicas == other.replicas
+                ? Integer.compare(number, other.number)
+                : Integer.compare(replicas, other.replicas);
     }
 
     /** Returns a name such as {@code quorum-3/417} or {@code shared/17}. */

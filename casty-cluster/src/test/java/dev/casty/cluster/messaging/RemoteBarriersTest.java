@@ -27,6 +27,25 @@ class RemoteBarriersTest {
     private final List<Barrier> waiting = new ArrayList<>();
 
     private int reached;
+    private int comparisons;
+
+    /** Counts how often a search visits it. */
+    private final class CountingBarrier extends Barrier {
+        CountingBarrier() {
+            super(() -> reached++);
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            comparisons++;
+            return this == other;
+        }
+
+        @Override
+        public int hashCode() {
+            return System.identityHashCode(this);
+        }
+    }
 
     @BeforeEach
     void connect() {
@@ -52,6 +71,24 @@ class RemoteBarriersTest {
 
         assertThat(reached).isOne();
         assertThat(barriers.isEmpty()).isTrue();
+    }
+
+    /** A node sends one barrier for each actor that moves. */
+    @Test
+    void completingABarrierDoesNotSearchTheOthers() {
+        int count = 500;
+        for (int i = 1; i < count; i++) {
+            barriers.send(here.to(there), ACTOR, new CountingBarrier());
+        }
+        agenda.runUntil(2 * SECOND);
+
+        waiting.subList(count / 2, count).forEach(Barrier::reach);
+        agenda.runUntil(3 * SECOND);
+        barriers.failed(here.to(there));
+
+        assertThat(reached).isEqualTo(count);
+        assertThat(barriers.isEmpty()).isTrue();
+        assertThat(comparisons).isLessThanOrEqualTo(count);
     }
 
     @Test
