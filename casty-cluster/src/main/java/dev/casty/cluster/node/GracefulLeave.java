@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  *
  * <ol>
  *   <li>Its replicated actors finish their work and move to other nodes.
- *   <li>If it is a founder, it hands its seat to a node that stays.
+ *   <li>If it is a founder, it hands its seat to a node that stays, or shrinks the set of founders.
  *   <li>It forwards late messages, and relays their replies.
  *   <li>Its remaining actors process their queued messages and stop.
  * </ol>
@@ -85,8 +85,13 @@ final class GracefulLeave {
 
     private void awaitLastMessages() {
         await(STEP_TIMEOUT_NANOS, this::flushLinks);
+        long deadline = local.nanoTime() + STEP_TIMEOUT_NANOS;
         long lastAsk = wiring.pending().last();
         await(STEP_TIMEOUT_NANOS, () -> wiring.isDrained(lastAsk));
+        // Asks that were waiting for their actor's new location have been forwarded only now. The barriers behind them
+        // are reached when they have been handled, which is before their changes are durable and their replies sent.
+        long lastForwarded = wiring.pending().last();
+        await(deadline - local.nanoTime(), () -> wiring.pending().isAnswered(lastForwarded));
     }
 
     /** Runs a task once all messages in flight to and from the other nodes have arrived. Runs on the event loop. */

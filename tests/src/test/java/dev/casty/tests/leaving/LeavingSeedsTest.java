@@ -1,6 +1,7 @@
 package dev.casty.tests.leaving;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.Consistency;
@@ -8,6 +9,7 @@ import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.testkit.ClusterSimulation;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -47,6 +49,54 @@ class LeavingSeedsTest {
                 shop.leave(2);
                 assertThat(shop.failures()).isEmpty();
             });
+        });
+    }
+
+    /** The new owner takes a while to open a shard, so the leaving node forwards the asks that it holds only late. */
+    @Test
+    void aLeavingNodeRelaysTheRepliesToTheLastAsksThatItForwards() {
+        Seeds.forEach(SEEDS, seed -> {
+            ClusterSimulation.run(seed, 3, cluster -> {
+                var tills = IntStream.range(0, 8)
+                        .<TillRef>mapToObj(each -> cluster.node(0)
+                                .actor("till-" + each, TillRef.spec().scope(ClusterScope.replicas(3))))
+                        .toList();
+                tills.forEach(each -> each.ask(new Till.Taken(), Duration.ofSeconds(30)));
+                var replies = new ArrayList<CompletableFuture<Long>>();
+                cluster.delay(Duration.ofMillis(1), Duration.ofMillis(1));
+                cluster.slowDisk(1, Duration.ofMillis(5), Duration.ofMillis(10));
+
+                for (var left = cluster.leaveAsync(2); !left.isDone(); cluster.advance(Duration.ofMillis(20))) {
+                    var till = tills.get(replies.size() % tills.size());
+                    replies.add(till.askAsync(new Till.Order(replies.size()), Duration.ofSeconds(30)));
+                }
+
+                assertThat(replies).extracting(cluster::await).doesNotHaveDuplicates();
+            });
+        });
+    }
+
+    /** Node 1 hosts more actors than its list of recently created ones holds. */
+    @Test
+    void outdatedRoutesWorkHoweverManyActorsANodeHadBeforeTheMove() {
+        assumeTrue(Depth.of(0, 0, 1) > 0, "creating the actors takes too long for a regular build");
+        ClusterSimulation.runWithSharedJournal(1, 2, cluster -> {
+            var tills = new ArrayList<TillRef>();
+            for (int batch = 0; batch < 52; batch++) {
+                var replies = new ArrayList<CompletableFuture<Long>>();
+                while (replies.size() < 500) {
+                    tills.add(cluster.node(0)
+                            .actor("till-" + tills.size(), TillRef.spec().scope(ClusterScope.cluster())));
+                    replies.add(tills.getLast().askAsync(new Till.Order(1), Duration.ofMinutes(1)));
+                }
+                replies.forEach(cluster::await);
+            }
+
+            cluster.join();
+            cluster.advance(Duration.ofSeconds(20));
+
+            tills.subList(0, 500)
+                    .forEach(each -> assertThat(each.ask(new Till.Taken())).containsExactly(1L));
         });
     }
 
