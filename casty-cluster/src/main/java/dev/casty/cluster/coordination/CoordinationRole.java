@@ -55,7 +55,7 @@ public final class CoordinationRole {
         }
     }
 
-    /** Hands this node's founder seat, if it has one, to a node that stays, if there is one. */
+    /** Runs a callback once the founders no longer need this leaving node; see {@link SeatHandover}. */
     public void handOverSeat(Runnable onDone) {
         var current = replacer;
         if (current == null) {

@@ -50,7 +50,7 @@ public final class EmbeddedAuthority implements StaleJournalCheck.CoordinationSt
     private static final int BOOTSTRAP_FRAME = 65;
     /** A request preceded by its voter configuration. The initial configuration uses plain register frames. */
     private static final int RECONFIGURED_FRAME = 66;
-    /** The response to a request whose voter configuration is outdated. */
+    /** The sender's voter configuration, for example in response to a request under an outdated one. */
     private static final int VOTERS_FRAME = 67;
 
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedAuthority.class);
@@ -68,6 +68,7 @@ public final class EmbeddedAuthority implements StaleJournalCheck.CoordinationSt
     private volatile @Nullable Reconfiguration reconfiguration;
     private @Nullable VoterBootstrap bootstrap;
     private @Nullable RecoveryRead recoveryRead;
+    private int comparisons;
     /** Starts the bootstrap when other nodes expect this node to take part. */
     private volatile Runnable onFoundersNeeded = () -> {};
 
@@ -214,9 +215,26 @@ public final class EmbeddedAuthority implements StaleJournalCheck.CoordinationSt
     }
 
     /** Also reaches the nodes that don't use the founders, because they too must know their cluster. */
-    private void broadcastVoters() {
+    void broadcastVoters() {
         learn(voters());
         storages.peersSupportingReconfiguration().forEach(each -> sendVoters(each, voters()));
+    }
+
+    /**
+     * Sends the known configuration to the next peer in turn, which responds if it has a newer one. A node whose known
+     * founders have all left has no other way to find their successors.
+     */
+    void compareVoters() {
+        var peers = storages.peersSupportingReconfiguration();
+        if (!peers.isEmpty() && !voters().voters().isEmpty()) {
+            sendVoters(peers.get(Math.floorMod(comparisons++, peers.size())), voters());
+        }
+    }
+
+    private void onVoters(Peer from, VoterConfig theirs) {
+        if (learn(from, theirs) && voters().number() > theirs.number()) {
+            sendVoters(from, voters());
+        }
     }
 
     /**
@@ -343,7 +361,7 @@ public final class EmbeddedAuthority implements StaleJournalCheck.CoordinationSt
                     onRequest(from, voters, request);
                 }
             }
-            case VOTERS_FRAME -> learn(from, VoterConfig.read(frame));
+            case VOTERS_FRAME -> onVoters(from, VoterConfig.read(frame));
             default -> throw new MalformedException("unknown frame kind " + kind);
         }
     }

@@ -8,6 +8,7 @@ import dev.casty.cluster.transport.Loop;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.UnaryOperator;
@@ -16,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the number of founders constant by replacing a founder that has been down for too long or has lost its journal,
- * provided that another node with a journal can take its seat. The first live founder does this; it is harmless if two
- * nodes both believe they are first. Confined to the event loop.
+ * Keeps the number of founders at its target. It fills vacant seats, and replaces a founder that has been down for too
+ * long or has lost its journal, provided that another node with a journal can take the seat. The first live founder
+ * does this; it is harmless if two nodes both believe they are first. Confined to the event loop.
  */
 public final class FounderReplacer {
     private static final Logger LOG = LoggerFactory.getLogger(FounderReplacer.class);
@@ -31,7 +32,8 @@ public final class FounderReplacer {
     private final List<NodeAddress> configuredFounders;
     private final EmbeddedAuthority authority;
     private final PeerStorages storages;
-    private final LongPredicate stays;
+    private final LongPredicate onRoster;
+    private final Consumer<Runnable> refreshRoster;
     private final Loop loop;
     private final long intervalNanos;
     private final FounderAbsences absences;
@@ -46,21 +48,24 @@ public final class FounderReplacer {
      * Creates the monitor of one node.
      *
      * @param configuredFounders the configured founders, which are preferred for a vacant seat
-     * @param stays whether the node with a storage ID is not about to leave
+     * @param onRoster whether a storage ID is on the roster, which a node leaves at the start of its shutdown
+     * @param refreshRoster reads the roster again, and then runs its argument
      */
     public FounderReplacer(
             long self,
             List<NodeAddress> configuredFounders,
             EmbeddedAuthority authority,
             PeerStorages storages,
-            LongPredicate stays,
+            LongPredicate onRoster,
+            Consumer<Runnable> refreshRoster,
             Loop loop,
             long replaceAfterNanos) {
         this.self = self;
         this.configuredFounders = configuredFounders;
         this.authority = authority;
         this.storages = storages;
-        this.stays = stays;
+        this.onRoster = onRoster;
+        this.refreshRoster = refreshRoster;
         this.loop = loop;
         absences = new FounderAbsences(self, configuredFounders, storages, replaceAfterNanos);
         intervalNanos = Math.min(MAX_INTERVAL_NANOS, replaceAfterNanos / CHECKS_PER_TIMEOUT);
@@ -82,6 +87,9 @@ public final class FounderReplacer {
         var reconfiguration = authority.reconfiguration();
         absences.update(voters, loop.nanoTime());
         liveCount = voters.voters().size() - absences.count();
+        if (!hasMajority(voters)) {
+            authority.compareVoters();
+        }
         if (reconfiguration == null
                 || reconfiguration.isBusy()
                 || leaving
@@ -89,30 +97,41 @@ public final class FounderReplacer {
                 || !storages.allSupportReconfiguration()) {
             return;
         }
-        if (!reconfiguration.isSettled()) {
-            reconfiguration.reconfigure(UnaryOperator.identity(), succeeded -> {});
-            return;
+        if (!reconfiguration.isSettled() || !repair(voters).equals(voters)) {
+            reconfigure(this::repair, succeeded -> {
+                if (succeeded && !stopped && !authority.voters().equals(voters)) {
+                    check();
+                }
+            });
         }
-        if (voters.voters().size() > voters.targetSize()) {
+    }
+
+    /** Returns the next step toward the target number of live founders, or the same configuration if there is none. */
+    private VoterConfig repair(VoterConfig voters) {
+        int founders = voters.voters().size();
+        if (founders > voters.targetSize()) {
             // A replacement was interrupted after it had added the new founder.
-            reconfigure(voters, voters.without(leastNeeded(voters)));
-            return;
+            return voters.without(leastNeeded(voters));
         }
         var candidate = candidate(voters);
         if (candidate == null) {
-            return;
+            // Completes a shrink that was interrupted before its last step.
+            var fewer =
+                    ShrinkPolicy.next(voters, each -> isLive(each) || onRoster.test(each), Comparator.naturalOrder());
+            return fewer.majority() < voters.majority() ? fewer : voters;
         }
-        if (voters.voters().size() < voters.targetSize()) {
-            reconfigure(voters, voters.with(candidate));
-        } else {
-            absences.nextToReplace(loop.nanoTime())
-                    .ifPresent(absentFounder -> reconfigure(voters, voters.without(absentFounder)));
+        if (founders == voters.targetSize()) {
+            return absences.nextToReplace(loop.nanoTime()).map(voters::without).orElse(voters);
         }
+        // A founder that is down makes way first, or the larger majority would depend on the candidate's vote.
+        var more = voters.with(candidate);
+        long weakest = leastNeeded(voters);
+        return more.majority() > voters.majority() && !isLive(weakest) && founders > 1 ? voters.without(weakest) : more;
     }
 
     private long leastNeeded(VoterConfig voters) {
         return voters.voters().stream()
-                .filter(each -> !isLive(each) || !stays.test(each))
+                .filter(each -> !stays(each))
                 .min(Comparator.comparing(this::isLive))
                 .orElse(voters.voters().getLast());
     }
@@ -138,24 +157,34 @@ public final class FounderReplacer {
                         || absences.nextToReplace(loop.nanoTime()).isPresent());
     }
 
-    private void reconfigure(VoterConfig expected, VoterConfig next) {
+    /**
+     * Applies one change, which is planned with the current founders and a fresh roster, so that a node that has
+     * started to leave doesn't get a seat. It also succeeds if the plan then changes nothing.
+     */
+    void reconfigure(UnaryOperator<VoterConfig> plan, Consumer<Boolean> done) {
         var reconfiguration = authority.reconfiguration();
-        if (reconfiguration != null && hasMajority(next)) {
-            reconfiguration.reconfigure(current -> current.equals(expected) ? next : current, succeeded -> {
-                if (succeeded && authority.voters().equals(next)) {
-                    LOG.info(
-                            "The founders have changed: they are now {}",
-                            next.voters().stream().map(this::name).toList());
-                }
-            });
+        if (reconfiguration == null || stopped) {
+            done.accept(false);
+            return;
         }
+        var before = authority.voters();
+        UnaryOperator<VoterConfig> change = current -> {
+            var next = plan.apply(current);
+            return hasMajority(next) && storages.allSupportReconfiguration() ? next : current;
+        };
+        reconfiguration.reconfigure(refreshRoster, change, succeeded -> {
+            if (succeeded && !authority.voters().equals(before)) {
+                LOG.info("The founders have changed: they are now {}", names(authority.voters()));
+                authority.broadcastVoters();
+            }
+            done.accept(succeeded);
+        });
     }
 
-    private String name(long storageId) {
-        var peer = storages.livePeer(storageId);
-        return storageId == self
-                ? "this node"
-                : peer == null ? "an unreachable node" : peer.address().toString();
+    List<String> names(VoterConfig voters) {
+        return voters.voters().stream()
+                .map(each -> each == self ? storages.ownName() : storages.nameOf(each))
+                .toList();
     }
 
     /** Returns how many founders were alive at the last check. Thread-safe. */
@@ -163,14 +192,23 @@ public final class FounderReplacer {
         return liveCount;
     }
 
-    private boolean isLive(long storageId) {
+    boolean isLive(long storageId) {
         return storageId == self || storages.isActive(storageId);
     }
 
-    /** Skips leaving nodes, which only give up their own seat. */
+    /** Returns whether a node is alive and not leaving. */
+    boolean stays(long storageId) {
+        return isLive(storageId) && onRoster.test(storageId);
+    }
+
+    boolean hasCandidate(VoterConfig voters) {
+        return candidate(voters) != null;
+    }
+
+    /** Skips leaving nodes, which run a {@link SeatHandover} instead. */
     private boolean isFirst(VoterConfig voters) {
         return voters.voters().stream()
-                .filter(each -> isLive(each) && stays.test(each))
+                .filter(this::stays)
                 .findFirst()
                 .filter(each -> each == self)
                 .isPresent();
@@ -184,7 +222,7 @@ public final class FounderReplacer {
             eligible.add(self);
         }
         return eligible.stream()
-                .filter(each -> stays.test(each) && !voters.voters().contains(each))
+                .filter(each -> onRoster.test(each) && !voters.voters().contains(each))
                 .min(Comparator.comparing((Long each) -> !isConfigured(each)).thenComparing(Comparator.naturalOrder()))
                 .orElse(null);
     }
@@ -194,38 +232,24 @@ public final class FounderReplacer {
         return peer != null && configuredFounders.contains(peer.address());
     }
 
-    /**
-     * Hands this node's seat to another node, if one can take it. Founders that are down are replaced first, because
-     * without them and this node there might be no majority. In that case this keeps retrying, so that a node that has
-     * just joined can take the seat.
-     */
+    /** Ends this node's periodic repairs, and starts its {@link SeatHandover}. */
     void handOverSeat(Runnable onDone) {
         leaving = true;
-        replace(each -> each == self || !isLive(each), 0, done -> {
-            if (done || stopped || isMajorityWithoutThis() || !mayHaveSuccessor()) {
-                onDone.run();
+        new SeatHandover(self, this, authority, storages, onDone).attempt();
+    }
+
+    /** Runs a task after a short pause, with a fresh roster if it can be read, unless the node has stopped by then. */
+    void retryLater(Runnable task) {
+        loop.schedule(intervalNanos / CHECKS_PER_TIMEOUT, () -> {
+            if (stopped) {
+                return;
+            }
+            if (hasMajority()) {
+                refreshRoster.accept(task);
             } else {
-                loop.schedule(intervalNanos / CHECKS_PER_TIMEOUT, () -> handOverSeat(onDone));
+                task.run();
             }
         });
-    }
-
-    private boolean isMajorityWithoutThis() {
-        var founders = authority.voters().voters();
-        long others =
-                founders.stream().filter(each -> each != self && isLive(each)).count();
-        return 2 * others > founders.size();
-    }
-
-    /**
-     * Whether another node has a journal and isn't a founder, even if it is leaving too. A node that has just joined
-     * counts until it has announced its journal: leaving without it could cost the founders their majority for good.
-     */
-    private boolean mayHaveSuccessor() {
-        var founders = authority.voters().voters();
-        return !storages.allAnnounced()
-                || storages.activeIds().stream()
-                        .anyMatch(each -> storages.hasJournal(each) && !founders.contains(each));
     }
 
     /** Replaces all founders that are down, however briefly, and reports whether all founders are then alive. */
@@ -271,7 +295,7 @@ public final class FounderReplacer {
     }
 
     /** Replaces founders one at a time, so that at most one seat is ever vacant. */
-    private void replace(LongPredicate shouldRemove, int failures, Consumer<Boolean> done) {
+    void replace(LongPredicate shouldRemove, int failures, Consumer<Boolean> done) {
         var voters = authority.voters();
         var reconfiguration = authority.reconfiguration();
         var candidate = candidate(voters);
@@ -288,7 +312,9 @@ public final class FounderReplacer {
         } else if (reconfiguration.isBusy()) {
             loop.schedule(intervalNanos / CHECKS_PER_TIMEOUT, () -> replace(shouldRemove, failures, done));
         } else {
-            reconfiguration.reconfigure(current -> current.equals(voters) ? next : current, succeeded -> {
+            UnaryOperator<VoterConfig> unlessOutdated =
+                    current -> current.equals(voters) && Objects.equals(candidate(current), candidate) ? next : current;
+            reconfigure(unlessOutdated, succeeded -> {
                 // Another node may have reconfigured the founders concurrently.
                 boolean madeProgress = succeeded || !authority.voters().equals(voters);
                 loop.schedule(

@@ -288,6 +288,7 @@ public final class ReplicationServices {
                 embeddedAuthority,
                 storages,
                 owners::isOnRoster,
+                owners::refreshRoster,
                 loop,
                 settings.replaceAfterNanos());
         var readiness = new StartupReadiness(storageId, owners, replacer::isNextCandidate, replacer::hasMajority, loop);

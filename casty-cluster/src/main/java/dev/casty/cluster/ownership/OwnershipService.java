@@ -246,6 +246,11 @@ public final class OwnershipService implements LocalLease.Listener {
         return roster.roster().stores().contains(other);
     }
 
+    /** Runs a callback after the roster has been read again, or the read has failed. Also works after leaving. */
+    public void refreshRoster(Runnable callback) {
+        roster.refresh(callback);
+    }
+
     /** Returns whether this node's store is still waiting to be added to the roster. */
     public boolean isJoiningRoster() {
         return roster.needsAdding();
@@ -261,7 +266,8 @@ public final class OwnershipService implements LocalLease.Listener {
     public void received(long from, ReplicationMessage message) {
         switch (message) {
             case ReplicationMessage.Request request -> {
-                if (started) {
+                boolean isNewToDrain = leaving && request.epoch() > store.epoch(request.shard());
+                if (started && (!isNewToDrain || drain.admitNewEpoch(request.shard()))) {
                     backup.received(request, response -> network.send(from, response));
                 }
             }

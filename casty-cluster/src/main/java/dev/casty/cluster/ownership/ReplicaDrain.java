@@ -4,8 +4,8 @@ import dev.casty.cluster.authority.Register;
 import dev.casty.cluster.lease.RegisterClient;
 import dev.casty.cluster.quorum.ReplicaStore;
 import dev.casty.cluster.quorum.Shard;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.SequencedSet;
 import java.util.function.Predicate;
 
 /**
@@ -22,7 +22,7 @@ final class ReplicaDrain {
     private final NextOwnerPolicy policy;
     private final StoreNetwork network;
     private final Predicate<Shard> isOwned;
-    private final Deque<Shard> needed = new ArrayDeque<>();
+    private final SequencedSet<Shard> needed = new LinkedHashSet<>();
     private int reading;
 
     ReplicaDrain(
@@ -45,10 +45,15 @@ final class ReplicaDrain {
         store.shards().stream().sorted().forEach(needed::add);
     }
 
+    /** Checks a shard again, because its assignment has changed. */
+    void add(Shard shard) {
+        needed.add(shard);
+    }
+
     /** Rechecks the remaining shards, and returns whether none of them needs this node's replica. */
     boolean check() {
         while (reading < MAX_CONCURRENT_READS && !needed.isEmpty()) {
-            var shard = needed.remove();
+            var shard = needed.removeFirst();
             reading++;
             registers.read(ShardAssignment.register(shard), register -> {
                 reading--;

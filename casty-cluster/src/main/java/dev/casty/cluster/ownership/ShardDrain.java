@@ -18,6 +18,7 @@ final class ShardDrain {
     private final RosterTracker roster;
     private final Rebalancer rebalancer;
     private final ReplicaDrain replicas;
+    private boolean drained;
 
     ShardDrain(Loop loop, RosterTracker roster, Rebalancer rebalancer, ReplicaDrain replicas) {
         this.loop = loop;
@@ -31,6 +32,17 @@ final class ShardDrain {
         roster.leave();
         replicas.start(store);
         check(onDrained);
+    }
+
+    /**
+     * Returns whether this node may take part in a shard's new epoch. An owner whose roster is out of date may have
+     * made it a replica, so the drain must either wait for that shard too, or keep it from relying on this node.
+     */
+    boolean admitNewEpoch(Shard shard) {
+        if (!drained) {
+            replicas.add(shard);
+        }
+        return !drained;
     }
 
     /** Describes for an operator what has not been handed over yet, and how to recover it. */
@@ -56,6 +68,7 @@ final class ShardDrain {
         boolean isReleased = roster.hasLeft() && rebalancer.releaseAll();
         boolean isReplicated = roster.hasLeft() && replicas.check();
         if (isReleased && isReplicated) {
+            drained = true;
             onDrained.run();
         } else {
             loop.schedule(CHECK_NANOS, () -> check(onDrained));

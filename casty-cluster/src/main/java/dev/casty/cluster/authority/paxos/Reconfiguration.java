@@ -107,18 +107,51 @@ public final class Reconfiguration {
      *     retry
      */
     public void reconfigure(UnaryOperator<VoterConfig> change, Consumer<Boolean> done) {
+        reconfigure(Runnable::run, change, done);
+    }
+
+    /**
+     * Like {@link #reconfigure(UnaryOperator, Consumer)}, for a change that depends on other registers.
+     *
+     * @param readInputs reads those registers and then runs its argument. It is called after the configuration was
+     *     read, so a node that writes such a register and then calls {@link #fence} can't be overlooked
+     */
+    public void reconfigure(Consumer<Runnable> readInputs, UnaryOperator<VoterConfig> change, Consumer<Boolean> done) {
+        run(
+                (version, current, finished) ->
+                        readInputs.accept(() -> propose(version, current, change.apply(current), finished)),
+                done);
+    }
+
+    /**
+     * Completes any unfinished change, and then rewrites the configuration unchanged. If that succeeds, a change that
+     * any node has planned earlier, but not yet written, fails its compare-and-set.
+     */
+    public void fence(Consumer<Boolean> done) {
+        run(
+                (version, current, finished) -> write(
+                        version, new ConfigRecord(current, true), finished, (written, stored) -> finished.accept(true)),
+                done);
+    }
+
+    /** An operation on a settled configuration, which the register holds at the given version. */
+    private interface Step {
+        void start(long version, VoterConfig current, Consumer<Boolean> done);
+    }
+
+    private void run(Step step, Consumer<Boolean> done) {
         if (busy || proposer.config().voters().isEmpty()) {
             done.accept(false);
             return;
         }
         busy = true;
-        read(change, success -> {
+        read(step, success -> {
             busy = false;
             done.accept(success);
         });
     }
 
-    private void read(UnaryOperator<VoterConfig> change, Consumer<Boolean> done) {
+    private void read(Step step, Consumer<Boolean> done) {
         onSuccess(proposer.read(REGISTER), done, register -> {
             var stored = register.version() == 0
                     ? new ConfigRecord(VoterConfig.of(proposer.config().initialVoters()), true)
@@ -128,11 +161,11 @@ public final class Reconfiguration {
                 done.accept(false);
             } else if (stored.settled()) {
                 settled = stored.config().number();
-                propose(register.version(), stored.config(), change.apply(stored.config()), done);
+                step.start(register.version(), stored.config(), done);
             } else {
                 settle(register.version(), stored.config(), success -> {
                     if (success) {
-                        read(change, done);
+                        read(step, done);
                     } else {
                         done.accept(false);
                     }

@@ -67,6 +67,25 @@ class ReconfigurationTest {
     }
 
     @Test
+    void aFenceCancelsAChangeThatWasPlannedBeforeIt() {
+        var planned = new ArrayList<Runnable>();
+        var changed = new ArrayList<Boolean>();
+        var fenced = new ArrayList<Boolean>();
+        reconfiguration.reconfigure(planned::add, now -> now.without(2), changed::add);
+        agenda.runUntil(SECOND);
+
+        new Reconfiguration(8, loop, proposer, SECOND, this::ask).fence(fenced::add);
+        agenda.runUntil(2 * SECOND);
+        planned.getFirst().run();
+        agenda.runUntil(10 * SECOND);
+
+        assertThat(fenced).containsExactly(true);
+        assertThat(changed).containsExactly(false);
+        assertThat(proposer.config()).isEqualTo(FIRST);
+        assertThat(remove(2)).as("a change that starts after the fence").isTrue();
+    }
+
+    @Test
     void aVoterIsNotRemovedIfTheRestCannotFormAQuorum() {
         founders.get(2).setVoting(false);
 
