@@ -22,10 +22,8 @@ import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.host.HostedActor;
 import dev.casty.spi.ActorType;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -36,9 +34,6 @@ import org.jspecify.annotations.Nullable;
  * forwarded. Confined to the event loop unless stated otherwise.
  */
 public final class ReplicatedActors implements ShardActors, HostedActors {
-    /** How many recently created actors are remembered for forwarding late messages. */
-    private static final int MAX_REMEMBERED = 10_000;
-
     private final NodeAddress self;
     private final ClusteredActorFactory factory;
     private final NamedTargets targets;
@@ -53,19 +48,7 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
     /** The passivated actors of each owned shard. Other nodes still send their messages here. */
     private final Map<Shard, Map<String, ActorType<?, ?>>> passivated = new HashMap<>();
 
-    /**
-     * The actors that each shard had when this node last handed it over. Other nodes may have a route to any of them,
-     * however many there are. The shard's next handover replaces them.
-     */
-    private final Map<Shard, Map<String, ActorType<?, ?>>> handedOver = new HashMap<>();
-
-    /** Holds only the type, because a reference to the target would keep the actor's cell in memory. */
-    private final Map<String, ActorType<?, ?>> remembered = new LinkedHashMap<>() {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, ActorType<?, ?>> eldest) {
-            return size() > MAX_REMEMBERED;
-        }
-    };
+    private final ForwardingTable<ActorType<?, ?>> remembered = new ForwardingTable<>();
 
     public ReplicatedActors(
             TargetContext context,
@@ -98,7 +81,7 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
         var key = request.key();
         var type = factory.typeOf(encoded);
         var target = targets.target(key, type);
-        remembered.put(key, type);
+        remembered.onCreated(shard, key, type);
         specs.put(key, encoded);
         HostedActor cell;
         try {
@@ -112,8 +95,7 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
         residents.put(key, new Resident(cell, encoded, target, shard));
         // Needed even without local senders: when the actor moves, new messages must not overtake its queued ones.
         handovers.started(cell, target);
-        forget(passivated, shard, key);
-        forget(handedOver, shard, key);
+        forgetPassivated(shard, key);
         var idleTimeout = factory.passivateAfter(encoded);
         if (!idleTimeout.isZero()) {
             cell.passivateAfter(idleTimeout, target);
@@ -133,8 +115,8 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
         }
     }
 
-    private static void forget(Map<Shard, Map<String, ActorType<?, ?>>> actors, Shard shard, String key) {
-        actors.computeIfPresent(shard, (any, keys) -> {
+    private void forgetPassivated(Shard shard, String key) {
+        passivated.computeIfPresent(shard, (any, keys) -> {
             keys.remove(key);
             return keys.isEmpty() ? null : keys;
         });
@@ -157,9 +139,9 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
         return specs.get(ReplicatedName.parse(key).root());
     }
 
-    /** Returns how many actors are running or remembered. */
+    /** Returns how many actors are remembered as recently created. */
     public int knownCount() {
-        return remembered.size();
+        return remembered.recentCount();
     }
 
     @Override
@@ -169,10 +151,7 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
             return resident.target();
         }
         var shard = ReplicatedName.parse(key).shard();
-        var type = passivatedIn(shard).getOrDefault(key, remembered.get(key));
-        if (type == null) {
-            type = handedOver.getOrDefault(shard, Map.of()).get(key);
-        }
+        var type = passivatedIn(shard).getOrDefault(key, remembered.typeOf(shard, key));
         if (type == null) {
             type = factory.keyedType(key);
         }
@@ -234,7 +213,7 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
 
     /** Retires an actor, running or passivated, that now belongs to another node. */
     public void movedAway(Shard shard, String key) {
-        forget(passivated, shard, key);
+        forgetPassivated(shard, key);
         retire(key);
     }
 
@@ -272,25 +251,25 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
     @Override
     public void tombstonePurged(String key) {
         if (residents.get(key) == null) {
-            remembered.remove(key);
+            remembered.onDeleted(key);
         }
     }
 
     @Override
     public void lost(Shard shard) {
-        var idle = Objects.requireNonNullElse(passivated.remove(shard), Map.<String, ActorType<?, ?>>of());
         var running = residents.valuesOf(shard);
         if (isEvicting(shard)) {
-            var types = handedOver.computeIfAbsent(shard, any -> new HashMap<>());
-            types.putAll(idle);
-            running.forEach(each -> types.put(each.cell().path(), each.cell().actorType()));
+            passivatedIn(shard).forEach((key, type) -> remembered.onHandedOver(shard, key, type));
+            running.forEach(each -> remembered.onHandedOver(
+                    shard, each.cell().path(), each.cell().actorType()));
         }
+        passivated.remove(shard);
         running.forEach(each -> each.cell().retire(each.target()));
     }
 
     @Override
     public void evict(Shard shard, Runnable evicted) {
-        handedOver.remove(shard);
+        remembered.startHandover(shard);
         evictions.start(shard, () -> lost(shard), evicted);
     }
 

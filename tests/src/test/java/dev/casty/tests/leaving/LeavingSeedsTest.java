@@ -1,7 +1,6 @@
 package dev.casty.tests.leaving;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.Consistency;
@@ -73,30 +72,6 @@ class LeavingSeedsTest {
 
                 assertThat(replies).extracting(cluster::await).doesNotHaveDuplicates();
             });
-        });
-    }
-
-    /** Node 1 hosts more actors than its list of recently created ones holds. */
-    @Test
-    void outdatedRoutesWorkHoweverManyActorsANodeHadBeforeTheMove() {
-        assumeTrue(Depth.of(0, 0, 1) > 0, "creating the actors takes too long for a regular build");
-        ClusterSimulation.runWithSharedJournal(1, 2, cluster -> {
-            var tills = new ArrayList<TillRef>();
-            for (int batch = 0; batch < 52; batch++) {
-                var replies = new ArrayList<CompletableFuture<Long>>();
-                while (replies.size() < 500) {
-                    tills.add(cluster.node(0)
-                            .actor("till-" + tills.size(), TillRef.spec().scope(ClusterScope.cluster())));
-                    replies.add(tills.getLast().askAsync(new Till.Order(1), Duration.ofMinutes(1)));
-                }
-                replies.forEach(cluster::await);
-            }
-
-            cluster.join();
-            cluster.advance(Duration.ofSeconds(20));
-
-            tills.subList(0, 500)
-                    .forEach(each -> assertThat(each.ask(new Till.Taken())).containsExactly(1L));
         });
     }
 

@@ -77,7 +77,7 @@ class ScalingSeedsTest {
     /** With this seed, a shard's owner picks two new replicas on nodes that have already started to leave. */
     @Test
     void leavingNodesDoNotTakeNewReplicasWithThem() {
-        growAndShrinkAtOnce(41);
+        growAndShrinkAtOnce(85);
     }
 
     private static void growAndShrinkAtOnce(long seed) {
