@@ -1,4 +1,4 @@
-/** A read-only web dashboard for inspecting a running actor system or cluster. */
+/** A web dashboard for inspecting and repairing a running actor system or cluster. */
 module dev.casty.dashboard {
     requires transitive dev.casty;
     requires static transitive org.jspecify;

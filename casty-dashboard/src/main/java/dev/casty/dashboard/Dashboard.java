@@ -1,10 +1,9 @@
 package dev.casty.dashboard;
 
 import dev.casty.ActorSystem;
-import dev.casty.dashboard.view.Views;
 import dev.casty.dashboard.web.DashboardServer;
-import dev.casty.dashboard.web.Router;
 import dev.casty.dashboard.web.ServerSettings;
+import dev.casty.dashboard.web.Token;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -13,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A read-only web dashboard that shows a system's actors, their state, running handlers, failures and the cluster.
- * While no page is open, it only keeps the most recent failures and dead letters in memory.
+ * A web dashboard that shows a system's metrics, actors, their state, pending effects, failures and the cluster. It is
+ * read-only unless it has an {@linkplain Builder#operator operator}.
  *
  * <pre>{@code
  * Dashboard.start(system); // http://localhost:7070, or the next free port, which is logged
@@ -32,11 +31,11 @@ public final class Dashboard implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Dashboard.class);
 
     private final DashboardServer server;
-    private final Views views;
+    private final DashboardPages pages;
 
-    private Dashboard(DashboardServer server, Views views) {
+    private Dashboard(DashboardServer server, DashboardPages pages) {
         this.server = server;
-        this.views = views;
+        this.pages = pages;
     }
 
     /**
@@ -63,7 +62,7 @@ public final class Dashboard implements AutoCloseable {
     @Override
     public void close() {
         server.close();
-        views.close();
+        pages.close();
     }
 
     /** Configures the bind address, TLS and authentication of a dashboard. Not thread-safe. */
@@ -72,7 +71,8 @@ public final class Dashboard implements AutoCloseable {
         private int port = ServerSettings.FIRST_FREE_PORT;
         private @Nullable Path certificate;
         private @Nullable Path key;
-        private @Nullable String token;
+        private @Nullable Token token;
+        private Operators operators = Operators.none();
 
         private Builder() {}
 
@@ -109,15 +109,22 @@ public final class Dashboard implements AutoCloseable {
          * Requires every request to carry this token. In a browser, enter it as the password, with any user name. Other
          * clients send it in an {@code Authorization: Bearer} header.
          *
-         * @param token a secret of at least 16 characters
+         * @param token a secret of at least 16 characters; surrounding whitespace is ignored
          * @throws IllegalArgumentException if the token is too short
          */
         public Builder token(String token) {
-            if (token.length() < ServerSettings.MIN_TOKEN_LENGTH) {
-                throw new IllegalArgumentException("token must have at least " + ServerSettings.MIN_TOKEN_LENGTH
-                        + " characters, but has " + token.length());
-            }
-            this.token = token;
+            this.token = new Token(token);
+            return this;
+        }
+
+        /**
+         * Enables repairs, such as resending a dead letter, for the holder of a token. Call it once for each operator.
+         * An operator's token also grants read access, but the one passed to {@link #token} doesn't permit repairs.
+         *
+         * @throws IllegalArgumentException as {@link Operators#withToken} does
+         */
+        public Builder operator(String name, String token) {
+            operators = operators.withToken(name, token);
             return this;
         }
 
@@ -130,13 +137,13 @@ public final class Dashboard implements AutoCloseable {
          */
         public Dashboard start(ActorSystem system) {
             var settings = new ServerSettings(host, port, certificate, key, token);
-            var views = new Views(system);
+            var pages = DashboardPages.of(system, operators);
             try {
-                var dashboard = new Dashboard(DashboardServer.start(settings, new Router(views::respond)), views);
+                var dashboard = new Dashboard(DashboardServer.start(settings, pages.router()), pages);
                 LOG.info("The dashboard of {} is at {}", system.name(), dashboard.address());
                 return dashboard;
             } catch (RuntimeException | Error e) {
-                views.close();
+                pages.close();
                 throw e;
             }
         }

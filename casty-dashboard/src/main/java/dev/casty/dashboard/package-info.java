@@ -1,5 +1,5 @@
 /**
- * A read-only web dashboard for a running actor system. {@link dev.casty.dashboard.Dashboard} serves it from an
+ * A web dashboard for a running actor system. {@link dev.casty.dashboard.Dashboard} serves it from an
  * embedded HTTP server, and {@link dev.casty.dashboard.DashboardPages} lets an application serve it from its own.
  */
 @NullMarked

@@ -78,7 +78,7 @@ class ClusterPageTest {
         PAGE.awaitText("on 3 nodes", "/printer has been busy with Worker.Hang");
         PAGE.screenshot("overview");
         PAGE.click("/printer has been busy");
-        PAGE.awaitText("Where its handler is", "Worker.hang", cluster.node(1).nodeId());
+        PAGE.awaitText("Stack trace", "Worker.hang", cluster.node(1).nodeId());
         assertThat(PAGE.browser().evaluate("document.querySelector('pre').offsetHeight < innerHeight"))
                 .as("all of a short stack is in sight")
                 .isEqualTo(true);
@@ -109,7 +109,7 @@ class ClusterPageTest {
         PAGE.awaitText("1 to 21 of 21");
         PAGE.screenshot("actors");
         PAGE.click("cart-17");
-        PAGE.awaitText("State", "pen", "To be woken for", "Cart.Expire", "History");
+        PAGE.awaitText("State", "pen", "Pending effects", "Cart.Expire", "History");
         PAGE.screenshot("actor");
     }
 
@@ -140,7 +140,7 @@ class ClusterPageTest {
     void anOpenPageReportsAKilledNodeAndTheMissingReplicas() throws IOException {
         var killed = cluster.node(2).nodeId();
         visit("cluster");
-        PAGE.awaitText("3 nodes", "founder", "Replicated actors", killed);
+        PAGE.awaitText("3 nodes", "founder", "Replicated actors", "Version", "Uptime", "Lease", killed);
         assertThat(PAGE.count(".ring .part")).isEqualTo(NODES);
 
         cluster.kill(2);
@@ -149,6 +149,6 @@ class ClusterPageTest {
         assertThat(PAGE.count(".ring .part")).isEqualTo(NODES - 1);
         PAGE.screenshot("cluster");
         PAGE.click("Overview");
-        PAGE.awaitText("on 2 nodes", "lack a copy");
+        PAGE.awaitText("on 2 nodes", "missing a replica");
     }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.awaitility.Awaitility.await;
 
+import dev.casty.depth.Browser;
+import dev.casty.depth.Slow;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.Socket;
@@ -16,6 +18,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -135,6 +138,8 @@ class DashboardTest {
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() -> assertThat(String.valueOf(view("events?path=" + encode("/cart-linus"))))
                         .contains("can't add 0 pieces", "Cart.Add", "Cart.add(Cart.java"));
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> String.valueOf(view("overview").get("failures")).contains("Cart=1"));
     }
 
     @Test
@@ -153,6 +158,7 @@ class DashboardTest {
         assertThat(get(dashboard, "/api/actors?from=many").body()).contains("from must be a number, but was 'many'");
         assertThat(get(dashboard, "/api/actors?from=20000").body()).contains("the first 10000 actors");
         assertThat(get(dashboard, "/api/actor?path=/nobody").statusCode()).isEqualTo(404);
+        assertThat(get(dashboard, "/api/actor?path=").body()).contains("path must not be empty");
         var change = HttpRequest.newBuilder(dashboard.address())
                 .POST(HttpRequest.BodyPublishers.noBody())
                 .build();
@@ -216,8 +222,38 @@ class DashboardTest {
 
     private static String raw(int port, String request) throws IOException {
         try (var socket = new Socket("localhost", port)) {
-            socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }
+    }
+
+    @Test
+    void headIsServedAndOtherMethodsAreToldWhatIsAllowed() throws IOException {
+        var rest = " / HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
+        int port = dashboard.address().getPort();
+        assertThat(raw(port, "HEAD" + rest)).contains("200 OK", "text/html").endsWith("\r\n\r\n");
+        assertThat(raw(port, "DELETE" + rest)).contains("405", "Allow: GET, HEAD");
+    }
+
+    @Test
+    void aTokenMayHaveATrailingNewlineAndAnyCharacters() throws IOException {
+        var token = "zwölf Boxkämpfer für 5 €";
+        try (var closed =
+                Dashboard.builder().bind("localhost", 0).token(token + "\n").start(shop.system)) {
+            var basic = Base64.getEncoder().encodeToString(("ops:" + token).getBytes(StandardCharsets.UTF_8));
+            for (var credentials : List.of("Bearer " + token, "Basic " + basic)) {
+                var request = "GET / HTTP/1.1\r\nAuthorization: " + credentials + "\r\nConnection: close\r\n\r\n";
+                assertThat(raw(closed.address().getPort(), request)).startsWith("HTTP/1.1 200");
+            }
+        }
+    }
+
+    @Test
+    @Slow
+    void aMessageFromAHookIsAttributedToItsActor() {
+        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+            shop.system.actor(GreeterRef.spec());
+            assertThat(String.valueOf(view("flow"))).contains("from=Greeter, to=Worker");
+        });
     }
 }

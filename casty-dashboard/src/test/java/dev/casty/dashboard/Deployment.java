@@ -3,7 +3,7 @@ package dev.casty.dashboard;
 import dev.casty.ActorSystem;
 import java.nio.file.Path;
 
-/** The guide's example of a dashboard that other machines can reach. */
+/** The guide's examples of configuring a dashboard. */
 final class Deployment {
     private Deployment() {}
 
@@ -15,5 +15,14 @@ final class Deployment {
                 .token(System.getenv("DASHBOARD_TOKEN"))
                 .start(system);
         // endregion open
+    }
+
+    static Dashboard withRepairs(ActorSystem system) {
+        // region operators
+        return Dashboard.builder()
+                .operator("ada", System.getenv("ADA_TOKEN"))
+                .operator("grace", System.getenv("GRACE_TOKEN"))
+                .start(system);
+        // endregion operators
     }
 }

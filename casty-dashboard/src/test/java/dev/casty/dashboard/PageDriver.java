@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import dev.casty.depth.Browser;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -73,6 +74,22 @@ final class PageDriver implements BeforeAllCallback, BeforeEachCallback {
     /** Waits for a link with this text, and clicks it. */
     void click(String text) {
         await().atMost(TIMEOUT).alias("a link with " + text).until(() -> browser.click(text));
+    }
+
+    /** Waits for a button with exactly this label, and presses it. */
+    void pressButton(String label) {
+        var button = "[...document.querySelectorAll('main button')].find(each => each.textContent === '" + label + "')";
+        await().atMost(TIMEOUT)
+                .alias(label)
+                .until(() -> browser.evaluate("(found => (found?.click(), !!found))(" + button + ")")
+                        .equals(true));
+    }
+
+    /** Enters a token in the confirmation dialog, and submits it. */
+    void confirm(String token) {
+        browser.evaluate("(input => (input.focus(), input.select()))(document.querySelector('dialog[open] input'))");
+        browser.type(token);
+        browser.press("Enter");
     }
 
     /** Counts the elements that match a CSS selector. */

@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.casty.depth.Browser;
+import dev.casty.depth.Slow;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +58,7 @@ class PageTest {
     @Test
     void theOverviewShowsTotalsAndFindings() {
         visit("overview");
-        PAGE.awaitText("20,00", "Messages waiting", "Needs a look", "/printer has been busy with Worker.Hang");
+        PAGE.awaitText("20,00", "Messages waiting", "Problems", "/printer has been busy with Worker.Hang");
     }
 
     @Test
@@ -109,7 +110,8 @@ class PageTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"overview", "actors", "running", "failures", "flow", "actor?path=%2Fcart-mallory"})
+    @ValueSource(
+            strings = {"overview", "actors", "effects", "running", "failures", "flow", "actor?path=%2Fcart-mallory"})
     void aPhoneShowsEachViewWithoutScrollingSideways(String view) {
         browser.setViewport(360, 740, true);
         visit(view);
@@ -125,22 +127,33 @@ class PageTest {
                 .isEqualTo(true);
     }
 
-    /** {@code -Dcasty.rewrite=true} regenerates the screenshot. */
     @Test
-    void theGuideHasAPicture() throws IOException {
-        var picture = Path.of("../docs/dashboard.webp");
-        if (Boolean.getBoolean("casty.rewrite")) {
-            shop.deadlock(Duration.ofSeconds(40));
-            shop.poison("linus");
-            browser.setViewport(1200, 760, false);
-            visit("overview");
-            PAGE.awaitText("wait for each other");
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> browser.evaluate("document.querySelector('.chart .failure') != null")
-                            .equals(true));
-            browser.screenshot(picture);
+    void aLargeStateStartsCollapsed() {
+        for (int i = 0; i < 51; i++) {
+            shop.cart("grace").ask(new Cart.Add("article " + i, 1, BigDecimal.ONE));
         }
-        assertThat(picture).isNotEmptyFile();
+        visit("actor?path=%2Fcart-grace");
+        PAGE.awaitText("52 entries", "newest first");
+        assertThat((Long) browser.evaluate("document.documentElement.scrollHeight"))
+                .isLessThan(2_000);
+    }
+
+    @Test
+    void aReadOnlyDashboardOffersNoRepairs() {
+        visit("effects?actor=%2Fcart-ada");
+        PAGE.awaitText("Cart.Expire", "Repairs are disabled");
+        assertThat(PAGE.count(".effect button")).isZero();
+    }
+
+    @Test
+    @Slow
+    void latencyIsChartedWithAxes() {
+        visit("overview");
+        await().atMost(Duration.ofMinutes(2)).until(() -> {
+            shop.cart("ada").ask(new Cart.Remove("nothing"));
+            return PAGE.count(".chart .p99[d^=M], .chart .ask[d^=M], .chart .rate[d^=M]") == 3;
+        });
+        assertThat(PAGE.count(".chart:has(.tick.x):has(.tick.y)")).isEqualTo(4);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.casty.dashboard;
 
+import dev.casty.depth.Browser;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -4,6 +4,7 @@ import dev.casty.cluster.Consistency;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -33,7 +34,8 @@ record CastyProperties(
         @DefaultValue("false") boolean requireProvided,
         @DefaultValue Cluster cluster,
         @DefaultValue Postgres postgres,
-        @DefaultValue Dashboard dashboard) {
+        @DefaultValue Dashboard dashboard,
+        @DefaultValue Repair repair) {
     /** The presets for a cluster's timeouts. */
     enum Network {
         /** Nodes on one machine. */
@@ -125,4 +127,23 @@ record CastyProperties(
     record Dashboard(
             @DefaultValue("false") boolean enabled,
             @DefaultValue("/casty") String path) {}
+
+    /**
+     * The {@code casty.repair.*} properties.
+     *
+     * @param enabled Whether operators may repair the running system through the dashboard, the command line and the
+     *     castyrepair actuator endpoint. Requires casty-dashboard.
+     * @param tokens Token of each operator, by the name that appears in the audit log. A token has at least 16 printable
+     *     ASCII characters.
+     * @param users Names of the users who are operators once the application's own security has authenticated them.
+     */
+    record Repair(
+            @DefaultValue("false") boolean enabled,
+            @DefaultValue Map<String, String> tokens,
+            @DefaultValue List<String> users) {
+        @Override
+        public String toString() {
+            return "Repair[enabled=" + enabled + ", tokens of " + tokens.keySet() + ", users=" + users + "]";
+        }
+    }
 }

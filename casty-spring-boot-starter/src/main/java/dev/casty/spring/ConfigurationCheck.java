@@ -28,6 +28,7 @@ final class ConfigurationCheck implements InitializingBean {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigurationCheck.class);
     private static final String POSTGRES = "casty.postgres.enabled";
     private static final String DASHBOARD = "casty.dashboard.enabled";
+    static final String REPAIR = "casty.repair.enabled";
 
     private final CastyProperties properties;
     private final ConfigurableApplicationContext context;
@@ -56,7 +57,9 @@ final class ConfigurationCheck implements InitializingBean {
     public void afterPropertiesSet() {
         checkPostgres();
         checkDashboard();
-        Stream.of("casty.cluster", "casty.postgres", "casty.dashboard").forEach(this::warnIfNeverEnabled);
+        checkRepair();
+        Stream.of("casty.cluster", "casty.postgres", "casty.dashboard", "casty.repair")
+                .forEach(this::warnIfNeverEnabled);
         warnAboutUnknownProperties();
         warnAboutUnusedCustomizers();
     }
@@ -100,6 +103,24 @@ final class ConfigurationCheck implements InitializingBean {
         } else if (!isServed) {
             // A test or a batch run of a web application shares its properties.
             LOG.warn("The dashboard is enabled but not served, because the application runs without a web server");
+        }
+    }
+
+    private void checkRepair() {
+        if (!properties.repair().enabled()) {
+            return;
+        }
+        if (!isPresent("dev.casty.dashboard.DashboardPages")) {
+            throw missingModule(REPAIR, "casty-dashboard");
+        }
+        RepairOperators.of(properties.repair());
+        if (isWebApplication()
+                && Stream.of("castyDashboardPages", "castyRepairApi").noneMatch(context::containsBeanDefinition)) {
+            throw new InvalidConfigurationPropertyValueException(
+                    REPAIR,
+                    true,
+                    "Nothing serves repairs. Set casty.dashboard.enabled, or expose the actuator endpoint castyrepair."
+                            + " An application with its own DashboardPages bean must pass its operators to that bean");
         }
     }
 

@@ -17,7 +17,7 @@ import org.springframework.context.annotation.Import;
  * and {@code casty.dashboard.enabled} is true.
  *
  * <p>Only the application's own security protects the dashboard, and <b>anyone who can call its path can read actor
- * state</b>.
+ * state</b>. Repairs are accepted only from the operators in {@code casty.repair.*}.
  *
  * @since 0.1.0
  */
@@ -32,7 +32,7 @@ public final class DashboardAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    DashboardPages castyDashboardPages(ActorSystem system) {
-        return DashboardPages.of(system);
+    DashboardPages castyDashboardPages(ActorSystem system, CastyProperties properties) {
+        return DashboardPages.of(system, RepairOperators.of(properties.repair()));
     }
 }

@@ -15,9 +15,14 @@ record DashboardMount(DashboardPages pages, String path) {
         return URI.create(path.substring(path.lastIndexOf('/') + 1) + "/");
     }
 
-    /** Returns the page for a request below the path. May block. */
-    DashboardPages.Page get(RequestPath requestPath, URI uri) {
+    /** Returns the only path that accepts methods other than GET and HEAD. */
+    String repairPath() {
+        return path + "/api/repair";
+    }
+
+    /** Returns a request's path and query, relative to the dashboard. */
+    URI address(RequestPath requestPath, URI uri) {
         var rest = requestPath.pathWithinApplication().value().substring(path.length());
-        return pages.get(URI.create(uri.getRawQuery() == null ? rest : rest + "?" + uri.getRawQuery()));
+        return URI.create(uri.getRawQuery() == null ? rest : rest + "?" + uri.getRawQuery());
     }
 }

@@ -8,17 +8,20 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 
 /**
  * Auto-configuration for the actuator endpoint {@code /actuator/casty}, which must be exposed like any other. It
  * reports readiness, the number of actors of each class, long-running handlers and the state of the cluster, but no
- * actor state or message contents.
+ * actor state or message contents. With {@code casty-dashboard} on the class path, the endpoint
+ * {@code /actuator/castyrepair} lists and repairs effects.
  *
  * @since 0.1.0
  */
-@AutoConfiguration(after = CastyAutoConfiguration.class)
+@AutoConfiguration(after = {CastyAutoConfiguration.class, DashboardAutoConfiguration.class})
 @ConditionalOnClass({Endpoint.class, ConditionalOnAvailableEndpoint.class})
 @ConditionalOnBean(ActorSystem.class)
+@Import(RepairEndpointConfiguration.class)
 public final class EndpointAutoConfiguration {
     EndpointAutoConfiguration() {}
 

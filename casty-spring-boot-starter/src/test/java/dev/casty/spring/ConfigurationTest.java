@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.ActorSystem;
 import dev.casty.dashboard.DashboardPages;
+import dev.casty.dashboard.Operators;
 import dev.casty.postgres.PostgresJournal;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +25,7 @@ import org.springframework.boot.health.autoconfigure.registry.HealthContributorR
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.util.TestPropertyValues;
@@ -94,6 +98,34 @@ class ConfigurationTest {
         assertRejected(dashboard.withPropertyValues("casty.dashboard.path=casty/"), "must start with a slash");
         assertRejected(
                 dashboard.withClassLoader(new FilteredClassLoader("org.springframework.web")), "Spring MVC or WebFlux");
+    }
+
+    @Test
+    void repairsWithoutAValidOperatorFailStartup() {
+        var repairs = contexts.withPropertyValues("casty.repair.enabled=true");
+
+        assertRejected(repairs, "Repairs need an operator");
+        assertRejected(repairs.withPropertyValues("casty.repair.tokens.ada=short"), "tokens.ada", "at least 16");
+        assertRejected(repairs.withPropertyValues("casty.repair.tokens.ada=${A_MISSING_VARIABLE}"), "placeholder");
+    }
+
+    @Test
+    void repairsNeedTheDashboardOrTheEndpoint() {
+        var web = new WebApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(
+                        CastyAutoConfiguration.class, dev.casty.spring.EndpointAutoConfiguration.class))
+                .withPropertyValues("casty.repair.enabled=true", "casty.repair.users=grace");
+
+        web.run(context -> assertThat(context).getFailure().hasStackTraceContaining("Nothing serves repairs"));
+        web.withPropertyValues("management.endpoints.web.exposure.include=castyrepair")
+                .run(context -> assertThat(context).hasSingleBean(RepairEndpoint.class));
+    }
+
+    @Test
+    void operatorsAloneDoNotEnableRepairs() {
+        var disabled = new CastyProperties.Repair(false, Map.of(), List.of("grace"));
+
+        assertThat(RepairOperators.of(disabled)).isSameAs(Operators.none());
     }
 
     @Test

@@ -11,6 +11,8 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
@@ -26,11 +28,15 @@ import org.springframework.boot.test.web.server.LocalServerPort;
             "casty.name=shop",
             "casty.require-provided=true",
             "casty.dashboard.enabled=true",
+            "casty.repair.enabled=true",
+            "casty.repair.tokens.ada=" + ShopTest.TOKEN,
             "server.servlet.context-path=/store",
-            "management.endpoints.web.exposure.include=health,casty,metrics",
+            "management.endpoints.web.exposure.include=health,casty,castyrepair,metrics",
             "management.endpoint.health.show-details=always"
         })
 class ShopTest {
+    static final String TOKEN = "the-token-of-ada-lovelace";
+
     private final HttpClient client = HttpClient.newHttpClient();
 
     @LocalServerPort
@@ -120,7 +126,47 @@ class ShopTest {
         assertThat(moved.uri().resolve(moved.headers().firstValue("Location").orElseThrow()))
                 .hasPath("/store/casty/");
         assertThat(call("GET", "/casty/").body()).contains("<title>Casty</title>");
+        assertThat(call("HEAD", "/casty/").statusCode()).isEqualTo(200);
         assertThat(call("GET", "/casty/preact.js").statusCode()).isEqualTo(200);
         assertThat(call("GET", "/casty/api/actors?text=nobody").body()).contains("\"found\":0");
+    }
+
+    /** Returns the status and the body. */
+    private String post(String path, String fields, String... headers) throws Exception {
+        var request = HttpRequest.newBuilder(URI.create("http://localhost:" + port + "/store" + path))
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(("{'confirm':true," + fields + "}").replace('\'', '"')));
+        var response = client.send(
+                (headers.length == 0 ? request : request.headers(headers)).build(), BodyHandlers.ofString());
+        return response.statusCode() + " " + response.body();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/casty/api/repair, actor, /kim, kim", "/actuator/castyrepair, filter, actor=/lee, lee"})
+    void aRepairNeedsAnOperatorAndTheSameOrigin(
+            String path, String field, String value, String customer, CapturedOutput log) throws Exception {
+        call("POST", "/pay/" + customer + "/1");
+        var restart = "'action':'restart','" + field + "':'" + value + "'";
+
+        assertThat(post(path, restart)).startsWith("403 repairs require");
+        assertThat(post(path, restart, "X-Casty-Token", TOKEN, "Origin", "https://other.example"))
+                .startsWith("403");
+        assertThat(call("GET", "/casty/api/repairs").body()).doesNotContain(customer);
+
+        assertThat(post(path, restart, "X-Casty-Token", TOKEN)).startsWith("20");
+        assertThat(call("GET", "/casty/api/repairs").body()).contains(customer);
+        assertThat(log.getAll()).containsPattern("requested by \"ada\".*/" + customer);
+    }
+
+    @Test
+    void theRepairEndpointListsEffectsAndJobsAndRejectsAMisspelledCondition() throws Exception {
+        var path = "/actuator/castyrepair";
+        var resend = "'action':'resend','token':'" + TOKEN + "','filter':'status=dead-letter";
+        var job = post(path, resend + "'").replaceFirst(".*\"job\":\"(\\w+).*", "$1");
+
+        assertThat(call("GET", path + "/" + job).body()).contains("\"operator\":\"ada\"");
+        assertThat(call("GET", path).body()).startsWith("{\"found\":0");
+        assertThat(call("GET", path + "?filter=status=lost").body()).contains("status must be one of");
+        assertThat(post(path, resend + "&actr=/kim'")).startsWith("400 resend has no parameter 'actr'");
     }
 }

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.boot.web.context.reactive.AnnotationConfigReactiveWebApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.test.web.reactive.server.WebTestClient;
@@ -28,6 +29,8 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.reactive.config.EnableWebFlux;
 import org.springframework.web.server.ResponseStatusException;
+import org.springframework.web.server.WebFilter;
+import reactor.core.publisher.Mono;
 
 /** Problem details and the dashboard in WebFlux, with actors on this node and on another. */
 class WebFluxTest {
@@ -93,6 +96,17 @@ class WebFluxTest {
             return find(actor).askAsync(new Refuser.Relay(kind));
         }
 
+        /** Stands in for the application's security. */
+        @Bean
+        WebFilter signIn() {
+            return (exchange, chain) -> {
+                var name = Mono.justOrEmpty(exchange.getRequest().getHeaders().getFirst("User"));
+                return chain.filter(exchange.mutate()
+                        .principal(name.map(each -> () -> each))
+                        .build());
+            };
+        }
+
         @GetMapping("/own")
         String own() {
             try {
@@ -113,6 +127,8 @@ class WebFluxTest {
         context = new AnnotationConfigReactiveWebApplicationContext();
         TestPropertyValues.of(
                         "casty.dashboard.enabled=true",
+                        "casty.repair.enabled=true",
+                        "casty.repair.users=grace",
                         "casty.cluster.enabled=true",
                         "casty.cluster.port=0",
                         "casty.ask-timeout=1m")
@@ -179,5 +195,23 @@ class WebFluxTest {
                 .expectBody()
                 .jsonPath("$.found")
                 .isEqualTo(0);
+    }
+
+    private static WebTestClient.ResponseSpec resend(String site, String... user) {
+        return client.post()
+                .uri("/casty/api/repair")
+                .header("Sec-Fetch-Site", site)
+                .header("User", user)
+                .contentType(MediaType.APPLICATION_JSON)
+                .bodyValue("{\"action\":\"resend\",\"status\":\"dead-letter\",\"confirm\":true}")
+                .exchange();
+    }
+
+    @Test
+    void aRepairNeedsAListedUserAndTheSameOrigin() {
+        resend("same-origin").expectStatus().isForbidden();
+        resend("same-origin", "customer").expectStatus().isForbidden();
+        resend("cross-site", "grace").expectStatus().isForbidden();
+        resend("same-origin", "grace").expectBody().jsonPath("$.operator").isEqualTo("grace");
     }
 }

@@ -25,7 +25,7 @@ class FaultsTest {
             "wait for each other",
             "/office has been busy with Clerk.Print",
             "has failed 3 times with Till.Charge",
-            "replicated actors lack a copy");
+            "replicated actors are missing a replica");
 
     private static String get(URI page, String view) throws IOException {
         try (var answer = page.resolve("/api/" + view).toURL().openStream()) {

@@ -1,6 +1,6 @@
 package dev.casty.dashboard.view;
 
-import static dev.casty.dashboard.view.Json.object;
+import static dev.casty.dashboard.web.Json.object;
 
 import dev.casty.ActorSystem;
 import dev.casty.Cancellable;
@@ -31,6 +31,7 @@ final class EventHistory implements AutoCloseable {
     private static final int SLOTS = 360;
 
     private static final int MAX_TEXT_LENGTH = 8_000;
+    private static final int MAX_CAUSES = 20;
 
     /** The default restart limit. An actor that fails this often probably has a persistent fault. */
     private static final int RECURRING_COUNT = 3;
@@ -39,22 +40,6 @@ final class EventHistory implements AutoCloseable {
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<Kind, Deque<RecordedEvent>> recent = new EnumMap<>(Kind.class);
-    /** Returns the recent failures that keep recurring, newest first. */
-    List<RecurringFailure> recurringFailures() {
-        long since = System.currentTimeMillis() - RECURRING_PERIOD.toMillis();
-        lock.lock();
-        try {
-            return recent.getOrDefault(Kind.FAILURE, new ArrayDeque<>()).stream()
-                    .filter(each -> each.count >= RECURRING_COUNT && each.time >= since)
-                    .sorted(Comparator.comparingLong((RecordedEvent each) -> each.time)
-                            .reversed())
-                    .map(each -> new RecurringFailure(each.path, each.description, each.message, each.count))
-                    .toList();
-        } finally {
-            lock.unlock();
-        }
-    }
-
     /** Event counts per time slot, oldest first. */
     private final Deque<Slot> slots = new ArrayDeque<>();
 
@@ -120,7 +105,7 @@ final class EventHistory implements AutoCloseable {
         }
     }
 
-    record RecurringFailure(String path, String description, String message, long count) {}
+    record RecurringFailure(String path, String description, String message, long count, long lastMillis) {}
 
     private static final class Slot {
         private final long number;
@@ -189,18 +174,19 @@ final class EventHistory implements AutoCloseable {
             case SystemEvent.DeadLetter e ->
                 new RecordedEvent(kind, e.path(), e.reason(), nameOf(e.message()), "", now);
             case SystemEvent.Unhandled e ->
-                new RecordedEvent(kind, e.path(), "no handler in its current behaviour", nameOf(e.message()), "", now);
+                new RecordedEvent(kind, e.path(), "no handler in its current behavior", nameOf(e.message()), "", now);
             case SystemEvent.ActorFailed e ->
                 new RecordedEvent(kind, e.path(), textOf(e.cause()), nameOf(e.message()), traceOf(e.cause()), now);
             case SystemEvent.ActorRestarted e ->
                 new RecordedEvent(kind, e.path(), "restarted after " + textOf(e.cause()), "", "", now);
             case SystemEvent.ActorGaveUp e ->
-                new RecordedEvent(kind, e.path(), "stopped for good: " + e.reason(), "", traceOf(e.cause()), now);
+                new RecordedEvent(kind, e.path(), "stopped by supervision: " + e.reason(), "", traceOf(e.cause()), now);
             case SystemEvent.HookFailed e ->
                 new RecordedEvent(
                         kind, e.path(), e.hook() + " threw " + textOf(e.cause()), "", traceOf(e.cause()), now);
             case SystemEvent.MailboxHighWater e ->
-                new RecordedEvent(kind, e.path(), "falls behind its senders", "", "", now);
+                new RecordedEvent(
+                        kind, e.path(), "its mailbox is growing faster than it handles messages", "", "", now);
             case SystemEvent.VersionOverwritten e ->
                 new RecordedEvent(
                         kind, e.path(), "changes were lost: the other side of a partition wrote last", "", "", now);
@@ -208,16 +194,17 @@ final class EventHistory implements AutoCloseable {
     }
 
     private static String nameOf(@Nullable Object message) {
-        if (message == null) {
-            return "";
-        }
-        var full = message.getClass().getName();
-        return full.substring(full.lastIndexOf('.') + 1).replace('$', '.');
+        return message == null ? "" : ClassNames.of(message.getClass());
     }
 
     private static String textOf(Throwable thrown) {
         try {
-            return truncate(thrown.toString());
+            var root = thrown;
+            for (int depth = 0; depth < MAX_CAUSES && root.getCause() != null; depth++) {
+                root = root.getCause();
+            }
+            var text = truncate(thrown.toString());
+            return text.contains(truncate(root.toString())) ? text : text + "; caused by " + truncate(root.toString());
         } catch (RuntimeException | Error e) { // toString() is application code
             return thrown.getClass().getName();
         }
@@ -235,6 +222,22 @@ final class EventHistory implements AutoCloseable {
 
     private static String truncate(String text) {
         return text.length() <= MAX_TEXT_LENGTH ? text : text.substring(0, MAX_TEXT_LENGTH) + "...";
+    }
+
+    /** Returns the recent failures that keep recurring, newest first. */
+    List<RecurringFailure> recurringFailures() {
+        long since = System.currentTimeMillis() - RECURRING_PERIOD.toMillis();
+        lock.lock();
+        try {
+            return recent.getOrDefault(Kind.FAILURE, new ArrayDeque<>()).stream()
+                    .filter(each -> each.count >= RECURRING_COUNT && each.time >= since)
+                    .sorted(Comparator.comparingLong((RecordedEvent each) -> each.time)
+                            .reversed())
+                    .map(each -> new RecurringFailure(each.path, each.description, each.message, each.count, each.time))
+                    .toList();
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Returns the recorded events, newest first. A non-empty path selects the events of one actor. */

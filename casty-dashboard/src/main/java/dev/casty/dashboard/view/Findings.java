@@ -1,6 +1,6 @@
 package dev.casty.dashboard.view;
 
-import static dev.casty.dashboard.view.Json.object;
+import static dev.casty.dashboard.web.Json.object;
 
 import dev.casty.Health;
 import dev.casty.inspect.ClusterReport;
@@ -17,6 +17,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects the problems that the dashboard's overview lists, such as deadlocks, slow handlers and missing replicas. */
 final class Findings {
+    // The severities as the JSON API spells them.
+    private static final String ERROR = "bad";
+    private static final String WARNING = "doubtful";
+
     /** The default ask timeout. */
     private static final Duration SLOW_HANDLER_THRESHOLD = Duration.ofSeconds(5);
 
@@ -38,7 +42,7 @@ final class Findings {
 
     Findings health(Health health) {
         for (var each : health.reasons()) {
-            var finding = finding(each.isWarning() ? "doubtful" : "bad", each.text(), "health", "");
+            var finding = finding(each.isWarning() ? WARNING : ERROR, each.text(), "health", "");
             finding.put("since", each.since());
             (each.isWarning() ? warnings : errors).add(finding);
         }
@@ -48,8 +52,9 @@ final class Findings {
     Findings handlers(List<RunningHandler> handlers) {
         Deadlocks.of(handlers)
                 .forEach(circle -> errors.add(finding(
-                        "bad",
-                        "these actors wait for each other: " + String.join(" → ", circle) + " → " + circle.getFirst(),
+                        ERROR,
+                        "deadlock: these actors wait for each other: " + String.join(" → ", circle) + " → "
+                                + circle.getFirst(),
                         "circle",
                         "")));
         handlers.stream()
@@ -57,7 +62,7 @@ final class Findings {
                 .filter(each -> each.waitsFor() == null || !each.waitsFor().inCircle())
                 .limit(MAX_PER_KIND)
                 .forEach(each -> warnings.add(finding(
-                        "doubtful",
+                        WARNING,
                         each.path() + " has been busy with "
                                 + (each.message().isEmpty() ? "a hook or its constructor" : each.message()) + " for "
                                 + each.time().toSeconds() + " s",
@@ -69,25 +74,27 @@ final class Findings {
     Findings journal(Optional<JournalSummary> journal) {
         journal.filter(each -> each.roomBytes() >= 0 && each.roomBytes() < LOW_DISK_BYTES)
                 .ifPresent(each -> warnings.add(finding(
-                        "doubtful",
+                        WARNING,
                         "the disk of the journal, " + each.place() + ", has "
                                 + (each.roomBytes() < MEGABYTE ? "no" : each.roomBytes() / MEGABYTE + " MiB of")
-                                + " room left",
+                                + " free space",
                         "journal",
                         "")));
         return this;
     }
 
+    void unreadableJournal(String reason) {
+        errors.add(finding(ERROR, "stored state can't be read: " + reason, "journal", ""));
+    }
+
     Findings failures(List<EventHistory.RecurringFailure> failures) {
-        failures.stream()
-                .limit(MAX_PER_KIND)
-                .forEach(each -> warnings.add(finding(
-                        "doubtful",
-                        each.path() + " has failed " + number(each.count()) + " times"
-                                + (each.message().isEmpty() ? "" : " with " + each.message()) + ": "
-                                + each.description(),
-                        "failure",
-                        each.path())));
+        failures.stream().limit(MAX_PER_KIND).forEach(each -> {
+            var text = each.path() + " has failed " + number(each.count()) + " times"
+                    + (each.message().isEmpty() ? "" : " with " + each.message()) + ": " + each.description();
+            var finding = finding(WARNING, text, "failure", each.path());
+            finding.put("last", each.lastMillis());
+            warnings.add(finding);
+        });
         return this;
     }
 
@@ -96,11 +103,11 @@ final class Findings {
             for (var each : cluster.missing()) {
                 // Each owner reports only its own actors. The page sums the counts of otherwise equal findings.
                 var finding = finding(
-                        "doubtful",
-                        "replicated actors lack a copy"
+                        WARNING,
+                        "replicated actors are missing a replica"
                                 + (each.node().isEmpty()
                                         ? ": there are too few nodes"
-                                        : " on " + each.node() + ", which is away or behind"),
+                                        : " on " + each.node() + ", which is unreachable or lagging"),
                         "cluster",
                         "");
                 finding.put("count", each.actors());
@@ -109,7 +116,7 @@ final class Findings {
             cluster.replicas().stream()
                     .filter(each -> each.behind() >= REPLICA_LAG_THRESHOLD)
                     .forEach(each -> warnings.add(finding(
-                            "doubtful",
+                            WARNING,
                             each.node() + " is " + number(each.behind()) + " changes of replicated actors behind",
                             "cluster",
                             "")));
@@ -121,16 +128,16 @@ final class Findings {
         for (var each : classes) {
             if (each.troubled() > 0) {
                 errors.add(finding(
-                        "bad",
+                        ERROR,
                         number(each.troubled()) + " of " + number(each.actors()) + " " + each.name()
-                                + " have failed and wait to begin anew",
+                                + " have failed and are waiting to restart",
                         "troubled",
                         each.name()));
             }
             if (each.waiting() >= MAILBOX_THRESHOLD) {
                 warnings.add(finding(
-                        "doubtful",
-                        number(each.waiting()) + " messages wait in the mailboxes of " + each.name(),
+                        WARNING,
+                        number(each.waiting()) + " messages are waiting in the mailboxes of " + each.name(),
                         "waiting",
                         each.name()));
             }

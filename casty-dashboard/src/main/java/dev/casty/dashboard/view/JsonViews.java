@@ -1,7 +1,8 @@
 package dev.casty.dashboard.view;
 
-import static dev.casty.dashboard.view.Json.object;
+import static dev.casty.dashboard.web.Json.object;
 
+import dev.casty.dashboard.web.Json;
 import dev.casty.inspect.ActorSummary;
 import dev.casty.inspect.PendingWork;
 import dev.casty.inspect.RunningHandler;

@@ -1,6 +1,6 @@
 package dev.casty.dashboard.view;
 
-import static dev.casty.dashboard.view.Json.object;
+import static dev.casty.dashboard.web.Json.object;
 
 import dev.casty.ActorSystem;
 import dev.casty.telemetry.MessageInfo;
@@ -62,18 +62,12 @@ final class MessageFlow implements AutoCloseable {
         }
 
         private static String nameOf(Class<?> type) {
-            var full = type.getName();
-            return type == Object.class
-                    ? "on another node"
-                    : full.substring(full.lastIndexOf('.') + 1).replace('$', '.');
+            return type == Object.class ? "on another node" : ClassNames.of(type);
         }
     }
 
     /** Counts the messages sent during one sampling window. */
     private static final class Window implements MessageListener {
-        /** The class of the actor whose handler is running on this thread. */
-        private static final ThreadLocal<@Nullable Class<?>> SENDER = new ThreadLocal<>();
-
         private final Map<Edge, LongAdder> counts = new ConcurrentHashMap<>();
         private final LongAdder total = new LongAdder();
         private final long startNanos = System.nanoTime();
@@ -82,7 +76,11 @@ final class MessageFlow implements AutoCloseable {
         @Override
         public @Nullable Object sent(MessageInfo message) {
             total.increment();
-            var edge = new Edge(SENDER.get(), message.receiver().actorClass(), message.name());
+            var sender = message.sender();
+            var edge = new Edge(
+                    sender == null ? null : sender.actorClass(),
+                    message.receiver().actorClass(),
+                    message.name());
             var count = counts.get(edge);
             if (count == null && counts.size() < MAX_EDGES) {
                 count = counts.computeIfAbsent(edge, any -> new LongAdder());
@@ -91,17 +89,6 @@ final class MessageFlow implements AutoCloseable {
                 count.increment();
             }
             return null;
-        }
-
-        @Override
-        public @Nullable Object begun(MessageInfo message, @Nullable Object context) {
-            SENDER.set(message.receiver().actorClass());
-            return null;
-        }
-
-        @Override
-        public void ended(MessageInfo message, @Nullable Object running, @Nullable Throwable failure) {
-            SENDER.remove();
         }
     }
 

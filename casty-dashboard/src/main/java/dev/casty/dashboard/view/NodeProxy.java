@@ -1,7 +1,9 @@
 package dev.casty.dashboard.view;
 
+import dev.casty.dashboard.web.Futures;
 import dev.casty.dashboard.web.Request;
 import dev.casty.dashboard.web.Response;
+import dev.casty.dashboard.web.Router;
 import dev.casty.inspect.OtherNodes;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -22,7 +24,8 @@ final class NodeProxy {
         this.others = others;
         this.self = self;
         others.answer(target -> {
-            var response = localViews.apply(Request.of(URI.create(target)));
+            var request = Request.of(URI.create(target));
+            var response = Router.catchingFailures(request.path(), () -> localViews.apply(request));
             return response.status() + new String(response.body(), StandardCharsets.UTF_8);
         });
     }
@@ -44,13 +47,8 @@ final class NodeProxy {
             var body = response.substring(STATUS_DIGITS);
             return status == Response.OK ? Response.json(body) : Response.text(status, body.trim());
         } catch (CompletionException e) {
-            return Response.text(Response.UNAVAILABLE, reason(e));
+            return Response.text(Response.UNAVAILABLE, Futures.reason(e));
         }
-    }
-
-    private static String reason(CompletionException failure) {
-        var cause = failure.getCause();
-        return String.valueOf(cause == null ? failure.getMessage() : cause.getMessage());
     }
 
     private static String encode(String text) {

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** The dashboard's embedded HTTP or HTTPS server, based on the JDK's {@link HttpServer}. */
 public final class DashboardServer implements AutoCloseable {
     private static final int PORTS_TO_TRY = 100;
+    private static final int NO_BODY = -1;
 
     private final HttpServer server;
     private final ExecutorService executor;
@@ -32,7 +33,7 @@ public final class DashboardServer implements AutoCloseable {
     private DashboardServer(HttpServer server, ServerSettings settings, Router router) {
         this.server = server;
         this.router = router;
-        accessControl = new AccessControl(settings.token());
+        accessControl = new AccessControl(settings.token(), router.writeAccess());
         var host = settings.host().indexOf(':') < 0 ? settings.host() : "[" + settings.host() + "]";
         address = URI.create((server instanceof HttpsServer ? "https://" : "http://") + host + ":"
                 + server.getAddress().getPort() + "/");
@@ -130,23 +131,26 @@ public final class DashboardServer implements AutoCloseable {
 
     private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
-            var response = accessControl
-                    .check(exchange.getRequestMethod(), exchange.getRequestHeaders())
-                    .orElseGet(() -> router.respond(exchange.getRequestURI()));
+            var method = exchange.getRequestMethod();
+            var body = exchange.getRequestBody().readNBytes(HttpCall.MAX_BODY_BYTES + 1);
+            var call = new HttpCall(method, exchange.getRequestURI(), exchange.getRequestHeaders()::getFirst, "", body);
+            var response = accessControl.check(call).orElseGet(() -> router.respond(call));
             var headers = exchange.getResponseHeaders();
-            Router.HEADERS.forEach(headers::set);
-            headers.set("Content-Type", response.contentType());
-            if (response.status() == AccessControl.UNAUTHORIZED) {
-                headers.set("WWW-Authenticate", "Basic realm=\"Casty\", charset=\"UTF-8\"");
+            response.headers().forEach(headers::set);
+            if (method.equals("HEAD")) {
+                headers.set("Content-Length", String.valueOf(response.body().length));
+                exchange.sendResponseHeaders(response.status(), NO_BODY);
+            } else {
+                exchange.sendResponseHeaders(response.status(), response.body().length);
+                exchange.getResponseBody().write(response.body());
             }
-            exchange.sendResponseHeaders(response.status(), response.body().length);
-            exchange.getResponseBody().write(response.body());
         }
     }
 
     @Override
     public void close() {
         server.stop(0);
+        executor.shutdownNow(); // interrupts requests that are waiting for a stalled journal
         executor.close();
     }
 }

@@ -36,6 +36,18 @@ public record Request(String path, Map<String, String> parameters) {
     }
 
     /**
+     * Returns a mandatory parameter.
+     *
+     * @throws IllegalArgumentException if it is absent or empty
+     */
+    public String required(String name) {
+        if (text(name).isEmpty()) {
+            throw new IllegalArgumentException(name + " must not be empty");
+        }
+        return text(name);
+    }
+
+    /**
      * Returns an integer parameter, or the default if it is absent.
      *
      * @throws IllegalArgumentException if the value is not an integer

@@ -1,51 +1,75 @@
 package dev.casty.dashboard.web;
 
-import java.net.URI;
-import java.util.Map;
+import static dev.casty.dashboard.web.Json.object;
+
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Routes a dashboard URL to a JSON endpoint or a static file, independently of the HTTP server. */
+/** Routes a request to a JSON view, a repair or a static file, independently of the HTTP server. */
 public final class Router {
-    /** Security headers that forbid external resources, referrers, caching and embedding in other sites. */
-    public static final Map<String, String> HEADERS = Map.of(
-            "Content-Security-Policy",
-            "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self';"
-                    + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
-            "Cross-Origin-Resource-Policy",
-            "same-origin",
-            "Referrer-Policy",
-            "no-referrer",
-            "X-Content-Type-Options",
-            "nosniff",
-            "Cache-Control",
-            "no-store");
-
     private static final Logger LOG = LoggerFactory.getLogger(Router.class);
     private static final String API_PREFIX = "/api/";
+    private static final String REPAIR = "/api/repair";
+    private static final String SESSION = "/api/session";
 
-    private final Function<Request, Response> api;
+    private final Function<Request, Response> views;
+    private final WriteGate writes;
 
     /**
-     * Creates a site.
+     * Creates a router.
      *
-     * @param api handles the paths that start with {@code /api/}
+     * @param views handles GET requests for the paths that start with {@code /api/}
      */
-    public Router(Function<Request, Response> api) {
-        this.api = api;
+    public Router(Function<Request, Response> views, WriteGate writes) {
+        this.views = views;
+        this.writes = writes;
     }
 
-    /** Returns the response to a GET request. Failures become error responses. */
-    public Response respond(URI uri) {
+    WriteAccess writeAccess() {
+        return writes.access();
+    }
+
+    /** Returns the response to a request. For HEAD, the server has to omit the body. */
+    public Response respond(HttpCall call) {
+        return catchingFailures(call.address().getRawPath(), () -> route(call));
+    }
+
+    /** Returns the handler's response, or an error response if the handler throws. */
+    public static Response catchingFailures(String path, Supplier<Response> handler) {
         try {
-            var request = Request.of(uri);
-            return request.path().startsWith(API_PREFIX) ? api.apply(request) : StaticFiles.file(request.path());
+            return handler.get();
+        } catch (StatusException e) {
+            return e.response();
         } catch (IllegalArgumentException e) {
             return Response.text(Response.BAD_REQUEST, String.valueOf(e.getMessage()));
         } catch (RuntimeException | StackOverflowError e) {
-            LOG.warn("The dashboard failed to serve {}", uri, e);
+            LOG.warn("The dashboard failed to serve {}", path, e);
             return Response.text(Response.INTERNAL_ERROR, "internal error: " + e);
         }
+    }
+
+    private Response route(HttpCall call) {
+        var request = Request.of(call.address());
+        if (request.path().equals(REPAIR)) {
+            return call.method().equals("POST") ? writes.respond(call) : methodNotAllowed("POST");
+        } else if (!call.method().equals("GET") && !call.method().equals("HEAD")) {
+            return methodNotAllowed("GET, HEAD");
+        } else if (request.path().equals(SESSION)) {
+            return session(call);
+        }
+        return request.path().startsWith(API_PREFIX) ? views.apply(request) : StaticFiles.file(request.path());
+    }
+
+    /** Tells the page whether to offer repairs, and whether it has to ask for a token. */
+    private Response session(HttpCall call) {
+        var operator = writeAccess().operator(call).orElse(null);
+        return Response.json(Json.write(object("repairs", writeAccess().isEnabled(), "operator", operator)));
+    }
+
+    private static Response methodNotAllowed(String allowed) {
+        return Response.text(Response.METHOD_NOT_ALLOWED, "this path supports only " + allowed)
+                .withHeader("Allow", allowed);
     }
 }

@@ -15,9 +15,8 @@ public record ServerSettings(
         int port,
         @Nullable Path certificate,
         @Nullable Path key,
-        @Nullable String token) {
+        @Nullable Token token) {
     public static final int DEFAULT_PORT = 7070;
 
     public static final int FIRST_FREE_PORT = -1;
-    public static final int MIN_TOKEN_LENGTH = 16;
 }

@@ -27,7 +27,7 @@ final class StaticFiles {
         try (var file = StaticFiles.class.getClassLoader().getResourceAsStream(resource)) {
             return file == null
                     ? Response.notFound("no such file: " + name)
-                    : new Response(Response.OK, type, file.readAllBytes());
+                    : Response.of(Response.OK, type, file.readAllBytes());
         } catch (IOException e) {
             return Response.text(Response.INTERNAL_ERROR, "the file can't be read: " + e);
         }

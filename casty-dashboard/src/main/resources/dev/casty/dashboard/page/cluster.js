@@ -1,9 +1,9 @@
 /** The cluster view: members, replication status and membership changes. */
-import { card, link, none, row, table } from "./parts.js";
-import { total } from "./chart.js";
+import { card, facts, link, loaded, none, row, table } from "./parts.js";
+import { timeRange, total } from "./metrics.js";
 import { updateMembers } from "./nodes.js";
 import { h } from "./preact.js";
-import { ago, count, duration, number } from "./text.js";
+import { ago, count, duration, number, shortDuration } from "./text.js";
 
 /** Draws each node's share of the hash ring as one arc, although it consists of many small ranges. */
 function ring(members) {
@@ -26,13 +26,20 @@ const member = (each, report, own, i) => {
   return row(
     href,
     h("td", null, h("a", { class: "path address", href }, h("span", { class: `dot part-${i % 8}` }), h("span", null, each.address)), " ", each.founder ? h("span", { class: "chip" }, "founder") : null, each.address === own ? h("span", { class: "chip accent" }, "this node") : null),
-    h("td", null, each.alive ? h("span", { class: `chip ${report?.ready === false ? "bad" : "good"}` }, report?.ready === false ? "not ready" : "alive") : h("span", { class: "chip bad" }, "away")),
+    h("td", null, each.alive ? h("span", { class: `chip ${report?.ready === false ? "bad" : "good"}` }, report?.ready === false ? "not ready" : "alive") : h("span", { class: "chip bad" }, "unreachable")),
     h("td", { class: "number" }, report ? number(report.actors) : ""),
     h("td", { class: "number wide" }, report ? number(report.classes.reduce((sum, one) => sum + one.waiting, 0)) : ""),
-    h("td", { class: "number wide" }, report ? number(total(report.events, "failure")) : ""),
+    h("td", { class: "number wide" }, report ? number(total(report.events, "failure", timeRange(60, report.time).from)) : ""),
     h("td", { class: "number wide" }, each.alive ? `${Math.round(100 * each.share)} %` : ""),
   );
 };
+
+const lease = (millis) => (millis === null ? "none" : millis > 0 ? `${shortDuration(millis)} left` : h("span", { class: "chip bad" }, "expired"));
+
+function process(each) {
+  const details = each.answered ? [["Version", each.version || "unknown"], ["Uptime", duration(each.uptime)], ["Lease", lease(each.lease)], ["Journal", each.journal || "none"]] : [];
+  return h("div", { class: "tile" }, h("h2", { class: "mono" }, each.node), facts(details), each.problems.map((text) => h("p", { class: "error" }, text)));
+}
 
 const add = (sums, node, amount) => sums.set(node, (sums.get(node) ?? 0) + amount);
 
@@ -45,9 +52,9 @@ function replicated(members, reports) {
     each.replicated.missing.forEach((copy) => add(missing, copy.node, copy.actors));
   }
   return [
-    [...missing].map(([node, actors]) => h("div", { class: "finding" }, h("span", { class: "chip doubtful" }, "missing"), h("span", null, `${count(actors, "copy", "copies")} ${node ? `on ${node}, which is away or behind` : "for which there are too few nodes"}`))),
+    [...missing].map(([node, actors]) => h("div", { class: "finding" }, h("span", { class: "chip doubtful" }, "missing"), h("span", null, `${count(actors, "replica", "replicas")} ${node ? `on ${node}, which is unreachable or lagging` : "for which there are too few nodes"}`))),
     table(
-      [["Node"], ["Owns", "number"], ["Has copies of", "number wide"], ["Changes behind", "number"]],
+      [["Node"], ["Owns", "number"], ["Replicas", "number wide"], ["Changes behind", "number"]],
       members.map((each, i) => {
         const own = reports[i]?.replicated;
         return h(
@@ -69,9 +76,10 @@ export const cluster = {
   /** Fetches the overview of each live node. */
   more: ([data]) => (updateMembers(data) ? data.members.map((each) => (each.alive ? `/api/overview?node=${encodeURIComponent(each.address)}` : null)) : []),
   optional: [true],
-  body([data, ...reports]) {
+  background: () => ({ processes: "/api/nodes" }),
+  body([data, ...reports], route, { processes }) {
     if (!data) {
-      return card("", none("This system is part of no cluster."));
+      return card("", none("This system is not part of a cluster."));
     }
     const colors = new Map(data.members.filter((each) => each.share > 0).map((each, i) => [each.address, i]));
     return h(
@@ -91,12 +99,13 @@ export const cluster = {
         ),
         h("span", { class: "muted" }, count(data.members.filter((each) => each.alive).length, "node", "nodes")),
       ),
+      loaded("Versions and leases", processes, ({ nodes }) => h("div", { class: "processes" }, nodes.map(process))),
       reports.some((each) => each?.replicated?.copies) ? card("Replicated actors", replicated(data.members, reports)) : null,
       card(
-        "What has changed",
+        "Recent changes",
         data.changes.length
           ? h("div", null, data.changes.map((each) => h("div", { class: "step" }, h("div", { class: "muted", title: new Date(each.time).toLocaleString("en-GB") }, ago(each.time)), h("div", { class: "text" }, each.text))))
-          : none("Nothing since this node has begun."),
+          : none("No changes since this node started."),
       ),
     );
   },

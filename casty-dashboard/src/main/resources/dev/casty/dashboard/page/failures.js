@@ -1,6 +1,6 @@
 /** The view of recent failures and dead letters. */
 import { actorLink, card, none } from "./parts.js";
-import { chart, kindName, legend } from "./chart.js";
+import { eventChart, kindName, timeRange } from "./metrics.js";
 import { answers, fromNodes, place } from "./nodes.js";
 import { h } from "./preact.js";
 import { ago, clock, number } from "./text.js";
@@ -23,7 +23,7 @@ const event = (each, node) =>
 export const eventList = (events, node) => h("div", null, events.map((each) => event(each, node)));
 
 export const failures = {
-  title: () => "Failures and dead letters",
+  title: () => "Failures",
   ...fromNodes("/api/events"),
   body(data, route) {
     const all = answers(data, route);
@@ -32,8 +32,8 @@ export const failures = {
     return h(
       "div",
       { class: "stack" },
-      card("The last hour", h("div", { class: "body" }, chart(counts)), legend(counts)),
-      card("The last ones", last.length ? eventList(last) : none("Nothing has gone wrong since the dashboard was started.")),
+      eventChart(counts, timeRange(60, Date.now())),
+      card("Recent events", last.length ? eventList(last) : none("No failures since the dashboard was started.")),
     );
   },
 };

@@ -6,7 +6,9 @@ import { number } from "./text.js";
 
 const NODE = { width: 168, height: 36 };
 const GAP = { x: 96, y: 22 };
-const OUTSIDE = "outside";
+const OUTSIDE = "not an actor";
+/** The height of the arc with which an arrow returns to an earlier column. */
+const MAX_LIFT = 60;
 
 const rate = (value) => (value >= 10 ? number(Math.round(value)) : value.toFixed(1));
 
@@ -47,10 +49,10 @@ function layout(all) {
   const place = new Map();
   for (const [name, at] of column) {
     rows[at] = (rows[at] ?? 0) + 1;
-    place.set(name, { x: at * (NODE.width + GAP.x) + 4, y: (rows[at] - 1) * (NODE.height + GAP.y) + 24 });
+    place.set(name, { x: at * (NODE.width + GAP.x) + 4, y: (rows[at] - 1) * (NODE.height + GAP.y) + MAX_LIFT + 8 });
   }
   const width = rows.length * (NODE.width + GAP.x) - GAP.x + 8;
-  const height = Math.max(...rows) * (NODE.height + GAP.y) + 30;
+  const height = Math.max(...rows) * (NODE.height + GAP.y) + MAX_LIFT;
   return { place, width, height };
 }
 
@@ -59,7 +61,7 @@ function arrow({ from, to, rate: each, messages }, place, maxRate) {
   const forward = b.x > a.x;
   const start = { x: forward ? a.x + NODE.width : a.x + NODE.width / 2, y: forward ? a.y + NODE.height / 2 : a.y };
   const end = { x: forward ? b.x - 2 : b.x + NODE.width / 2 - (from === to ? 40 : 0), y: forward ? b.y + NODE.height / 2 : b.y - 2 };
-  const lift = forward ? 0 : -Math.min(60, 18 + Math.abs(a.x - b.x) / 8);
+  const lift = forward ? 0 : -Math.min(MAX_LIFT, 18 + Math.abs(a.x - b.x) / 8);
   const middle = (start.x + end.x) / 2;
   const path = forward ? `M${start.x} ${start.y}C${middle} ${start.y} ${middle} ${end.y} ${end.x} ${end.y}` : `M${start.x} ${start.y}C${start.x} ${start.y + lift} ${end.x} ${end.y + lift} ${end.x} ${end.y}`;
   return [
@@ -104,16 +106,16 @@ export const flow = {
     const found = answers(data, route);
     const edges = mergeEdges(found);
     if (!edges.length) {
-      return card("", none(found.some((each) => each.data.listening) ? "Listening: this takes two seconds." : "No message was sent in the last seconds."));
+      return card("", none(found.some((each) => each.data.listening) ? "Sampling messages…" : "No messages were sent in the last few seconds."));
     }
     return h(
       "div",
       { class: "stack" },
-      card("Who sends to whom", h("div", { class: "body scroll" }, graph(edges))),
+      card("Flow between classes", h("div", { class: "body scroll" }, graph(edges))),
       card(
         "Messages",
         table(
-          [["From"], ["To"], ["Message"], ["Each second", "number"]],
+          [["From"], ["To"], ["Message"], ["Per second", "number"]],
           edges.map((each) => h("tr", null, h("td", null, each.from || h("span", { class: "muted" }, OUTSIDE)), h("td", null, each.to), h("td", { class: "mono" }, each.message), h("td", { class: "number" }, rate(each.rate)))),
         ),
       ),

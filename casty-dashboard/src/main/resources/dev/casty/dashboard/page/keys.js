@@ -2,19 +2,19 @@
 import { h } from "./preact.js";
 
 const HELP = [
-  ["1 … 9", "the views, in the order of the menu"],
+  ["1 … 9", "switch views"],
   ["/", "search"],
-  ["j k", "next and previous line"],
-  ["Enter", "open a line"],
+  ["j k", "next and previous row"],
+  ["Enter", "open a row"],
   ["Backspace", "back"],
-  ["p", "pause, and go on"],
-  ["?", "these keys"],
+  ["p", "pause or resume updates"],
+  ["?", "show this help"],
 ];
 
-const dialog = () => document.querySelector("dialog");
+const dialog = () => document.querySelector("dialog.keys");
 
 function move(by) {
-  const lines = [...document.querySelectorAll("main tr.link td:first-child > a:first-child, main a.finding")];
+  const lines = [...document.querySelectorAll("main tr.link td:first-child > a:first-child, main a.finding, main .effect .route > a:first-child")];
   const at = lines.indexOf(document.activeElement);
   lines[Math.max(0, Math.min(lines.length - 1, at + by))]?.focus();
 }
@@ -23,14 +23,14 @@ export const keys = {
   help: () =>
     h(
       "dialog",
-      { "aria-label": "Keys", onClick: (event) => event.target === event.currentTarget && event.target.close() },
-      h("h2", null, "Keys"),
+      { class: "keys", "aria-label": "Keyboard shortcuts", onClick: (event) => event.target === event.currentTarget && event.target.close() },
+      h("h2", null, "Keyboard shortcuts"),
       h("table", null, HELP.map(([key, what]) => h("tr", null, h("td", null, h("kbd", null, key)), h("td", null, what)))),
     ),
 
   listen(views, pause) {
     document.addEventListener("keydown", (event) => {
-      if (event.ctrlKey || event.metaKey || event.altKey) {
+      if (event.ctrlKey || event.metaKey || event.altKey || document.querySelector("dialog.confirm[open]")) {
         return;
       }
       if (event.target.matches("input, select, textarea")) {

@@ -1,5 +1,6 @@
 /** Fetches a view's data from all nodes of a cluster, unless the route selects a single node. */
 import { h } from "./preact.js";
+import { url } from "./requests.js";
 
 /** The addresses of the live nodes; empty outside a cluster. */
 let members = [];
@@ -14,7 +15,8 @@ export function updateMembers(cluster) {
 
 const showsAllNodes = (route) => isCluster() && !route.node;
 
-const url = (path, route) => `${path}?${new URLSearchParams(Object.entries(route).filter(([, value]) => value !== ""))}`;
+/** Returns the node that is needed to identify an actor: several nodes may each have a local actor with one path. */
+export const localNode = (path, node) => (isCluster() && path.startsWith("/") ? node : "");
 
 /**
  * Defines a view's requests: either one for a single node, or the member list followed by one for each member. The

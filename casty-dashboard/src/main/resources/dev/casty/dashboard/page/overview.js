@@ -1,43 +1,15 @@
-/** The overview of problems and totals, for one node or the whole cluster. */
-import { card, link, none, row, table } from "./parts.js";
-import { chart, legend, total } from "./chart.js";
+/** The overview of problems, totals and metrics, for one node or the whole cluster. */
+import { eventChart, metricCharts, timeRange, total } from "./metrics.js";
 import { answers, fromNodes, place, unresponsiveNodes } from "./nodes.js";
+import { card, filterChip, link, none, row, sum, table } from "./parts.js";
 import { h } from "./preact.js";
-import { ago, bytes, count, number, unbroken } from "./text.js";
+import { problems } from "./problems.js";
+import { url } from "./requests.js";
+import { bytes, count, duration, number } from "./text.js";
 
-const TARGETS = {
-  circle: (target, node) => link("running", { node }),
-  cluster: () => link("cluster", { node: "" }),
-  actor: (target, node) => link("actor", { path: target, node }),
-  failure: (target, node) => link("actor", { path: target, node }),
-  troubled: (target, node) => link("actors", { type: target, troubled: true, node }),
-  waiting: (target, node) => link("actors", { type: target, order: "waiting", node }),
-};
+const RANGES = { 5: "5 min", 15: "15 min", 60: "1 h" };
 
-function finding({ severity, text, count: times, about, target, since, nodes }) {
-  const href = TARGETS[about]?.(target, nodes[0] || undefined);
-  return h(
-    href ? "a" : "div",
-    { class: "finding", href },
-    h("span", { class: `chip ${severity}` }, severity === "bad" ? "wrong" : "doubtful"),
-    h("span", { class: "text" }, times ? `${number(times)} ` : null, unbroken(text), since ? h("span", { class: "muted" }, ` (${ago(since)})`) : null, times ? null : place(nodes.join(", "))),
-  );
-}
-
-/** Merges equal findings from different nodes, and sums their counts. */
-function mergeFindings(one, other) {
-  return { ...one, nodes: [...one.nodes, ...other.nodes], count: one.count && one.count + other.count, since: one.since && Math.min(one.since, other.since) };
-}
-
-/** Returns the findings of all nodes, most severe first. */
-function findings(all, unresponsive) {
-  const byText = new Map();
-  const add = (each) => byText.set(each.text, byText.has(each.text) ? mergeFindings(byText.get(each.text), each) : each);
-  all.forEach(({ node, data }) => data.findings.forEach((each) => add({ ...each, nodes: [node] })));
-  unresponsive.forEach((node) => add({ severity: "doubtful", text: "nothing is known of a node that has no dashboard, or does not answer", about: "cluster", nodes: [node] }));
-  const isBad = (each) => each.severity === "bad";
-  return [...byText.values()].sort((one, other) => isBad(other) - isBad(one));
-}
+const withRange = (route) => ({ ...route, minutes: RANGES[route.minutes] ? route.minutes : "15" });
 
 const tile = (label, value, { small, href, bad } = {}) =>
   h(
@@ -48,29 +20,25 @@ const tile = (label, value, { small, href, bad } = {}) =>
     small ? h("div", { class: "small" }, small) : null,
   );
 
-const sum = (all, of) => all.reduce((subtotal, each) => subtotal + of(each), 0);
-
-/** Sums the actor classes of all nodes, and sorts them by number of actors. */
+/** Sums the actor classes of all nodes, including those that have failed and have no actor in memory. */
 function classesOf(all) {
-  const byName = new Map();
-  for (const each of all.flatMap(({ data }) => data.classes)) {
-    const known = byName.get(each.name) ?? { name: each.name, actors: 0, waiting: 0, troubled: 0 };
-    byName.set(each.name, { name: each.name, actors: known.actors + each.actors, waiting: known.waiting + each.waiting, troubled: known.troubled + each.troubled });
-  }
-  return [...byName.values()].sort((one, other) => other.actors - one.actors);
+  const reports = all.flatMap(({ data }) => [...data.classes, ...Object.entries(data.failures ?? {}).map(([name, failures]) => ({ name, failures }))]);
+  const totals = (same) => Object.fromEntries(["actors", "waiting", "troubled", "failures"].map((key) => [key, sum(same, (each) => each[key] ?? 0)]));
+  return [...Map.groupBy(reports, (each) => each.name)].map(([name, same]) => ({ name, ...totals(same) })).sort((one, other) => other.actors - one.actors);
 }
 
 function classTable(classes) {
   const max = Math.max(...classes.map((each) => each.actors), 1);
   return table(
-    [["Class"], ["Actors", "number"], ["Waiting", "number"], ["Failed", "number"]],
+    [["Class"], ["Actors", "number"], ["Waiting", "number"], ["Restarting", "number wide"], ["Failures (1 h)", "number"]],
     classes.map((each) =>
       row(
         link("actors", { type: each.name }),
         h("td", null, h("a", { class: "path", href: link("actors", { type: each.name }) }, each.name), h("span", { class: "bar", style: { width: `${(100 * each.actors) / max}%` } })),
         h("td", { class: "number" }, number(each.actors)),
         h("td", { class: "number" }, number(each.waiting)),
-        h("td", { class: "number" }, number(each.troubled)),
+        h("td", { class: "number wide" }, number(each.troubled)),
+        h("td", { class: "number" }, number(each.failures)),
       ),
     ),
   );
@@ -78,7 +46,7 @@ function classTable(classes) {
 
 const journals = (all) =>
   table(
-    [["Journal"], ["States", "number"], ["Size", "number"], ["Needed", "number wide"], ["Room left", "number"]],
+    [["Journal"], ["Actors", "number"], ["Size", "number"], ["Live data", "number wide"], ["Free space", "number"]],
     all.map(({ node, data: { journal } }) =>
       h(
         "tr",
@@ -92,34 +60,55 @@ const journals = (all) =>
     ),
   );
 
+function journalCard(all, reports) {
+  const written = all.filter((each) => each.data.journal);
+  const isShared = reports.some((each) => each.sharedJournal);
+  return written.length ? card("Journals", journals(isShared ? [{ ...written[0], node: "" }] : written)) : null;
+}
+
+function effectTiles(page) {
+  const oldest = page?.groups.find((each) => each.oldest.status !== "dead-letter")?.oldest;
+  const details = [page?.failing ? `${number(page.failing)} failing` : "", oldest?.age >= 1000 ? `oldest ${duration(oldest.age)}` : ""];
+  return [
+    tile("Pending effects", page ? number(page.pending + page.failing) : "…", { href: link("effects"), small: details.filter(Boolean).join(", "), bad: page?.failing > 0 }),
+    tile("Dead letters", page ? number(page.deadLetters) : "…", { href: link("effects", { status: "dead-letter" }), small: "to resend or drop", bad: page?.deadLetters > 0 }),
+  ];
+}
+
+function charts(all, events, route, now) {
+  const range = timeRange(route.minutes, now);
+  // A node that runs an earlier version has no metrics.
+  const { throughput, latency, oldest } = metricCharts(all.map(({ data }) => data.metrics).filter(Boolean), range);
+  return h("div", { class: "charts" }, throughput, latency, eventChart(events, range), oldest);
+}
+
 export const overview = {
   title: () => "Overview",
-  ...fromNodes("/api/overview"),
-  body(data, route) {
+  tools: (route) => h("div", { class: "chips", "aria-label": "Time range" }, Object.entries(RANGES).map(([minutes, label]) => filterChip("overview", withRange(route), "minutes", minutes, label))),
+  ...fromNodes("/api/overview", withRange),
+  background: ({ node }) => ({ effects: url("/api/effects", { node, limit: 1 }), nodes: "/api/nodes" }),
+  body(data, route, background) {
     const all = answers(data, route);
+    const now = all[0]?.data.time ?? Date.now();
     const classes = classesOf(all);
     const events = { slots: all.flatMap((each) => each.data.events.slots) };
-    const failures = total(events, "failure");
-    const letters = total(events, "dead-letter");
-    const found = findings(all, unresponsiveNodes(data, route));
-    const written = all.filter((each) => each.data.journal);
+    const failures = total(events, "failure", timeRange(60, now).from);
     return h(
       "div",
       { class: "stack" },
-      card("Needs a look", found.length ? h("div", null, found.map(finding)) : h("div", { class: "body" }, h("span", { class: "allgood" }, "✓ Nothing: all actors go on, and the system can serve."))),
+      problems(all, unresponsiveNodes(data, route), background),
       h(
         "div",
         { class: "tiles" },
-        tile("Actors", number(sum(all, (each) => each.data.actors)), { href: link("actors"), small: all[0]?.node ? `on ${count(all.length, "node", "nodes")}` : count(classes.length, "class", "classes") }),
-        tile("Messages waiting", number(sum(classes, (each) => each.waiting)), { href: link("actors", { order: "waiting" }) }),
-        tile("Handlers running", number(sum(all, (each) => each.data.running)), { href: link("running") }),
+        tile("Actors in memory", number(sum(all, (each) => each.data.actors)), { href: link("actors"), small: all[0]?.node ? `on ${count(all.length, "node", "nodes")}` : count(classes.length, "class", "classes") }),
+        tile("Messages waiting", number(sum(classes, (each) => each.waiting)), { href: link("actors", { order: "waiting" }), small: `${count(sum(all, (each) => each.data.running), "handler", "handlers")} running` }),
+        effectTiles(background.effects.data),
         tile("Failures", number(failures), { href: link("failures"), small: "in the last hour", bad: failures > 0 }),
-        tile("Dead letters", number(letters), { href: link("failures"), small: "in the last hour" }),
         tile("Heap", bytes(sum(all, (each) => each.data.heap.used)), { small: `of ${bytes(sum(all, (each) => each.data.heap.most))}` }),
       ),
-      card("Events", h("div", { class: "body" }, chart(events)), legend(events)),
-      card("Classes", classes.length ? classTable(classes) : none("There are no actors.")),
-      written.length ? card("Journals", journals(written)) : null,
+      charts(all, events, withRange(route), now),
+      card("Classes", classes.length ? classTable(classes) : none("No actors are in memory.")),
+      journalCard(all, background.nodes.data?.nodes ?? []),
     );
   },
 };

@@ -83,24 +83,24 @@ export const running = {
     return h(
       "div",
       { class: "stack" },
-      rings.length ? card(rings.length === 1 ? "A circle of actors that wait for each other" : `${rings.length} circles of actors that wait for each other`, h("div", { class: "body" }, rings.map(ring))) : null,
+      rings.length ? card(rings.length === 1 ? "Deadlock" : `${rings.length} deadlocks`, h("div", { class: "body" }, rings.map(ring))) : null,
       card(
         "Longest first",
         handlers.length
           ? table(
-              [["Actor"], ["Message"], ["For", "number"], ["Waits for", "wide"]],
+              [["Actor"], ["Message"], ["Duration", "number"], ["Waiting for", "wide"]],
               handlers.map((each) =>
                 row(
                   link("actor", { path: each.path, node: each.node }),
                   h("td", null, actorLink(each.path, each.node), place(each.node)),
                   h("td", { class: "mono" }, each.message || "a hook or its constructor"),
                   h("td", { class: "number" }, duration(each.time)),
-                  h("td", { class: "wide" }, each.waitsFor ? [actorLink(each.waitsFor.path, each.node), " ", deadlocked.has(each) ? h("span", { class: "chip bad" }, "circle") : null] : ""),
+                  h("td", { class: "wide" }, each.waitsFor ? [actorLink(each.waitsFor.path, each.node), " ", deadlocked.has(each) ? h("span", { class: "chip bad" }, "deadlock") : null] : ""),
                 ),
               ),
             )
-          : none("No handler runs at this moment."),
-        h("span", { class: "muted" }, `${number(all.reduce((sum, each) => sum + each.data.found, 0))} at this moment`),
+          : none("No handlers are running."),
+        h("span", { class: "muted" }, `${number(all.reduce((sum, each) => sum + each.data.found, 0))} running`),
       ),
     );
   },

@@ -31,7 +31,7 @@ export function duration(millis) {
   return `${Math.floor(seconds / size)}${SPACE}${unit}${rest > 0 ? ` ${rest}${SPACE}${parts[first + 1][1]}` : ""}`;
 }
 
-export const ago = (time, now = Date.now()) => (now - time < 1000 ? "now" : `${duration(now - time)} ago`);
+export const ago = (time, now = Date.now()) => (now - time < 1000 ? "just now" : `${duration(now - time)} ago`);
 
 export const ahead = (time, now = Date.now()) => (time - now < 1000 ? "now" : `in ${duration(time - now)}`);
 
@@ -39,3 +39,17 @@ export const ahead = (time, now = Date.now()) => (time - now < 1000 ? "now" : `i
 export const unbroken = (text) => text.replace(/(\d) (s|min|h|d)\b/g, `$1${SPACE}$2`);
 
 export const clock = (time) => new Date(time).toLocaleTimeString("en-GB");
+
+/** Formats a time of day, with the date unless it is today. */
+export const timestamp = (time) => (new Date(time).toDateString() === new Date().toDateString() ? clock(time) : new Date(time).toLocaleString("sv-SE"));
+
+const compactNumbers = new Intl.NumberFormat("en-US", { notation: "compact", maximumSignificantDigits: 3 });
+
+/** Formats a number with three significant digits, such as 12.5K. */
+export const compact = (value) => compactNumbers.format(value);
+
+/** Formats milliseconds in a single unit, for latencies and axes. */
+export function shortDuration(millis) {
+  const [size, unit] = [[86_400_000, "d"], [3_600_000, "h"], [60_000, "min"], [1000, "s"], [1, "ms"]].find(([each]) => millis >= each) ?? [0.001, "µs"];
+  return millis === 0 ? "0" : `${compact(millis / size)}${SPACE}${unit}`;
+}

@@ -1,8 +1,9 @@
 /** Renders actor state as a tree, and the difference between two states. */
 import { h } from "./preact.js";
-import { number } from "./text.js";
+import { count, number } from "./text.js";
 
-const OPEN_ENTRIES = 12;
+/** A value or a list of changes that needs more lines than this starts collapsed. */
+const OPEN_LINES = 12;
 
 const isObject = (value) => value !== null && typeof value === "object" && !Array.isArray(value);
 const isMark = (value, mark) => isObject(value) && mark in value && Object.keys(value).length === 1;
@@ -25,6 +26,11 @@ function line([name, value], isList) {
   return h("li", null, isList ? null : h("span", { class: "key" }, `${name}: `), tree(value));
 }
 
+const lineCount = (value) => (value !== null && typeof value === "object" ? Object.values(value).reduce((sum, each) => sum + lineCount(each), 1) : 1);
+
+/** Counts the entries of a collection, including those that the server has omitted. */
+const size = (all) => all.reduce((sum, [name, value]) => sum + (name === "$more" ? value : 1), 0);
+
 function tree(value, top = false) {
   if (isMark(value, "$hidden")) {
     return h("span", { class: "chip" }, "hidden");
@@ -37,7 +43,7 @@ function tree(value, top = false) {
     return h("span", { class: "muted" }, "empty");
   }
   const lines = h("ul", { class: top ? "top" : "" }, all.map((each) => line(each, Array.isArray(value))));
-  return all.length <= OPEN_ENTRIES || top ? lines : h("details", null, h("summary", null, `${number(all.length)} entries`), lines);
+  return lineCount(value) <= OPEN_LINES ? lines : h("details", null, h("summary", null, count(size(all), "entry", "entries")), lines);
 }
 
 export const valueOf = (value) => h("div", { class: "value-tree" }, tree(value, true));
@@ -67,5 +73,8 @@ export function difference(before, after) {
       changes.push(change("removed", "−", show(name, value)));
     }
   }
-  return changes.length ? changes : h("span", { class: "muted" }, "a part that is not shown");
+  if (changes.length > OPEN_LINES) {
+    return h("details", null, h("summary", null, `${number(changes.length)} changes`), changes);
+  }
+  return changes.length ? changes : h("span", { class: "muted" }, "changed in a hidden or omitted part");
 }

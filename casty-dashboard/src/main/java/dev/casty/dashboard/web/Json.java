@@ -1,7 +1,8 @@
-package dev.casty.dashboard.view;
+package dev.casty.dashboard.web;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -12,7 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Serializes nested maps, collections and scalar values as JSON. */
+/** Serializes nested maps, collections and scalar values as JSON, and parses request bodies. */
 public final class Json {
     private static final JsonFactory FACTORY = new JsonFactory();
     /** JavaScript's {@code Number.MAX_SAFE_INTEGER}. Larger values are written as strings. */
@@ -21,12 +22,33 @@ public final class Json {
     private Json() {}
 
     /** Creates an ordered map from alternating names and values. */
-    static Map<String, @Nullable Object> object(@Nullable Object... namesAndValues) {
+    public static Map<String, @Nullable Object> object(@Nullable Object... namesAndValues) {
         var object = new LinkedHashMap<String, @Nullable Object>();
         for (int i = 0; i < namesAndValues.length; i += 2) {
             object.put(String.valueOf(namesAndValues[i]), namesAndValues[i + 1]);
         }
         return object;
+    }
+
+    /** Parses an object whose values are all scalars. */
+    static Map<String, String> readFlatObject(byte[] body) {
+        var expected = "the body must be a JSON object of strings, numbers and booleans, without duplicate names";
+        try (var in = FACTORY.createParser(body)) {
+            var fields = new LinkedHashMap<String, String>();
+            boolean isValid = in.nextToken() == JsonToken.START_OBJECT;
+            while (isValid && in.nextToken() == JsonToken.FIELD_NAME) {
+                var value = in.nextToken();
+                isValid = value.isScalarValue()
+                        && value != JsonToken.VALUE_NULL
+                        && fields.put(in.currentName(), in.getText()) == null;
+            }
+            if (!isValid || in.nextToken() != null) {
+                throw new IllegalArgumentException(expected);
+            }
+            return fields;
+        } catch (IOException e) {
+            throw new IllegalArgumentException(expected, e);
+        }
     }
 
     /** Returns the JSON for a value. Durations and instants are written as milliseconds. */

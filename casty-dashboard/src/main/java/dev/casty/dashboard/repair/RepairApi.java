@@ -1,0 +1,146 @@
+package dev.casty.dashboard.repair;
+
+import static dev.casty.dashboard.web.Json.object;
+
+import dev.casty.ActorSystem;
+import dev.casty.dashboard.repair.RepairJob.Work;
+import dev.casty.dashboard.web.AuditLog;
+import dev.casty.dashboard.web.Futures;
+import dev.casty.dashboard.web.Json;
+import dev.casty.dashboard.web.Request;
+import dev.casty.dashboard.web.Response;
+import dev.casty.dashboard.web.WriteAccess;
+import dev.casty.dashboard.web.WriteGate;
+import dev.casty.inspect.Operations;
+import dev.casty.inspect.RepairAction;
+import dev.casty.inspect.RepairResult;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** Lists effects and repair jobs, and turns authorized requests into repairs. Thread-safe. */
+public final class RepairApi implements AutoCloseable {
+    private static final int DEFAULT_LIMIT = 50;
+    /** A repair that takes longer is reported as running, and the client polls for its outcome. */
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(2);
+
+    private final ActorSystem system;
+    private final AuditLog audit = new AuditLog();
+    private final RepairJobs jobs = new RepairJobs();
+
+    public RepairApi(ActorSystem system) {
+        this.system = system;
+    }
+
+    /** Returns the entry point for repairs by these operators. */
+    public WriteGate gate(WriteAccess access) {
+        return new WriteGate(access, audit, this::repair);
+    }
+
+    /** Serves only this class's views, for an application that doesn't serve the dashboard. */
+    public Response respond(Request request) {
+        return switch (request.path()) {
+            case "/api/effects" -> Response.json(Json.write(effects(request)));
+            case "/api/repairs" -> Response.json(Json.write(jobs(request)));
+            default -> Response.notFound("unknown view; the available views are /api/effects, /api/repairs");
+        };
+    }
+
+    /** Returns one page of the effects in the whole cluster. */
+    public Object effects(Request request) {
+        var page = operations()
+                .effects(EffectJson.filter(request), request.text("cursor"), request.number("limit", DEFAULT_LIMIT));
+        return EffectJson.of(Futures.result(page), Instant.now());
+    }
+
+    /** Returns the job that the request names, or else all of this node's. */
+    public Object jobs(Request request) {
+        return request.text("job").isEmpty()
+                ? object(
+                        "repairs",
+                        jobs.newestFirst().stream().map(RepairJob::toJson).toList())
+                : jobs.get(request.text("job")).toJson();
+    }
+
+    private Response repair(String operator, Request request) {
+        var job = request.required("action").equals("stop") ? stop(operator, request) : start(operator, request);
+        int status = job.endsWithin(RESPONSE_TIMEOUT) ? Response.OK : Response.ACCEPTED;
+        return Response.json(status, Json.write(job.toJson()));
+    }
+
+    private RepairJob start(String operator, Request request) {
+        var work = work(request);
+        var job = new RepairJob(system.name(), operator, request.parameters());
+        jobs.add(job);
+        job.run(work, audit);
+        return job;
+    }
+
+    private RepairJob stop(String operator, Request request) {
+        checkFields(request, List.of("job"));
+        var job = jobs.get(request.required("job"));
+        audit.requested(job.id(), operator, request.parameters());
+        job.stop();
+        return job;
+    }
+
+    private Work work(Request request) {
+        var action = request.text("action");
+        return switch (action) {
+            case "retry" -> onEffects(RepairAction.RETRY, request);
+            case "resend" -> onEffects(RepairAction.RESEND, request);
+            case "drop" -> onEffects(RepairAction.DROP, request);
+            case "fire" -> onEffects(RepairAction.FIRE, request);
+            case "cancel" -> onEffects(RepairAction.CANCEL, request);
+            case "restart" -> onActor(operations()::restart, request);
+            case "passivate" -> onActor(operations()::passivate, request);
+            default ->
+                throw new IllegalArgumentException("action must be one of retry, resend, drop, fire, cancel,"
+                        + " restart, passivate, stop, but was '" + action + "'");
+        };
+    }
+
+    private Work onEffects(RepairAction action, Request request) {
+        checkFields(request, EffectJson.CONDITIONS);
+        if (EffectJson.CONDITIONS.stream().noneMatch(request.parameters()::containsKey)) {
+            throw new IllegalArgumentException(
+                    "a repair must have at least one of " + String.join(", ", EffectJson.CONDITIONS));
+        }
+        var filter = EffectJson.filter(request);
+        return progress -> operations().repair(action, filter, progress);
+    }
+
+    private Work onActor(Function<String, CompletableFuture<RepairResult>> action, Request request) {
+        checkFields(request, List.of("actor", "node"));
+        var path = request.required("actor");
+        var node = request.text("node");
+        if (path.startsWith("/") && !node.isEmpty() && !node.equals(system.name())) {
+            throw new IllegalArgumentException(path + " is local to " + node
+                    + ", so the request must be sent to that node, not to " + system.name());
+        }
+        return progress -> action.apply(path);
+    }
+
+    /** A misspelled or empty condition must not be ignored, because the repair would then match more than intended. */
+    private static void checkFields(Request request, List<String> allowed) {
+        for (var name : request.parameters().keySet()) {
+            if (!name.equals("action") && !allowed.contains(name)) {
+                throw new IllegalArgumentException(request.text("action") + " has no parameter '" + name
+                        + "'; it takes " + String.join(", ", allowed));
+            }
+            request.required(name);
+        }
+    }
+
+    private Operations operations() {
+        return system.inspector().operations();
+    }
+
+    /** Stops the running repairs, which could no longer be observed or stopped. */
+    @Override
+    public void close() {
+        jobs.newestFirst().forEach(RepairJob::stop);
+    }
+}

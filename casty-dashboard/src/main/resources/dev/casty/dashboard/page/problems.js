@@ -1,0 +1,62 @@
+/** The overview's list of problems: the findings of all nodes, unresponsive journals and failing effects. */
+import { groupLink, groupTitle } from "./effects.js";
+import { isCluster, place } from "./nodes.js";
+import { card, link, none } from "./parts.js";
+import { h } from "./preact.js";
+import { ago, number, unbroken } from "./text.js";
+
+/** An effect that has been failing for this long is an error instead of a warning. */
+const STUCK_MILLIS = 60_000;
+const SHOWN = 8;
+
+const TARGETS = {
+  circle: (target, node) => link("running", { node }),
+  cluster: () => link("cluster", { node: "" }),
+  actor: (target, node) => link("actor", { path: target, node }),
+  failure: (target, node) => link("actor", { path: target, node }),
+  troubled: (target, node) => link("actors", { type: target, troubled: true, node }),
+  waiting: (target, node) => link("actors", { type: target, order: "waiting", node }),
+};
+
+const ofNode = ({ node, data }) =>
+  data.findings.map((each) => ({ ...each, isError: each.severity === "bad", text: each.text.replace(/^warning: /, ""), href: TARGETS[each.about]?.(each.target, node || undefined), nodes: [node] }));
+
+const ofJournals = (reports) =>
+  reports.filter((each) => each.answered && each.journal && each.storedActors < 0).map((each) => ({ isError: true, text: `the journal is not responding: ${each.journal}`, nodes: isCluster() ? [each.node] : [] }));
+
+function ofEffects({ data, error }) {
+  const groups = (data?.groups ?? []).filter(({ oldest }) => oldest.status !== "pending");
+  const gaps = error ? [error] : (data?.gaps ?? []);
+  return [
+    ...groups.map((each) => ({ isError: each.oldest.status === "dead-letter" || each.oldest.age >= STUCK_MILLIS, text: groupTitle(each), cause: each.oldest.lastError, since: each.oldest.since, href: groupLink(each), nodes: [] })),
+    ...gaps.map((each) => ({ isError: false, text: `the list of effects may be incomplete: ${each}`, nodes: [] })),
+  ];
+}
+
+const ofUnresponsive = (node) => ({ isError: false, text: "a node is not responding, or has no dashboard", href: TARGETS.cluster(), nodes: [node] });
+
+/** Merges equal problems of different nodes, and sums their counts. */
+const merge = (one, other) => ({ ...one, nodes: [...one.nodes, ...other.nodes], count: one.count && one.count + other.count, since: one.since && Math.min(one.since, other.since) });
+
+function problem({ isError, text, cause, count, href, since, last, nodes }) {
+  const when = since ? `began ${ago(since)}` : last ? `last ${ago(last)}` : "";
+  return h(
+    href ? "a" : "div",
+    { class: "finding", href },
+    h("span", { class: `chip ${isError ? "bad" : "doubtful"}` }, isError ? "error" : "warning"),
+    h("span", { class: "text" }, count ? `${number(count)} ` : null, unbroken(text), when ? h("span", { class: "muted" }, ` (${when})`) : null, count ? null : nodes.map((each) => [" ", place(each)]), cause ? h("div", { class: "error" }, cause) : null),
+  );
+}
+
+/** Lists errors before warnings, and likely causes before their symptoms. */
+export function problems(overviews, unresponsive, { effects, nodes }) {
+  const found = [...ofJournals(nodes.data?.nodes ?? []), ...ofEffects(effects), ...overviews.flatMap(ofNode), ...unresponsive.map(ofUnresponsive)];
+  const rows = [...Map.groupBy(found, (each) => each.text).values()]
+    .map((same) => same.reduce(merge))
+    .sort((one, other) => other.isError - one.isError)
+    .map(problem);
+  if (!rows.length) {
+    return card("Problems", effects.data ? h("div", { class: "body" }, h("span", { class: "allgood" }, "✓ No problems")) : none("Checking…"));
+  }
+  return card("Problems", h("div", null, rows.slice(0, SHOWN), rows.length > SHOWN ? h("details", { class: "more" }, h("summary", null, `${number(rows.length - SHOWN)} more`), rows.slice(SHOWN)) : null));
+}
