@@ -1,0 +1,66 @@
+package dev.casty.journal.tool.live;
+
+import dev.casty.journal.tool.console.ExitStatus;
+import dev.casty.journal.tool.console.Text;
+import dev.casty.journal.tool.console.UsageException;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Requests a repair, and prints its progress until it ends. */
+record LiveRepair(DashboardClient client, String action, Map<String, String> target, PrintStream out) {
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final int PREVIEW_LIMIT = 10;
+
+    /** The effects to which each action applies. */
+    private static final Map<String, Map<String, String>> SCOPES = Map.of(
+            "retry", Map.of("status", "failing"),
+            "resend", Map.of("status", "dead-letter"),
+            "drop", Map.of("kind", "delivery,event,call,reply,stashed,cleanup"),
+            "fire", Map.of("kind", "reminder"),
+            "cancel", Map.of("kind", "reminder"));
+
+    int run(boolean confirmed) {
+        if (!confirmed) {
+            preview();
+            throw new UsageException("nothing was changed. To " + action + ", add --yes");
+        }
+        var job = client.repair(action, target);
+        while (job.text("state").equals("running")) {
+            out.println(summary(job));
+            out.flush();
+            job = poll(job);
+        }
+        out.println(summary(job));
+        job.texts("problems").forEach(each -> out.println("  " + each));
+        return job.text("state").equals("completed") || action.equals("stop") ? ExitStatus.OK : ExitStatus.FAILED;
+    }
+
+    private void preview() {
+        var scope = SCOPES.get(action);
+        if (scope != null) {
+            var filter = new HashMap<>(scope);
+            filter.putAll(target);
+            new LiveReports(client, out).effects(filter, PREVIEW_LIMIT);
+        }
+    }
+
+    private JsonValue poll(JsonValue job) {
+        try {
+            Thread.sleep(POLL_INTERVAL);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new UsageException("interrupted; the repair continues");
+        }
+        return client.get(
+                "repairs",
+                Map.of("job", job.get("job").raw(), "node", job.get("node").raw()));
+    }
+
+    static String summary(JsonValue job) {
+        return "repair " + job.text("job") + " " + job.text("state") + ": " + Text.number(job.number("repaired"))
+                + " repaired, " + Text.number(job.number("skipped")) + " skipped, " + Text.number(job.number("failed"))
+                + " failed";
+    }
+}

@@ -1,0 +1,105 @@
+package dev.casty.journal.tool.live;
+
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+
+/** The operands, options and help texts of the {@code live} commands. */
+final class LiveSyntax {
+    static final int DEFAULT_LIMIT = 50;
+
+    private static final String PATH = "The actor's path, as `search` shows it.";
+
+    private LiveSyntax() {}
+
+    static CommandSpec spec() {
+        var live = described("casty-journal live", "Inspects and repairs a running system through its dashboard.");
+        live.usageMessage()
+                .footer(
+                        "",
+                        "CASTY_TOKEN is the operator's token. CASTY_AUTHORIZATION is the Authorization header, if the"
+                                + " application needs one.",
+                        "Exit status: 0 if done; 2 if the command failed, was not confirmed, or has an incomplete"
+                                + " result.");
+        limited(filtered(add(live, "effects", "Lists pending, failing and dead-lettered effects.")));
+        limited(operand(add(live, "search", "Finds actors with a stored state."), "TEXT", "Part of the path."));
+        operand(add(live, "state", "Shows an actor's stored state and history, without activating it."), "PATH", PATH);
+        add(live, "nodes", "Shows each node's version, uptime, lease and problems.");
+        confirmed(filtered(add(live, "retry", "Retries failing effects now.")));
+        confirmed(filtered(add(live, "resend", "Resends dead letters.")));
+        confirmed(filtered(add(live, "drop", "Drops messages permanently. Requires --status or --id.")));
+        confirmed(filtered(add(live, "fire", "Fires reminders now.")));
+        confirmed(filtered(add(live, "cancel", "Cancels reminders.")));
+        confirmed(operand(add(live, "restart", "Restarts an actor."), "ACTOR", PATH));
+        confirmed(operand(add(live, "passivate", "Removes an actor from memory."), "ACTOR", PATH));
+        add(live, "repairs", "Lists the recent repairs that were requested on this node.");
+        confirmed(operand(add(live, "stop", "Stops a running repair."), "JOB", "Its id, as `repairs` shows it."));
+        return live;
+    }
+
+    private static CommandSpec described(String name, String description) {
+        var spec = CommandSpec.create().name(name);
+        spec.usageMessage()
+                .description(description)
+                .width(120)
+                .sortOptions(false)
+                .abbreviateSynopsis(true);
+        return spec.addOption(OptionSpec.builder("--help")
+                .usageHelp(true)
+                .description("Shows this help.")
+                .build());
+    }
+
+    private static CommandSpec add(CommandSpec parent, String name, String description) {
+        var spec = operand(described(name, description), "URL", "The dashboard's address.");
+        parent.addSubcommand(name, spec.addOption(flag("--insecure", "Allows credentials over plain HTTP.")));
+        return spec;
+    }
+
+    private static CommandSpec operand(CommandSpec spec, String label, String description) {
+        return spec.addPositional(PositionalParamSpec.builder()
+                .index(String.valueOf(spec.positionalParameters().size()))
+                .arity("1")
+                .required(true)
+                .type(String.class)
+                .paramLabel(label)
+                .description(description)
+                .build());
+    }
+
+    private static CommandSpec filtered(CommandSpec spec) {
+        return spec.addOption(condition("--status", "STATUS", "pending, failing or dead-letter."))
+                .addOption(condition("--kind", "KIND", "delivery, event, call, reply, stashed, reminder or cleanup."))
+                .addOption(condition("--actor", "PATH", "The sender, or the owner of a reminder."))
+                .addOption(condition("--type", "CLASS", "That actor's class, such as Cart."))
+                .addOption(condition("--node", "ADDRESS", "The node that owns that actor."))
+                .addOption(condition("--id", "ID", "The effect's id."))
+                .addOption(condition("--receiver", "PATH", "The receiver."))
+                .addOption(condition("--message", "CLASS", "The message's class, such as Till.Charge."))
+                .addOption(condition("--text", "TEXT", "Part of a path, class name, id or error."));
+    }
+
+    private static void limited(CommandSpec spec) {
+        spec.addOption(OptionSpec.builder("--limit")
+                .type(int.class)
+                .paramLabel("N")
+                .description("The maximum number of results; " + DEFAULT_LIMIT + " by default.")
+                .build());
+    }
+
+    private static void confirmed(CommandSpec spec) {
+        spec.addOption(flag("--yes", "Confirms the repair. Without it, the command only shows what matches."));
+    }
+
+    private static OptionSpec condition(String name, String label, String description) {
+        return OptionSpec.builder(name)
+                .type(String.class)
+                .paramLabel(label)
+                .description(description)
+                .build();
+    }
+
+    private static OptionSpec flag(String name, String description) {
+        return OptionSpec.builder(name).description(description).build();
+    }
+}

@@ -1,0 +1,136 @@
+package dev.casty.journal.tool.live;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.casty.ActorSystem;
+import dev.casty.annotation.Actor;
+import dev.casty.annotation.Durable;
+import dev.casty.annotation.On;
+import dev.casty.annotation.Prefix;
+import dev.casty.annotation.Retry;
+import dev.casty.dashboard.Dashboard;
+import dev.casty.journal.MemoryJournal;
+import dev.casty.journal.tool.console.UsageException;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Runs the {@code live} commands against a system with two dead letters. */
+class LiveCommandTest {
+    private static final String TOKEN = "the token of ada lovelace";
+    private static final Map<String, String> AS_OPERATOR = Map.of("CASTY_TOKEN", TOKEN + "\n");
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    private final ActorSystem system =
+            ActorSystem.builder().name("post").journal(new MemoryJournal()).build();
+    private final Dashboard dashboard =
+            Dashboard.builder().bind("localhost", 0).operator("ada", TOKEN).start(system);
+
+    record Letter(String address) {}
+
+    @Actor
+    @Durable
+    @Prefix("Writer")
+    static final class Writer {
+        String address = "";
+
+        @On
+        void write(Letter letter, WriterContext ctx) {
+            address = letter.address();
+            ctx.deliverTo(ctx.system().actor("courier", CourierRef.spec())).send(letter);
+        }
+    }
+
+    @Actor
+    @Prefix("Courier")
+    static final class Courier {
+        @On
+        @Retry(abortOn = IllegalArgumentException.class)
+        void deliver(Letter letter) {
+            throw new IllegalArgumentException("unknown address " + letter.address());
+        }
+    }
+
+    @BeforeEach
+    void createDeadLetters() {
+        system.actor("bob", WriterRef.spec()).ask(new Letter("\033[2J"), TIMEOUT);
+        system.actor("\"zoë\"&co", WriterRef.spec()).ask(new Letter("nowhere"), TIMEOUT);
+        await().atMost(TIMEOUT).until(() -> run("effects URL").contains("2 dead letters"));
+    }
+
+    @AfterEach
+    void close() {
+        dashboard.close();
+        system.close();
+    }
+
+    private String run(String line) {
+        return run(line, AS_OPERATOR);
+    }
+
+    private String run(String line, Map<String, String> environment) {
+        var out = new ByteArrayOutputStream();
+        var args = List.of(line.replace("URL", dashboard.address().toString()).split(" ", -1));
+        try {
+            int status = new LiveCommand(args, environment).run(new PrintStream(out, true, UTF_8));
+            return out.toString(UTF_8) + "exit status " + status;
+        } catch (UsageException e) {
+            return out.toString(UTF_8) + "error: " + e.getMessage();
+        }
+    }
+
+    @Test
+    void reportsShowTheSystemAndCannotControlTheTerminal() {
+        assertThat(run("effects URL --actor /bob"))
+                .contains("from /bob to /courier", "1 attempt", "unknown address", "1 dead letter,")
+                .doesNotContain("\033");
+        assertThat(run("effects URL --limit 1")).contains("only the first 1 are shown");
+        assertThat(run("search URL &CO")).contains("/\"zoë\"&co").doesNotContain("/bob");
+        assertThat(run("search URL nobody")).contains("no matching actors");
+        assertThat(run("state URL /bob")).contains("address = \"\\u001b[2J\"", "Letter");
+        assertThat(run("nodes URL")).contains("uptime", "post");
+        assertThat(run("--help")).contains("passivate", "CASTY_TOKEN", "exit status 0");
+        assertThat(run("drop --help")).contains("--receiver", "exit status 0");
+    }
+
+    @Test
+    void aRepairIsOnlyPreviewedUntilItIsConfirmed() {
+        var drop = "drop URL --status dead-letter --actor /\"zoë\"&co";
+        assertThat(run(drop)).contains("unknown address nowhere", "error: nothing was changed");
+        assertThat(run(drop + " --yes=false")).contains("error: nothing was changed");
+
+        assertThat(run(drop + " --yes")).contains("completed: 1 repaired", "exit status 0");
+
+        assertThat(run("effects URL")).contains("/bob", "1 dead letter,");
+        assertThat(run("repairs URL")).contains("by ada", "1 recent repair");
+    }
+
+    @Test
+    void aRefusedOrMistypedRepairChangesNothing() {
+        var drop = "drop URL --status dead-letter --yes";
+        assertThat(run(drop, Map.of())).contains("HTTP 403", "CASTY_TOKEN");
+        assertThat(run(drop + " --actor ")).contains("error: actor must not be empty");
+        assertThat(run(drop + " --actr /bob")).contains("error: Unknown option", "`casty-journal live drop --help`");
+        assertThat(run("restart URL /nobody --yes")).contains("incomplete", "exit status 2");
+
+        assertThat(run("effects URL")).contains("2 dead letters");
+    }
+
+    /** Creating a client opens no connection. */
+    @Test
+    void credentialsAreNeitherSentInPlainTextNorPrinted() {
+        assertThatThrownBy(() -> new DashboardClient("http://shop.invalid", AS_OPERATOR, false))
+                .hasMessageContaining("--insecure");
+        assertThatThrownBy(() -> new DashboardClient("https://ada:secret@shop.invalid", Map.of(), false))
+                .hasMessageStartingWith("URL must be")
+                .hasMessageNotContaining("secret");
+    }
+}
