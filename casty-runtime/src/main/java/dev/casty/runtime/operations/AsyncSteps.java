@@ -43,8 +43,8 @@ final class AsyncSteps {
     <T, R> CompletableFuture<R> detach(CompletableFuture<T> source, Function<T, CompletableFuture<R>> next) {
         var result = this.<R>newFuture();
         if (!result.isDone()) {
-            var unused = source.whenCompleteAsync((value, failure) -> {}, platform.callbacks())
-                    .thenCompose(next)
+            var unused = source.handle((value, failure) -> true)
+                    .thenComposeAsync(done -> source.thenCompose(next), platform.callbacks())
                     .whenComplete((value, failure) -> {
                         if (failure == null) {
                             result.complete(value);

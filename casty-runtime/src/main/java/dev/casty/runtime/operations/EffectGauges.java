@@ -5,6 +5,7 @@ import dev.casty.runtime.time.Clock;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.Measure;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** Reports the totals of an {@link EffectIndex}. A reading can't wait, so it starts a refresh for the next one. */
 record EffectGauges(EffectIndex index, Clock clock) {
@@ -28,7 +29,7 @@ record EffectGauges(EffectIndex index, Clock clock) {
                 }
             }
         }
-        var unused = index.refresh();
+        var unused = CompletableFuture.allOf(index.includeNewShards(), index.includeChanges());
         return List.of(DEAD.of(dead), OLDEST.of(oldestSeconds));
     }
 }

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * their time are left out, so its size depends on the number of problems and not on the number of actors.
  *
  * <p>The index is derived from the states and is never stored, so it can't disagree with a backup, an offline tool or an
- * earlier version. It does nothing until it is {@linkplain #refresh refreshed}. A refresh <i>scans</i> the shards that
+ * earlier version. It does nothing until it is refreshed. A refresh <i>scans</i> the shards that
  * the node has acquired since the last one, and <i>updates</i> the entries of the actors that have changed. Only
  * updates write to the index, and they run one at a time. Thread-safe.
  */
@@ -69,17 +69,17 @@ final class EffectIndex {
                 .toList();
     }
 
-    /** Returns a future that completes when the index reflects all earlier changes. */
-    CompletableFuture<?> refresh() {
-        var scan = includeNewShards();
+    /** Returns a future that completes when the index reflects all earlier changes in the scanned shards. */
+    CompletableFuture<?> includeChanges() {
         actors.tree().visitAll((cell, parent) -> {
             if (CellRepairs.hasUnfinishedEffects(cell)) {
                 actors.changes().add(cell.path());
             }
         });
-        return CompletableFuture.allOf(scan, updates.request());
+        return updates.request();
     }
 
+    /** Returns a future that completes when all owned shards have been scanned. A refresh begins with this. */
     CompletableFuture<?> includeNewShards() {
         actors.changes().enable();
         return scans.request();

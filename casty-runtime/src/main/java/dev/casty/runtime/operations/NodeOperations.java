@@ -87,13 +87,18 @@ final class NodeOperations {
                                             listed -> matches.addAll(List.of(EffectPosition.sorted(listed.effects()))))
                             : CompletableFuture.completedFuture(matches));
         }
-        CompletableFuture<?> refresh = query.continuesRepair() ? index.includeNewShards() : index.refresh();
+        var scan = index.includeNewShards();
+        CompletableFuture<?> refresh =
+                query.continuesRepair() ? scan : CompletableFuture.allOf(scan, index.includeChanges());
         return steps.within(WAIT_MILLIS, "the index", refresh.copy()).handle((any, failure) -> {
             if (refresh.isCompletedExceptionally()) {
                 matches.gaps.add("its stored actors can't be indexed: " + AsyncSteps.reason(refresh.exceptionNow()));
             } else if (!refresh.isDone()) {
-                matches.isIndexing = true;
-                matches.gaps.add("it is still indexing its actors");
+                matches.isIndexing = !scan.isDone();
+                matches.gaps.add(
+                        matches.isIndexing
+                                ? "it is still indexing its actors"
+                                : "its latest changes are not indexed yet");
             }
             matches.gaps.addAll(index.gaps());
             return matches.addAll(

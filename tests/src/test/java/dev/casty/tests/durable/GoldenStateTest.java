@@ -61,9 +61,15 @@ class GoldenStateTest {
         }
         try (var open = journal.open()) {
             return open.read(KEY).entries().stream()
-                    .map(each -> each.kind() + "\t" + HexFormat.of().formatHex(each.payload()))
+                    .map(each ->
+                            each.kind() + "\t" + withoutStamp(HexFormat.of().formatHex(each.payload())))
                     .toList();
         }
+    }
+
+    /** Removes the time and the message, which must have the one form that earlier versions ignore. */
+    private static String withoutStamp(String hex) {
+        return hex.replaceFirst("81a640656469747382a140d9([0-7].){7,}a140a0$", "");
     }
 
     private static List<String> golden(String name) throws IOException {
