@@ -21,14 +21,14 @@ tests:
       - {series: 'casty_effects_failed_messages_total{actor="Cart",system="failing"}', values: 0x8 1x40}
       - {series: 'casty_effects_failed_messages_total{actor="Cart",system="failing-at-start"}', values: _x9 1x40}
     alert_rule_test:
-      - alertname: CastyDeadLetters
+      - alertname: CastyEffectsFailed
         eval_time: 12m
         exp_alerts:
-          - exp_labels: {actor: Cart, system: failing, severity: critical}
-            exp_annotations: {summary: "Cart on failing has dead-lettered a message. Fix the cause, then resend or drop it"}
-          - exp_labels: {actor: Cart, system: failing-at-start, severity: critical}
-            exp_annotations: {summary: "Cart on failing-at-start has dead-lettered a message. Fix the cause, then resend or drop it"}
-      - {alertname: CastyDeadLetters, eval_time: 30m}
+          - exp_labels: {actor: Cart, system: failing, severity: warning}
+            exp_annotations: {summary: "Cart on failing has dead-lettered a message. The log has the cause"}
+          - exp_labels: {actor: Cart, system: failing-at-start, severity: warning}
+            exp_annotations: {summary: "Cart on failing-at-start has dead-lettered a message. The log has the cause"}
+      - {alertname: CastyEffectsFailed, eval_time: 30m}
 
   - interval: 1m
     input_series:
@@ -193,3 +193,15 @@ tests:
           - exp_labels: {actor: Cart, message: Cart.Add, system: failing, severity: warning}
             exp_annotations: {summary: "Cart on failing does not answer Cart.Add in time"}
       - {alertname: CastyAsksTimeOut, eval_time: 30m}
+
+  - interval: 1m
+    input_series:
+      - {series: 'casty_effects_dead_messages{system="healthy"}', values: 0x40}
+      - {series: 'casty_effects_dead_messages{system="failing"}', values: 0x4 2x9 0x25}
+    alert_rule_test:
+      - alertname: CastyDeadLetters
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {system: failing, severity: critical}
+            exp_annotations: {summary: "failing has 2 dead letters. Fix the cause, then resend or drop them"}
+      - {alertname: CastyDeadLetters, eval_time: 30m}

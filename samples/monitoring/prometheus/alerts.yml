@@ -11,12 +11,17 @@ groups:
         annotations:
           summary: "{{ $labels.system }} has {{ $value }} stuck deliveries, events or reminders. The dashboard and the log show the cause"
       - alert: CastyDeadLetters
+        expr: casty_effects_dead_messages > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.system }} has {{ $value }} dead letters. Fix the cause, then resend or drop them"
+      - alert: CastyEffectsFailed
         expr: >-
           increase(casty_effects_failed_messages_total[5m]) > 0
           or (casty_effects_failed_messages_total > 0 unless last_over_time(casty_effects_failed_messages_total[1h] offset 5m))
-        labels: {severity: critical}
+        labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.actor }} on {{ $labels.system }} has dead-lettered a message. Fix the cause, then resend or drop it"
+          summary: "{{ $labels.actor }} on {{ $labels.system }} has dead-lettered a message. The log has the cause"
       - alert: CastyCallsExpire
         expr: >-
           increase(casty_calls_total{outcome="unknown"}[5m]) > 0

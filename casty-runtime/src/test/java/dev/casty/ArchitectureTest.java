@@ -41,6 +41,7 @@ class ArchitectureTest {
             "dev.casty.runtime.spec",
             "dev.casty.runtime.journal.ForwardingJournal",
             "dev.casty.runtime.tracked.edit.Edit",
+            "dev.casty.runtime.inspection.OfflineDeletion",
             "dev.casty.runtime.inspection.ReservedFields",
             "dev.casty.runtime.inspection.StoredDeliveries",
             "dev.casty.runtime.inspection.StoredReminders",

@@ -117,7 +117,7 @@ class ArchitectureTest {
                             "wire")),
             entry("sharedjournal", Set.of("hosting", "quorum", "routing")),
             entry("keys", Set.of("hosting", "link", "membership", "quorum", "routing", "storage", "transport", "wire")),
-            entry("wakeup", Set.of("hosting", "ownership", "quorum", "transport")),
+            entry("wakeup", Set.of(API, "hosting", "ownership", "quorum", "transport")),
             entry(
                     "offline",
                     Set.of(

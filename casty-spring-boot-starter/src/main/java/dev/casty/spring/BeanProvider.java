@@ -36,7 +36,8 @@ final class BeanProvider implements Provider {
         } catch (NoSuchMethodException e) {
             LOG.warn(
                     "The constructor {} is not available to Spring. Its parameters are injected by type and by the name"
-                            + " in @Provided only; @Qualifier and @Value have no effect",
+                            + " in @Provided only; @Qualifier and @Value have no effect."
+                            + " Name the beans in @Provided",
                     signature);
             return this;
         }

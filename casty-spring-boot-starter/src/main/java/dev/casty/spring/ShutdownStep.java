@@ -38,7 +38,8 @@ abstract class ShutdownStep implements SmartLifecycle {
             shutDown();
         } catch (InterruptedException e) {
             LOG.warn(
-                    "{} was interrupted; shutdown continues without it",
+                    "{} was interrupted; shutdown continues without it."
+                            + " Give the application more time to shut down",
                     getClass().getSimpleName());
             Thread.currentThread().interrupt();
         } finally {

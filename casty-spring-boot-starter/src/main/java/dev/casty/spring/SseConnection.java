@@ -63,7 +63,10 @@ final class SseConnection implements Flow.Subscriber<Emitted<?>> {
         } catch (IOException | InterruptedException e) {
             LOG.debug("An event stream has ended early", e);
         } catch (RuntimeException e) {
-            LOG.warn("An event could not be sent, so its stream is closed", e);
+            LOG.warn(
+                    "An event could not be sent, so its stream is closed."
+                            + " Check that the event can be converted to JSON",
+                    e);
         } finally {
             var unused = subscription.thenAccept(Flow.Subscription::cancel);
             onClosed.accept(this);
@@ -127,7 +130,10 @@ final class SseConnection implements Flow.Subscriber<Emitted<?>> {
         if (cause instanceof EventPositionException) {
             signals.add(End.RESET);
         } else {
-            LOG.warn("An event stream has failed, so its client has to reconnect: {}", cause.toString());
+            LOG.warn(
+                    "An event stream has failed, so its client has to reconnect: {}."
+                            + " Fix the cause if this repeats",
+                    cause.toString());
             close();
         }
     }

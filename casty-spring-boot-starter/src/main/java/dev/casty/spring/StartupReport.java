@@ -52,7 +52,10 @@ final class StartupReport implements ApplicationListener<ContextRefreshedEvent> 
                 .filter(context.getEnvironment()::containsProperty)
                 .toList();
         if (!unused.isEmpty()) {
-            LOG.warn("The starter doesn't apply {}, because the application defines its own ActorSystem bean", unused);
+            LOG.warn(
+                    "The starter doesn't apply {}, because the application defines its own ActorSystem bean."
+                            + " Apply them in that bean, or remove it",
+                    unused);
         }
     }
 

@@ -151,7 +151,8 @@ public final class ExternalAuthority implements StaleJournalCheck.CoordinationSt
         var bytes = ByteBufUtil.getBytes(Unpooled.buffer().writeLong(id));
         // No need to wait: the journal writes this before any replica.
         var receipt = new FailureReceipt(cause -> LOG.warn(
-                "{}: could not record the authority in the journal, so a restart won't notice if it has changed: {}",
+                "{}: could not record the authority in the journal, so a restart won't notice if it has changed: {}."
+                        + " Check the disk",
                 node,
                 cause.getMessage()));
         journal.append(KEY, 1, Entry.Kind.SNAPSHOT, bytes, receipt);

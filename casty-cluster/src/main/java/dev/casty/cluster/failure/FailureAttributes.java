@@ -56,7 +56,8 @@ final class FailureAttributes {
                 });
             } catch (RuntimeException e) {
                 LOG.warn(
-                        "{} failed to describe a {}; the caller gets the failure without its attributes",
+                        "{} failed to describe a {}; the caller gets the failure without its attributes."
+                                + " Fix the describer",
                         describer.getClass().getName(),
                         exception.getClass().getName(),
                         e);

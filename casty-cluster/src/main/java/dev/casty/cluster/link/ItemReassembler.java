@@ -44,7 +44,8 @@ final class ItemReassembler {
             } catch (RuntimeException | LinkageError e) {
                 // A LinkageError occurs if a message class can't be initialized.
                 LOG.error(
-                        "Failed to handle an item of kind {} from another node; it was dropped",
+                        "Failed to handle an item of kind {} from another node; it was dropped."
+                                + " Report this as a bug in Casty",
                         buffer.getByte(start),
                         e);
             }

@@ -39,6 +39,7 @@ public final class PeerLink implements ReliableSession.Effects {
     private final ItemReassembler reassembly;
     private final RemoteBackpressure backpressure;
     private final TypeExchange types = new TypeExchange();
+    private final RecentPaths recentPaths = new RecentPaths();
     private final Queue<Thread> waiting = new ConcurrentLinkedQueue<>();
     /** Unsent items that the peer will still be waiting for if it turns out to be alive. */
     private final Queue<ByteBuf> owed = new ConcurrentLinkedQueue<>();
@@ -67,6 +68,10 @@ public final class PeerLink implements ReliableSession.Effects {
 
     public RemoteBackpressure backpressure() {
         return backpressure;
+    }
+
+    public RecentPaths recentPaths() {
+        return recentPaths;
     }
 
     public TypeExchange types() {
@@ -256,7 +261,7 @@ public final class PeerLink implements ReliableSession.Effects {
             if (isAwaited(item)) {
                 owe(item);
             } else {
-                links.listener.lost(item);
+                links.listener.lost(this, item);
             }
         }
     }

@@ -44,7 +44,7 @@ public final class PeerLinks {
         void received(PeerLink from, ByteBuf item);
 
         /** Called with an item that was abandoned because its peer was declared dead. */
-        void lost(ByteBuf item);
+        void lost(PeerLink link, ByteBuf item);
 
         /** Called when a member has declared this node dead and then forgotten it, so both must start afresh. */
         void forgottenBy(PeerLink peer);

@@ -79,7 +79,7 @@ public final class InboundMessages {
         if ((overflow.hasBacklog(inbound.to()) || !deliver(inbound)) && !overflow.add(inbound)) {
             refuse(
                     inbound,
-                    new MailboxFullException("the mailbox of " + inbound.to() + " on " + self
+                    new MailboxFullException("the mailbox of " + pathOf(inbound.to()) + " on " + self
                             + " is full, and so is the overflow queue"));
         }
     }
@@ -260,10 +260,21 @@ public final class InboundMessages {
             replies.refuse(inbound.from(), inbound.askNumber(), failure);
         } else {
             replies.local()
-                    .publish(new SystemEvent.DeadLetter(
-                            inbound.to().toString(),
-                            "a message from " + inbound.from(),
-                            String.valueOf(failure.getMessage())));
+                    .publishAs(
+                            pathOf(inbound.to()),
+                            new SystemEvent.DeadLetter(
+                                    inbound.to().toString(),
+                                    "a message from " + inbound.from(),
+                                    String.valueOf(failure.getMessage())));
         }
+    }
+
+    private String pathOf(ActorAddress address) {
+        if (address instanceof ActorAddress.Named named) {
+            return NamedPaths.of(named.name());
+        }
+        var cell = actors.find(address);
+        var byPath = actors.exportedPath(address);
+        return cell != null ? cell.path() : byPath != null ? byPath.path() : "an actor that has stopped";
     }
 }

@@ -6,10 +6,12 @@ import static dev.casty.cluster.wire.Primitives.readLong;
 import dev.casty.SystemEvent;
 import dev.casty.cluster.link.ActorAddress;
 import dev.casty.cluster.link.ItemKind;
+import dev.casty.cluster.link.PeerLink;
 import dev.casty.codec.Unpacker;
 import dev.casty.runtime.host.HostedSystem;
 import dev.casty.spi.Addresses;
 import io.netty.buffer.ByteBuf;
+import java.util.Objects;
 
 /**
  * Publishes dead letters for one-way messages that were in flight when their node was declared dead. Asks fail through
@@ -24,13 +26,21 @@ public final class LostMessages {
         this.events = events;
     }
 
-    public void lost(ByteBuf item) {
+    public void lost(PeerLink link, ByteBuf item) {
         if (readByte(item) == ItemKind.TELL) {
             var to = ActorAddress.read(item);
-            events.publish(new SystemEvent.DeadLetter(
-                    to.toString(),
-                    message(readLong(item), item),
-                    "its node was declared dead; the message may or may not have arrived"));
+            var path = switch (to) {
+                case ActorAddress.Named named -> NamedPaths.of(named.name());
+                case ActorAddress.Exported exported ->
+                    Objects.requireNonNullElse(link.recentPaths().find(exported), "an actor") + " on "
+                            + link.peer().address();
+            };
+            events.publishAs(
+                    path,
+                    new SystemEvent.DeadLetter(
+                            to.toString(),
+                            message(readLong(item), item),
+                            "its node was declared dead; the message may or may not have arrived"));
         }
     }
 

@@ -2,6 +2,7 @@ package dev.casty.cluster.node;
 
 import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.JoinTimeoutException;
+import dev.casty.journal.FileJournal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +34,17 @@ final class JoinWait {
      * @throws JoinTimeoutException if no seed has admitted this node, and it can't be the first node
      */
     void await() {
+        // The description of any other journal may contain credentials.
+        var journal = config.journal();
+        LOG.info(
+                "{} is starting as a node of the cluster '{}'; journal: {}",
+                node.id(),
+                config.clusterId(),
+                journal == null
+                        ? "none"
+                        : journal instanceof FileJournal
+                                ? journal
+                                : journal.getClass().getSimpleName());
         if (seeds.others().isEmpty()) {
             return;
         }

@@ -80,7 +80,11 @@ final class MemberEventPublisher {
                         each.accept(event);
                     }
                 } catch (RuntimeException e) {
-                    LOG.error("A member event subscriber threw an exception on {}; it remains subscribed", event, e);
+                    LOG.error(
+                            "A member event subscriber threw an exception on {}; it remains subscribed."
+                                    + " Fix the subscriber",
+                            event,
+                            e);
                 }
             }
         } while (undelivered.decrementAndGet() > 0);

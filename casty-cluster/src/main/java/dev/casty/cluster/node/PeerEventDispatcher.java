@@ -71,8 +71,8 @@ final class PeerEventDispatcher implements Transport.Receiver, PeerLinks.Listene
     }
 
     @Override
-    public void lost(ByteBuf item) {
-        wiring.lost().lost(item);
+    public void lost(PeerLink link, ByteBuf item) {
+        wiring.lost().lost(link, item);
     }
 
     // ---- connections and membership

@@ -79,12 +79,12 @@ final class OwnershipLog {
             if (!shared.isEmpty()) {
                 write(String.format(
                         Locale.ROOT,
-                        "%s %s the actors of %d of the %d shards %s",
+                        "%s %s the actors of %d shards %s (the cluster has %d)",
                         network.ownName(),
                         line.before(),
                         shared.size(),
-                        Shard.allShared().size(),
-                        line.after()));
+                        line.after(),
+                        Shard.allShared().size()));
             } else if (count > 0) {
                 write(String.format(
                         Locale.ROOT,

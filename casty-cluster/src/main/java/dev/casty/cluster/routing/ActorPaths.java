@@ -1,5 +1,6 @@
 package dev.casty.cluster.routing;
 
+import dev.casty.cluster.messaging.NamedPaths;
 import dev.casty.cluster.quorum.ReplicatedName;
 import dev.casty.runtime.host.HostedActor;
 import dev.casty.spi.ActorType;
@@ -10,13 +11,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts between the names and the paths of clustered actors. */
 public final class ActorPaths {
-    /** The path prefix that is reserved for clustered actors without replicas. */
-    private static final String PREFIX = "cluster:/";
+    private static final String PREFIX = NamedPaths.PREFIX;
 
     private ActorPaths() {}
 
     public static String pathOf(String name) {
-        return ReplicatedName.isKey(name) ? name : PREFIX + name;
+        return NamedPaths.of(name);
     }
 
     /** Returns the cluster-wide name for a path, or null if the path is not that of a top-level clustered actor. */

@@ -69,6 +69,7 @@ public final class RemoteTarget implements Target, ActorEndpoint, Watchable {
         if (!link.backpressure().await(address, this, element)) {
             return;
         }
+        link.recentPaths().remember(address, path);
         if (element instanceof PendingAsk ask) {
             if (!context.outbound().ask(link, address, table, ask)) {
                 var text = path + " did not receive " + Descriptions.name(ask.message()) + ": " + deadNodeReason();

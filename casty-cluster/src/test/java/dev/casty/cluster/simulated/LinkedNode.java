@@ -105,7 +105,7 @@ public final class LinkedNode implements Transport.Receiver, PeerLinks.Listener 
     }
 
     @Override
-    public void lost(ByteBuf item) {
+    public void lost(PeerLink link, ByteBuf item) {
         lost.add(ByteBufUtil.getBytes(item));
     }
 

@@ -68,7 +68,8 @@ final class Maintenance implements AutoCloseable {
             } catch (RuntimeException e) {
                 if (isOpen()) {
                     LOG.warn(
-                            "Routine maintenance of the journal failed, and will be retried in a minute: {}",
+                            "Routine maintenance of the journal failed, and will be retried in a minute: {}."
+                                    + " Actors are not affected. Check the database if this repeats",
                             e.getMessage());
                 }
             }

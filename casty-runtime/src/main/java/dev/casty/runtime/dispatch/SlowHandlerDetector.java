@@ -95,7 +95,8 @@ final class SlowHandlerDetector {
             int more = suppressed;
             pendingLogs.add(() -> LoggerFactory.getLogger(SlowHandlerDetector.class)
                     .warn(
-                            "{} more handlers have run for {} s each",
+                            "{} more handlers have run for {} s each."
+                                    + " Their mailboxes wait; take a thread dump to see why",
                             more,
                             TimeUnit.NANOSECONDS.toSeconds(LOG_AFTER_NANOS)));
         }

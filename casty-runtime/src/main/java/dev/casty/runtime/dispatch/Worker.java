@@ -189,7 +189,10 @@ final class Worker extends Runner implements Runnable, IdleWorkers.Parkable {
             thread.getUncaughtExceptionHandler().uncaughtException(thread, error);
         } catch (Throwable e) {
             LoggerFactory.getLogger(Worker.class)
-                    .error("The uncaught exception handler threw an exception; the worker continues", e);
+                    .error(
+                            "The uncaught exception handler threw an exception; the worker continues."
+                                    + " Fix that handler",
+                            e);
         }
     }
 

@@ -49,13 +49,22 @@ public final class EventBus implements Events {
         notify(event, actor);
     }
 
+    /** Publishes a dead letter that has only its receiver's network address, and logs it under the receiver's path. */
+    public void publishAs(String path, SystemEvent.DeadLetter event) {
+        if (!listeners.anyLogsEvents()) {
+            log(new SystemEvent.DeadLetter(path, event.message(), event.reason()));
+        }
+        notify(event, null);
+    }
+
     /** Publishes the dead letter of a delivery, a reply or a reminder, which is always logged as a warning. */
     public void publishDeadEffect(SystemEvent.DeadLetter event, Class<?> actor) {
         count(actor, Count.DEAD_LETTERS, 1);
         warn(
                 actor,
                 event.message().getClass().getSimpleName() + " for " + event.path() + " was dead-lettered: "
-                        + event.reason());
+                        + event.reason()
+                        + ". It is not retried automatically. Fix the cause, then resend or drop it if it was kept");
         notify(event, actor);
     }
 
@@ -72,7 +81,7 @@ public final class EventBus implements Events {
 
     /** Logs a warning. The rate is limited separately for each source, such as an actor class. */
     public void warn(Class<?> source, String text) {
-        log.warn(source, text.replace("\r", "\\r").replace("\n", "\\n"));
+        log.warn(source, SystemEventLog.oneLine(text));
     }
 
     private void notify(SystemEvent event, @Nullable Class<?> actor) {
@@ -89,7 +98,8 @@ public final class EventBus implements Events {
         } catch (RuntimeException | Error e) {
             LoggerFactory.getLogger(EventBus.class)
                     .warn(
-                            "{} of {} could not be logged: a {} was thrown",
+                            "{} of {} could not be logged: a {} was thrown. Supervision is not affected."
+                                    + " Fix the toString() or getMessage() of the actor's exception",
                             event.getClass().getSimpleName(),
                             event.path(),
                             e.getClass().getName());

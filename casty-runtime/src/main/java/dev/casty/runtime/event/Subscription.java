@@ -19,7 +19,11 @@ final class Subscription<E extends SystemEvent> {
         queue = new NotificationQueue(
                 executor,
                 dropped -> LoggerFactory.getLogger(Subscription.class)
-                        .warn("A subscriber of {} is too slow and lost {} events", type.getSimpleName(), dropped));
+                        .warn(
+                                "A subscriber of {} is too slow and lost {} events."
+                                        + " Move its slow work to another thread",
+                                type.getSimpleName(),
+                                dropped));
     }
 
     void offer(SystemEvent event) {
@@ -36,7 +40,10 @@ final class Subscription<E extends SystemEvent> {
         } catch (Throwable e) {
             // Catch errors too, or the queue would stop and the subscriber would get no further events.
             LoggerFactory.getLogger(Subscription.class)
-                    .warn("A subscriber of {} threw an exception; it stays subscribed", type.getSimpleName(), e);
+                    .warn(
+                            "A subscriber of {} threw an exception; it stays subscribed." + " Fix the subscriber",
+                            type.getSimpleName(),
+                            e);
         }
     }
 

@@ -17,6 +17,9 @@ import org.slf4j.LoggerFactory;
 final class SystemEventLog {
     static final int PER_SECOND = 10;
 
+    /** The path in the dead letter of a reply, which no actor has. */
+    private static final String CALLER = "/asker";
+
     private final String system;
     private final Clock clock;
     /** One limit per kind of event, so that a flood of one kind can't hide the others. */
@@ -55,34 +58,77 @@ final class SystemEventLog {
     }
 
     private void write(SystemEvent event) {
+        var path = oneLine(event.path());
         switch (event) {
             case SystemEvent.DeadLetter e ->
-                Log.LOG.info("{}{}: {} was not delivered: {}", system, e.path(), nameOf(e.message()), e.reason());
+                Log.LOG.info(
+                        "{}: {} was not delivered to {}: {}",
+                        system,
+                        nameOf(e.message()),
+                        path.equals(CALLER) ? "its caller" : path,
+                        oneLine(e.reason()));
             case SystemEvent.Unhandled e ->
                 Log.LOG.warn(
-                        "{}{} has no handler for {} in its current behavior", system, e.path(), nameOf(e.message()));
+                        "{}: {} has no handler for {} in its current behavior, so the message had no "
+                                + "effect. Add a handler, which may stash it",
+                        system,
+                        path,
+                        nameOf(e.message()));
             case SystemEvent.ActorFailed e -> {
                 var message = e.message();
                 var during = message == null ? "" : " while handling " + nameOf(message);
-                Log.LOG.warn("{}{} failed{}", system, e.path(), during, e.cause());
+                Log.LOG.warn(
+                        "{}: {} failed{}. Supervision decides whether it restarts. Fix the cause, or "
+                                + "use ctx.refuse for an expected error",
+                        system,
+                        path,
+                        during,
+                        e.cause());
             }
             case SystemEvent.ActorRestarted e
             when e.restarts() == 0 ->
-                Log.LOG.info("{}{} was restarted, without counting toward its limit", system, e.path());
+                Log.LOG.info("{}: {} was restarted, without counting toward its limit", system, path);
             case SystemEvent.ActorRestarted e ->
-                Log.LOG.info("{}{} was restarted, {} times within its window", system, e.path(), e.restarts());
-            case SystemEvent.ActorGaveUp e -> Log.LOG.error("{}{} was stopped: {}", system, e.path(), e.reason());
-            case SystemEvent.HookFailed e -> Log.LOG.warn("{}{}: {} threw", system, e.path(), e.hook(), e.cause());
+                Log.LOG.info("{}: {} was restarted (restart {} in its window)", system, path, e.restarts());
+            case SystemEvent.ActorGaveUp e ->
+                Log.LOG.error(
+                        "{}: {} was stopped: {}. Any stored state is kept. It starts again when it is"
+                                + " spawned or reactivated, so fix the failure that was logged before",
+                        system,
+                        path,
+                        e.reason());
+            case SystemEvent.HookFailed e ->
+                Log.LOG.warn(
+                        "{}: {}: {} threw, so that step is incomplete. Fix the cause",
+                        system,
+                        path,
+                        e.hook(),
+                        e.cause());
             case SystemEvent.VersionOverwritten e ->
                 Log.LOG.warn(
-                        "{}{}: changes were lost, because the other side wrote last: {}", system, e.path(), e.lost());
+                        "{}: {}: changes were lost, because the other side wrote last: {}. Implement "
+                                + "Mergeable, or use the consistency QUORUM",
+                        system,
+                        path,
+                        e.lost());
             case SystemEvent.MailboxHighWater e ->
-                Log.LOG.warn("{}{} is falling behind: about {} messages are waiting", system, e.path(), e.waiting());
+                Log.LOG.warn(
+                        "{}: {} is falling behind: about {} messages are waiting, so latency and "
+                                + "memory use grow. Split its work across actors, or bound its mailbox",
+                        system,
+                        path,
+                        e.waiting());
         }
     }
 
+    /** The runtime substitutes a string for a message that it can't decode, so that class would be misleading. */
     private static String nameOf(Object message) {
-        return message.getClass().getName();
+        return message instanceof String ? "a message" : message.getClass().getName();
+    }
+
+    /** Keeps a name or an error from forging another log line. */
+    static String oneLine(String text) {
+        return text.replace("\r", "\\r").replace("\n", "\\n");
     }
 
     /** A holder, because initializing a logger takes longer than starting a system. */

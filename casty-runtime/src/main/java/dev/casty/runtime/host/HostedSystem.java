@@ -130,6 +130,9 @@ public interface HostedSystem extends ActorSystem, EventSource {
     /** Returns the receiver of the requests that wait for an event, which must not activate the actor. */
     ActorEndpoint eventWatches();
 
+    /** Publishes a dead letter that has only its receiver's network address, and logs it under the receiver's path. */
+    void publishAs(String path, SystemEvent.DeadLetter event);
+
     /** Publishes an event to the log and the subscribers. */
     void publish(SystemEvent event);
 

@@ -337,7 +337,7 @@ final class LogWriter {
         try {
             file.close();
         } catch (IOException e) {
-            Log.LOG.warn("Could not close a journal file; no data is lost", e);
+            Log.LOG.warn("Could not close a journal file; no data is lost." + " Check the disk", e);
         }
     }
 

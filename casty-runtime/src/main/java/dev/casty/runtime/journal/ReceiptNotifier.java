@@ -34,7 +34,9 @@ final class ReceiptNotifier {
     private static void log(Throwable thrown) {
         try {
             Log.LOG.error(
-                    "A journal receipt threw an exception; the journal and other receipts are not affected", thrown);
+                    "A journal receipt threw an exception; the journal and other receipts are not affected."
+                            + " Report this as a bug in Casty",
+                    thrown);
         } catch (RuntimeException | Error e) {
             // Logging failed too, probably for lack of memory.
         }

@@ -31,7 +31,8 @@ public final class DependencyCheck {
             // Nothing is provided at all, which is typical of a test of other actors.
             LoggerFactory.getLogger(DependencyCheck.class).info(text);
         } else {
-            LoggerFactory.getLogger(DependencyCheck.class).warn(text);
+            LoggerFactory.getLogger(DependencyCheck.class)
+                    .warn("{}\nSpawning these actors fails until their dependencies are provided", text);
         }
     }
 

@@ -89,7 +89,11 @@ public final class TypeIndex {
                 found.add(services.next());
             } catch (ServiceConfigurationError missing) {
                 LoggerFactory.getLogger(TypeIndex.class)
-                        .warn("Skipping a list of actors that can't be read: {}", missing.getMessage());
+                        .warn(
+                                "Skipping a list of actors that can't be read: {}."
+                                        + " Its actors can't be created from stored or remote specs. Rebuild the "
+                                        + "application from scratch",
+                                missing.getMessage());
             }
         }
     }

@@ -231,7 +231,8 @@ final class EventFeed {
                     .warn(
                             type.actorClass(),
                             "The events of " + emitter.path() + " have been unreadable for at least a minute; "
-                                    + readers.size() + " readers keep waiting. Last cause: "
+                                    + readers.size() + " readers keep waiting. Check the journal and the cluster."
+                                    + " Last cause: "
                                     + Descriptions.describe(cause));
         }
     }

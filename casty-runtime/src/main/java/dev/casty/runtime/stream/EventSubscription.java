@@ -136,7 +136,8 @@ final class EventSubscription implements Flow.Subscription, Runnable {
                     .warn(
                             decoder.type().actorClass(),
                             "A subscriber to the events of " + decoder.path() + " threw an exception, so its"
-                                    + " subscription is canceled: " + Descriptions.describe(e));
+                                    + " subscription is canceled: " + Descriptions.describe(e)
+                                    + ". Fix it and subscribe again");
             if (e instanceof VirtualMachineError error) {
                 throw error;
             }

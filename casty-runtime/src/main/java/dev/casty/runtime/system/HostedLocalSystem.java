@@ -195,6 +195,11 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
     }
 
     @Override
+    public void publishAs(String path, SystemEvent.DeadLetter event) {
+        environment.eventBus().publishAs(path, event);
+    }
+
+    @Override
     public void publish(SystemEvent event) {
         environment.eventBus().publish(event);
     }

@@ -173,7 +173,9 @@ final class SystemShutdown {
             platform.dispatcher().interruptRunning();
             if (!awaitNoActors(INTERRUPTED_NANOS)) {
                 log().error(
-                                "{}: closed, but these actors are still running despite the interrupt: {}",
+                                "{}: closed, but these actors are still running despite the interrupt: {}."
+                                        + " Their current changes are not stored. Take a thread dump to see where they "
+                                        + "block",
                                 name,
                                 remainingActors());
             }
@@ -210,7 +212,8 @@ final class SystemShutdown {
                 journal.close();
             } catch (RuntimeException e) {
                 log().error(
-                                "{}: the journal could not be closed cleanly; all acknowledged changes are durable",
+                                "{}: the journal could not be closed cleanly; all acknowledged changes are durable."
+                                        + " Check the disk or the database before the next start",
                                 name,
                                 e);
             }

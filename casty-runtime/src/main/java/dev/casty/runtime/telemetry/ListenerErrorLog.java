@@ -16,13 +16,13 @@ final class ListenerErrorLog {
         }
         try {
             Log.LOG.warn(
-                    "Listener {} threw an exception; actors are not affected. Further listener failures will not be"
-                            + " logged for 10 s",
+                    "Listener {} threw an exception; actors are not affected. Fix the listener."
+                            + " Further listener failures will not be" + " logged for 10 s",
                     listener.getClass().getName(),
                     thrown);
         } catch (RuntimeException | Error e) {
             Log.LOG.warn(
-                    "Listener {} threw a {}",
+                    "Listener {} threw a {}; actors are not affected. Fix the listener",
                     listener.getClass().getName(),
                     thrown.getClass().getName());
         }

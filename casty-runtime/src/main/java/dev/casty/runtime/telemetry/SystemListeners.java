@@ -54,7 +54,10 @@ public final class SystemListeners implements SystemListener {
         notifications = new NotificationQueue(
                 callbacks,
                 dropped -> LoggerFactory.getLogger(SystemListeners.class)
-                        .warn("The system's listeners are too slow, and have missed {} events", dropped));
+                        .warn(
+                                "The system's listeners are too slow, and have missed {} events,"
+                                        + " so metrics may be too low. Move their slow work to another thread",
+                                dropped));
         change(initial);
     }
 

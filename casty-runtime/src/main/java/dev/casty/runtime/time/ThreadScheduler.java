@@ -55,7 +55,11 @@ public final class ThreadScheduler implements Scheduler {
             task.run();
         } catch (Throwable e) {
             // The executor would otherwise hide the exception in a future that is never read.
-            LoggerFactory.getLogger(ThreadScheduler.class).error("A timer's task failed; this is a bug in Casty", e);
+            LoggerFactory.getLogger(ThreadScheduler.class)
+                    .error(
+                            "A timer's task failed; this is a bug in Casty,"
+                                    + " which you should report. Other timers keep running",
+                            e);
         }
     }
 

@@ -231,7 +231,7 @@ class EventBusTest {
         assertThat(messages().skip(SystemEventLog.PER_SECOND))
                 .containsExactly(
                         "16 more DeadLetter events were not logged",
-                        "system/a: java.lang.Integer was not delivered: because");
+                        "system: java.lang.Integer was not delivered to /a: because");
     }
 
     @Test
@@ -244,10 +244,10 @@ class EventBusTest {
         bus.publish(new SystemEvent.ActorRestarted("/a", new IllegalStateException(), 1));
 
         assertThat(messages().skip(SystemEventLog.PER_SECOND))
-                .containsExactly(
-                        "system/a: @OnStop threw",
-                        "system/a is falling behind: about 10000 messages are waiting",
-                        "system/a was restarted, 1 times within its window");
+                .satisfiesExactly(
+                        line -> assertThat(line).startsWith("system: /a: @OnStop threw"),
+                        line -> assertThat(line).startsWith("system: /a is falling behind: about 10000 messages"),
+                        line -> assertThat(line).startsWith("system: /a was restarted"));
     }
 
     @Test

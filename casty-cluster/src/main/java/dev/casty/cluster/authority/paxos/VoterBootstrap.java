@@ -276,8 +276,8 @@ public final class VoterBootstrap {
 
             @Override
             public void failed(JournalException cause) {
-                loop.execute(() ->
-                        warn("Failed to store the initial founders in the journal; retrying: " + cause.getMessage()));
+                loop.execute(() -> warn("Failed to store the initial founders in the journal; retrying: "
+                        + cause.getMessage() + ". The cluster can't form until that succeeds. Check the disk"));
                 loop.schedule(INTERVAL_NANOS, () -> retryWrite(agreed, isCommitted));
             }
         });

@@ -49,7 +49,10 @@ final class NettyLoop implements Loop {
         try {
             task.run();
         } catch (RuntimeException e) {
-            LOG.error("A task on a node's event loop threw an exception; the loop keeps running", e);
+            LOG.error(
+                    "A task on a node's event loop threw an exception; the loop keeps running."
+                            + " Report this as a bug in Casty",
+                    e);
         }
     }
 

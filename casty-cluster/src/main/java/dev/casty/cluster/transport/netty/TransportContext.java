@@ -83,7 +83,11 @@ final class TransportContext {
         try {
             event.accept(receiver);
         } catch (RuntimeException e) {
-            LOG.error("{}: failed to handle a network event; the connection stays open", settings.name(), e);
+            LOG.error(
+                    "{}: failed to handle a network event; the connection stays open."
+                            + " Report this as a bug in Casty",
+                    settings.name(),
+                    e);
         }
     }
 

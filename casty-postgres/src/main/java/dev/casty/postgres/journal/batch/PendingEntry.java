@@ -105,7 +105,10 @@ public final class PendingEntry implements QueuedTask {
                 receipt.failed(cause);
             }
         } catch (RuntimeException | Error e) {
-            LOG.error("A receipt of the journal threw an exception; other entries are not affected", e);
+            LOG.error(
+                    "A receipt of the journal threw an exception; other entries are not affected."
+                            + " Report this as a bug in Casty",
+                    e);
         }
     }
 }

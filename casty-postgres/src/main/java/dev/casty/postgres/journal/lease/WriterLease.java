@@ -205,7 +205,10 @@ public final class WriterLease {
             throw new LeaseLostException(loss + ". Actors in memory may be ahead of the database, so the journal"
                     + " has stopped. Restart the process to continue from the stored state");
         }
-        LOG.error("{}. All nodes will discard their actors' state and recover it from the database", loss);
+        LOG.error(
+                "{}. All nodes will discard their actors' state and recover it from the database."
+                        + " Reconcile the lost changes with external systems",
+                loss);
         connection.update(ADD, id);
         counter.reset(connection, confirmedBatches);
         long next = take(connection, row == null ? 0 : row.session());

@@ -99,7 +99,10 @@ public final class QueryBatcher implements AutoCloseable {
             connections.drop(e);
         } catch (RuntimeException | Error e) {
             // The thread must survive even an OutOfMemoryError, or its queries would wait forever.
-            LOG.warn("The keepalive query of the journal failed unexpectedly, so its connection is replaced", e);
+            LOG.warn(
+                    "The keepalive query of the journal failed unexpectedly, so its connection is replaced."
+                            + " Check the database if this repeats",
+                    e);
             connections.drop(new SQLException("unexpected failure: " + e, "08003", e));
         }
         connections.connectInBackground();
