@@ -205,3 +205,15 @@ tests:
           - exp_labels: {system: failing, severity: critical}
             exp_annotations: {summary: "failing has 2 dead letters. Fix the cause, then resend or drop them"}
       - {alertname: CastyDeadLetters, eval_time: 30m}
+
+  - interval: 1m
+    input_series:
+      - {series: 'casty_outbox_oldest_seconds{job="healthy"}', values: 1x40}
+      - {series: 'casty_outbox_oldest_seconds{job="failing"}', values: 0x4 60+60x9 0x25}
+    alert_rule_test:
+      - alertname: CastyOutboxStuck
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {job: failing, severity: critical}
+            exp_annotations: {summary: "A message has been in the outbox table of failing for over a minute. The log has the cause"}
+      - {alertname: CastyOutboxStuck, eval_time: 30m}

@@ -100,3 +100,8 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.actor }} on {{ $labels.system }} does not answer {{ $labels.message }} in time"
+      - alert: CastyOutboxStuck
+        expr: casty_outbox_oldest_seconds > 60
+        labels: {severity: critical}
+        annotations:
+          summary: "A message has been in the outbox table of {{ $labels.job }} for over a minute. The log has the cause"

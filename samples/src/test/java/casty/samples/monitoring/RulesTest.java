@@ -27,6 +27,9 @@ class RulesTest {
     private static final Path ALERTS = Path.of("monitoring/prometheus/alerts.yml");
     private static final Path ALERT_TESTS = ALERTS.resolveSibling("alerts-test.yml");
     private static final Path DASHBOARD = Path.of("monitoring/grafana/casty.json");
+    /** A meter of the Spring starter, which has its own page. */
+    private static final String OUTBOX_AGE = "casty.outbox.oldest";
+
     private static final Pattern NAME = Pattern.compile("\\bcasty_[a-z_]+");
     /** Matches a row of the guide's meter table: name, type and unit. */
     private static final Pattern METER = Pattern.compile("(?m)^\\| `(casty\\.[a-z.]+)` \\| (\\w+) \\| (\\w*) \\|");
@@ -46,6 +49,8 @@ class RulesTest {
                 default -> Timer.builder(name).register(registry);
             }
         });
+        assertThat(GUIDE.resolveSibling("outbox.md")).content().contains(OUTBOX_AGE);
+        Gauge.builder(OUTBOX_AGE, () -> 1).baseUnit("seconds").register(registry);
         return namesIn(registry.scrape());
     }
 

@@ -20,6 +20,7 @@ import dev.casty.journal.tool.console.Progress;
 import dev.casty.journal.tool.console.Suggestions;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.console.UsageException;
+import dev.casty.journal.tool.live.LiveCommand;
 import dev.casty.journal.tool.location.DatabaseLocation;
 import dev.casty.journal.tool.location.DirectoryLocation;
 import dev.casty.journal.tool.location.JournalLocation;
@@ -81,7 +82,9 @@ final class CommandParser {
     }
 
     Command parse(List<String> args) {
-        if (args.contains("--version")) {
+        if (!args.isEmpty() && args.getFirst().equals("live")) {
+            return new LiveCommand(args.subList(1, args.size()), System.getenv());
+        } else if (args.contains("--version")) {
             return Help::version;
         } else if (args.contains("--help")) {
             return Help::usage;

@@ -36,11 +36,11 @@ final class Help {
               --yes                 does it: else it only says what may be missing
           rename-cluster URL FROM TO
                                     assigns the tables of the cluster FROM, or a copy of them, to the cluster id TO
+          live COMMAND URL ...      inspects and repairs a running system through its dashboard; see `live --help`
           help, --version
 
-        All but import, delete, resend, drop, rescue and rename-cluster change nothing in the journal and take no lock: a
-        running system is not disturbed. For these six no system may have the journal open, and neither may one have a
-        directory that is copied.
+        Stop the system before import, delete, resend, drop, rescue or rename-cluster, and before copying its directory.
+        The other commands take no lock, so they are safe while it runs.
         Exit status: 0 done, and the journal is whole; 1 the journal is damaged; 2 it could not be done.
         """;
 

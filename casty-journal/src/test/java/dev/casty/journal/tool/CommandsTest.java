@@ -203,4 +203,9 @@ class CommandsTest {
         }
         return files;
     }
+
+    @Test
+    void liveHasItsOwnHelp() {
+        assertThat(Run.of(directory, "live", "--help").out()).contains("retry").doesNotContain("rename-cluster");
+    }
 }
