@@ -43,6 +43,18 @@ final class SimulatedDisk implements Journal {
         maxLatencyNanos = maxNanos;
     }
 
+    /** Runs code that blocks on its own writes. Virtual time can't advance meanwhile, so they must be immediate. */
+    <T> T withoutLatency(Supplier<T> blocking) {
+        long min = minLatencyNanos;
+        long max = maxLatencyNanos;
+        setLatency(0, 0);
+        try {
+            return blocking.get();
+        } finally {
+            setLatency(min, max);
+        }
+    }
+
     /** Discards pending writes, as when the process is killed. */
     void crash() {
         if (opened != null) {

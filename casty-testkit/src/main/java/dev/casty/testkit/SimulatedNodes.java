@@ -136,8 +136,9 @@ final class SimulatedNodes {
         var process = new SimulatedProcess(scheduler);
         var seams = new Platform(
                 clock, process, new SimulatedDispatcher(scheduler, process), process::call, random.split());
-        var node = new DefaultClusterSystem(
-                config.build(), port, seams, Types.current(), run.traceListeners("@node-" + number));
+        var node = storage.disk(number)
+                .withoutLatency(() -> new DefaultClusterSystem(
+                        config.build(), port, seams, Types.current(), run.traceListeners("@node-" + number)));
         node.node().keepTargets();
         return node;
     }
