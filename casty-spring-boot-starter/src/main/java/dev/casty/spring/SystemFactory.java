@@ -8,16 +8,21 @@ import dev.casty.cluster.ClusterTls;
 import dev.casty.journal.FileJournal;
 import dev.casty.journal.Journal;
 import dev.casty.journal.MemoryJournal;
+import dev.casty.postgres.PostgresJournal;
 import dev.casty.telemetry.SystemListener;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 
 /** Starts the actor system from the properties and the application's beans. */
 final class SystemFactory {
+    private static final Logger LOG = LoggerFactory.getLogger(SystemFactory.class);
+
     private final CastyProperties properties;
     private final ConfigurableListableBeanFactory beans;
     private final ExclusiveResources resources;
@@ -88,6 +93,13 @@ final class SystemFactory {
     }
 
     private @Nullable Journal journal(@Nullable Journal bean) {
+        // Only a warning, because a test may replace the journal. ConfigurationCheck has verified the class path.
+        if (bean != null && properties.postgres().enabled() && !(bean instanceof PostgresJournal)) {
+            LOG.warn(
+                    "casty.postgres.enabled is true, but state is stored in the application's own Journal bean, a {}."
+                            + " Remove the bean to use PostgreSQL, or set the property to false",
+                    bean.getClass().getName());
+        }
         var directory = properties.journal();
         return bean != null || directory == null ? bean : FileJournal.at(directory);
     }
