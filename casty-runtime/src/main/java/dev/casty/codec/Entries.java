@@ -19,7 +19,7 @@ final class Entries {
     static <K, V> void writeAny(Packer out, Map<K, V> value, Codec<K> keys, Codec<V> values) {
         boolean isMarked = value instanceof SortedMap<K, V> sorted
                 ? Order.isMarked(out, sorted, sorted.size(), sorted.comparator(), keys)
-                : Order.isMarkedView(value, keys);
+                : Order.isMarkedView(out, value, keys);
         write(out, value, keys, values, isMarked);
     }
 

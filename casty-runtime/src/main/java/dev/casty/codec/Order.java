@@ -9,7 +9,9 @@ import java.util.Set;
 import java.util.Spliterator;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Preserves the ordering of sorted collections. Comparators can't be serialized, but a case-insensitive {@code TreeMap}
@@ -25,6 +27,9 @@ final class Order {
 
     /** The largest size that can be marked. Larger collections always need the 32-bit header. */
     private static final int MAX_MARKED = 0xffff;
+
+    /** The kinds of warning that have been logged; there are four. */
+    private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
 
     private Order() {}
 
@@ -45,25 +50,32 @@ final class Order {
         if (!isNatural(comparator) && comparator != Comparator.reverseOrder() && !out.isOfField()) {
             throw lost(collection);
         }
+        warnIfSignificant(out, size, comparator, keys);
         return false;
     }
 
     /** Returns whether to mark a map that is not a {@code SortedMap}, but may wrap one. */
-    static boolean isMarkedView(Map<?, ?> map, Codec<?> keys) {
-        return mayNeedMark(keys) && !(map instanceof HashMap) && isMarkedView(map.keySet(), keys);
+    static boolean isMarkedView(Packer out, Map<?, ?> map, Codec<?> keys) {
+        return mayNeedMark(keys) && !(map instanceof HashMap) && isMarkedView(out, map.keySet(), keys);
     }
 
     /**
      * Returns whether to mark a collection that is not a {@code SortedSet}, but may wrap one, as an unmodifiable view
      * or a durable actor's tracked collection does. The spliterator of a wrapper reveals the ordering.
      */
-    static boolean isMarkedView(Collection<?> collection, Codec<?> keys) {
+    static boolean isMarkedView(Packer out, Collection<?> collection, Codec<?> keys) {
         if (!mayNeedMark(keys) || !(collection instanceof Set) || collection instanceof HashSet) {
             return false;
         }
         var elements = collection.spliterator();
-        return elements.hasCharacteristics(Spliterator.SORTED)
-                && isRestorable(collection.size(), elements.getComparator(), keys);
+        if (!elements.hasCharacteristics(Spliterator.SORTED)) {
+            return false;
+        }
+        if (isRestorable(collection.size(), elements.getComparator(), keys)) {
+            return true;
+        }
+        warnIfSignificant(out, collection.size(), elements.getComparator(), keys);
+        return false;
     }
 
     private static boolean mayNeedMark(Codec<?> keys) {
@@ -72,7 +84,34 @@ final class Order {
 
     /** Returns whether an ordering disagrees with {@code equals}, and a mark can restore it. */
     private static boolean isRestorable(int size, @Nullable Comparator<?> comparator, Codec<?> keys) {
-        return size <= MAX_MARKED && (isNatural(comparator) ? keys == Codecs.BIG_DECIMAL : comparator == IGNORING_CASE);
+        return size <= MAX_MARKED && disagreesWithEquals(comparator, keys);
+    }
+
+    private static boolean disagreesWithEquals(@Nullable Comparator<?> comparator, Codec<?> keys) {
+        return isNatural(comparator) ? keys == Codecs.BIG_DECIMAL : comparator == IGNORING_CASE;
+    }
+
+    /** Reports a collection that is too large to mark. Throwing would stop an actor whose state has merely grown. */
+    private static void warnIfSignificant(Packer out, int size, @Nullable Comparator<?> comparator, Codec<?> keys) {
+        if (out.isForComparison() || !disagreesWithEquals(comparator, keys)) {
+            return;
+        }
+        var ordering = isNatural(comparator) ? "the natural order of BigDecimal" : "CASE_INSENSITIVE_ORDER";
+        var remedy = out.isOfField()
+                ? "It is an actor's field, so this is harmless if the constructor or the field's initializer creates"
+                        + " it with that ordering"
+                : isNatural(comparator) ? "Declare it as a SortedMap or SortedSet" : "Convert its keys to lower case";
+        if (WARNED.add(ordering + remedy)) {
+            LoggerFactory.getLogger(Order.class)
+                    .warn(
+                            "A collection of {} entries is serialized without its ordering, {}, which is kept only for"
+                                    + " up to 65,535 entries. When it is read, its keys are compared with equals. {}."
+                                    + " Further cases will not be logged",
+                            size,
+                            ordering,
+                            remedy,
+                            new CodecException("the collection was serialized here"));
+        }
     }
 
     /**

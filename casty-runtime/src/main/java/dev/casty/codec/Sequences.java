@@ -47,7 +47,7 @@ final class Sequences {
     static <E> void writeSequenced(Packer out, Collection<E> value, Codec<E> element) {
         boolean isMarked = value instanceof SortedSet<E> sorted
                 ? Order.isMarked(out, sorted, sorted.size(), sorted.comparator(), element)
-                : Order.isMarkedView(value, element);
+                : Order.isMarkedView(out, value, element);
         write(out, value, element, isMarked);
     }
 

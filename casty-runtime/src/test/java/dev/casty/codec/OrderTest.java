@@ -2,6 +2,10 @@ package dev.casty.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import dev.casty.runtime.tracked.RawEdits;
 import dev.casty.runtime.tracked.TrackedCollection;
 import io.netty.buffer.ByteBufUtil;
@@ -17,6 +21,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /** A sorted collection keeps its key comparison when it is written through a wrapper. */
 class OrderTest {
@@ -89,6 +94,41 @@ class OrderTest {
 
         assertThat(readBack(LEVELS, both)).hasSize(2);
         assertThat(read(LEVELS, bytes(((TrackedCollection) both).copy()))).hasSize(2);
+    }
+
+    @Test
+    void anOrderingThatIsTooLargeToKeepIsLoggedOnce() {
+        var decimals = new TreeSet<BigDecimal>();
+        var names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        for (int i = 0; i <= 65_535; i++) {
+            decimals.add(BigDecimal.valueOf(i));
+            names.add("n" + i);
+        }
+        var strings = Codecs.set(Codecs.STRING);
+        var logger = (Logger) LoggerFactory.getLogger(Order.class);
+        var log = new ListAppender<ILoggingEvent>();
+        log.start();
+        logger.addAppender(log);
+        logger.setLevel(Level.WARN);
+        try {
+            bytes(out -> PRICES.write(out, decimals.tailSet(BigDecimal.ONE)));
+            assertThat(log.list).isEmpty();
+
+            bytes(out -> PRICES.write(out, decimals));
+            bytes(out -> PRICES.write(out, decimals));
+            bytes(out -> strings.write(out, Collections.unmodifiableSet(names)));
+            bytes(out -> strings.write(out.ofField(), names));
+        } finally {
+            logger.detachAppender(log);
+            logger.setLevel(null);
+        }
+
+        assertThat(log.list)
+                .extracting(ILoggingEvent::getFormattedMessage)
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("65536 entries", "BigDecimal", "SortedSet"),
+                        line -> assertThat(line).contains("CASE_INSENSITIVE_ORDER", "lower case"),
+                        line -> assertThat(line).contains("CASE_INSENSITIVE_ORDER", "an actor's field"));
     }
 
     private static <T> T readBack(Codec<T> codec, T value) {

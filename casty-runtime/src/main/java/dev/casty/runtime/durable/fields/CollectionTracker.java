@@ -56,7 +56,7 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
     Copy copy(A actor) {
         if (collection instanceof TrackedCollection tracked && !hasForeignCodec) {
             var copy = tracked.copy();
-            return encoder -> encoder.encode(copy);
+            return encoder -> encoder.encode(out -> copy.accept(out.ofField()));
         }
         return super.copy(actor);
     }
