@@ -1,5 +1,8 @@
+import dev.casty.Result;
 import dev.casty.annotation.Actor;
+import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
+import dev.casty.annotation.OnResult;
 import java.util.concurrent.CompletableFuture;
 
 @Actor
@@ -23,6 +26,20 @@ final class Asks {
         @On
         int depth(Depth query) {
             return next == null ? 0 : 1 + next.ref().ask(query);
+        }
+    }
+
+    @Actor
+    @Durable
+    static final class Caller {
+        @On
+        int depth(Chain.Depth query) {
+            return 0;
+        }
+
+        @OnResult(Chain.class)
+        void measured(Chain.Depth call, Result<Integer> result, Asks_CallerContext ctx) {
+            ctx.self().ask(call); // CASTY-0601
         }
     }
 

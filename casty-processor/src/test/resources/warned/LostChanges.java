@@ -1,7 +1,9 @@
 import dev.casty.Behavior;
+import dev.casty.Result;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
+import dev.casty.annotation.OnResult;
 import dev.casty.annotation.OnStart;
 import dev.casty.annotation.Provided;
 import java.math.BigDecimal;
@@ -76,6 +78,24 @@ final class LostChanges {
         @On
         void later(Go go) {
             LostChanges.this.inBehavior.removeIf(String::isEmpty);
+        }
+    }
+
+    @Actor
+    @Durable
+    static final class Caller {
+        final List<String> confirmed; // CASTY-0212 that done makes
+
+        Caller(List<String> confirmed) {
+            this.confirmed = new ArrayList<>(confirmed);
+        }
+
+        @On
+        void go(Go go) {}
+
+        @OnResult(LostChanges.class)
+        void done(Go call, Result<Void> result) {
+            confirmed.addAll(call.names());
         }
     }
 

@@ -27,6 +27,12 @@ final class SpringActor extends SpringBase {
     @Autowired // CASTY-0417 @Provided
     Runnable bank;
 
+    @Autowired // CASTY-0417 SpringActor.audit
+    final Runnable audit = null;
+
+    @Value("region") // CASTY-0417 SpringActor.region
+    final String region = "";
+
     @Value("copied to the constructor by Lombok")
     final String url;
 

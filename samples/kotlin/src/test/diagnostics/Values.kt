@@ -120,12 +120,17 @@ data class Invoice(val price: Int, val pieces: Int) {
 }
 
 // warning [CASTY-0231] Registry.size is not serialized; it belongs to an object or enum constant
+// warning [CASTY-0231] Registry.items is not serialized; it belongs to an object or enum constant
 object Registry {
     var size = 0
+    val items = mutableListOf<String>()
+    val defaults = listOf("one")
+    @Transient val cache = mutableListOf<String>()
 }
 
 // warning [CASTY-0231] Color.rgb is not serialized; it belongs to an object or enum constant
-enum class Color(var rgb: Int) { RED(0xff0000) }
+// warning [CASTY-0231] Color.uses is not serialized; it belongs to an object or enum constant
+enum class Color(var rgb: Int, val uses: MutableList<String>) { RED(0xff0000, mutableListOf()) }
 
 // warning [CASTY-0231] Playlist delegates an interface to an object that is not serialized
 data class Playlist(val name: String) : MutableList<String> by ArrayList()

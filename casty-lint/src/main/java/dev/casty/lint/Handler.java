@@ -15,7 +15,7 @@ import javax.lang.model.type.TypeMirror;
  */
 record Handler(TreePath method, TreePath parameter, TypeMirror message) {
     private static final List<String> CALLED_BY_RUNTIME =
-            List.of("On", "OnStart", "OnStop", "PreRestart", "PostRestart", "OnChildFailure");
+            List.of("On", "OnResult", "OnStart", "OnStop", "PreRestart", "PostRestart", "OnChildFailure");
 
     /** Returns the handlers that an actor or behavior declares. */
     static List<Handler> in(ClassIndex index, TreePath actor) {
@@ -39,7 +39,7 @@ record Handler(TreePath method, TreePath parameter, TypeMirror message) {
                 .findFirst();
     }
 
-    /** Returns whether a method is a handler or a lifecycle hook. */
+    /** Returns whether a method is a message handler, a result handler or a lifecycle hook. */
     static boolean isCalledByRuntime(Element method) {
         return Names.hasAny(method, CALLED_BY_RUNTIME);
     }

@@ -30,7 +30,7 @@ public record KotlinProblem(Kind kind, String subject, String detail, Origin ori
         OBJECT,
         /** A class delegates an interface to an object that may have state of its own. */
         DELEGATION,
-        /** An object or enum class has a {@code var}; the detail is the annotation that exempts it. */
+        /** An object or enum class has a mutable property; the detail is the annotation that exempts it. */
         SHARED_STATE,
         /** A constructor {@code val} of a durable actor can be modified in place, for the reason in the detail. */
         MUTABLE_CONFIGURATION,

@@ -16,6 +16,8 @@ import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.element.VariableElement;
+import javax.lang.model.util.ElementFilter;
 
 /** Finds the Spring and Jakarta annotations that have no effect on an actor, its behaviors and their supertypes. */
 public final class IgnoredAnnotationReader {
@@ -31,23 +33,22 @@ public final class IgnoredAnnotationReader {
                 .forEach(each -> TypeHierarchy.of(each).classes().forEach(types::add));
         return types.stream()
                 .filter(each -> !Compilation.qualifiedName(each).startsWith("java."))
-                .flatMap(IgnoredAnnotationReader::declarations)
+                .flatMap(each -> declarations(compilation, each))
                 .flatMap(each -> annotations(compilation, actor, each))
                 .toList();
     }
 
-    private static Stream<Element> declarations(TypeElement type) {
+    private static Stream<Element> declarations(Compilation compilation, TypeElement type) {
         return Stream.concat(
-                Stream.of(type), type.getEnclosedElements().stream().flatMap(each -> candidates(type, each)));
+                Stream.of(type),
+                type.getEnclosedElements().stream().flatMap(each -> candidates(compilation, type, each)));
     }
 
-    /**
-     * A final field gets its value from the constructor, so an annotation that Lombok copies from it is harmless. The
-     * starter honors annotations on {@code @Provided} parameters.
-     */
-    private static Stream<? extends Element> candidates(TypeElement type, Element member) {
+    /** The starter honors annotations on {@code @Provided} parameters. */
+    private static Stream<? extends Element> candidates(Compilation compilation, TypeElement type, Element member) {
         return switch (member.getKind()) {
-            case FIELD -> Stream.of(member).filter(each -> !each.getModifiers().contains(Modifier.FINAL));
+            case FIELD ->
+                Stream.of(member).filter(each -> !isSetFromParameter(compilation, type, (VariableElement) each));
             case METHOD -> Stream.of(member);
             case CONSTRUCTOR ->
                 ((ExecutableElement) member)
@@ -56,6 +57,23 @@ public final class IgnoredAnnotationReader {
                                         && !Annotations.has(each, KnownTypes.annotation("Provided")));
             default -> Stream.empty();
         };
+    }
+
+    /**
+     * Lombok copies the annotations of a final field to its constructor parameter, where they take effect. A matching
+     * type is enough, because a class file may lack parameter names.
+     */
+    private static boolean isSetFromParameter(Compilation compilation, TypeElement type, VariableElement field) {
+        var modifiers = field.getModifiers();
+        if (!modifiers.contains(Modifier.FINAL)
+                || modifiers.contains(Modifier.STATIC)
+                || field.getConstantValue() != null) {
+            return false;
+        }
+        return ElementFilter.constructorsIn(type.getEnclosedElements()).stream()
+                .flatMap(each -> each.getParameters().stream())
+                .anyMatch(each -> each.getSimpleName().contentEquals(field.getSimpleName())
+                        || compilation.types().isSameType(each.asType(), field.asType()));
     }
 
     private static Stream<IgnoredAnnotation> annotations(Compilation compilation, TypeElement actor, Element element) {

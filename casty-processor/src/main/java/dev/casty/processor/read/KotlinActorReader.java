@@ -75,7 +75,9 @@ final class KotlinActorReader {
     /** Only the identity of an object or enum constant is serialized. */
     private void readSharedState(KotlinClass holder) {
         for (var each : holder.stored()) {
-            if (each.is(Trait.VAR)) {
+            boolean isMutable = each.is(Trait.VAR)
+                    || KotlinMutability.reason(compilation, each.type()).isPresent();
+            if (isMutable && !Suppressions.covers(holder.element(), NOT_SERIALIZED)) {
                 var exemption = each.is(Trait.DELEGATED) ? "@delegate:Transient" : "@Transient";
                 add(Kind.SHARED_STATE, holder.element(), each.name(), exemption, holder.element());
             }

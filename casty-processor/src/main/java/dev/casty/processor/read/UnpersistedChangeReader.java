@@ -33,6 +33,7 @@ import javax.lang.model.util.ElementFilter;
  */
 public final class UnpersistedChangeReader {
     private static final String CODE = "CASTY-0212";
+    private static final List<String> HANDLERS = List.of("On", "OnResult", "OnChildFailure");
 
     private static final List<ClassName> CONTAINERS = Stream.of(
                     Collection.class, Map.class, StringBuilder.class, StringBuffer.class, BitSet.class)
@@ -154,7 +155,7 @@ public final class UnpersistedChangeReader {
     /** Constructors and start hooks run again on recovery, so their changes aren't lost. */
     private static List<SourceMember> calledByHandlers(List<SourceMember> methods) {
         var handlers = methods.stream()
-                .filter(each -> each.hasAnnotation("On") || each.hasAnnotation("OnChildFailure"))
+                .filter(each -> HANDLERS.stream().anyMatch(each::hasAnnotation))
                 .map(SourceMember::name)
                 .collect(Collectors.toSet());
         var reached = new ArrayList<SourceMember>();

@@ -19,6 +19,7 @@ final class KotlinAdvice {
             Map.entry("(?:mark|make) (it|the property) transient", "annotate $1 with @Transient"),
             Map.entry("exclude = (\"[^\"]*\")", "exclude = [$1]"),
             Map.entry("(\\w)\\.class\\b", "$1::class"),
+            Map.entry("\\(\\{([^{}]*::class)}\\)", "($1)"),
             Map.entry("\\b([Aa]) record\\b", "$1 data class"),
             Map.entry("\\brecords\\b(?=,| of)", "data classes"),
             Map.entry("\\bfinal class\\b", "class"),
@@ -83,7 +84,7 @@ final class KotlinAdvice {
         return Violation.of(violation.code(), violation.origin(), fact);
     }
 
-    private static String terms(String advice) {
+    static String terms(String advice) {
         var text = advice;
         for (var term : TERMS) {
             text = Pattern.compile(term.getKey()).matcher(text).replaceAll(term.getValue());

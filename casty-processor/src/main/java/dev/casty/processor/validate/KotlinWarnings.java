@@ -93,7 +93,8 @@ public final class KotlinWarnings {
                         .because("like a static field in Java, it is shared by the whole process")
                         .help(
                                 "if it is state, move it to a data class;",
-                                "otherwise make it a val, or annotate it with " + problem.detail()));
+                                "otherwise make it a val of a read-only type, or annotate it with "
+                                        + problem.detail()));
             case MUTABLE_CONFIGURATION ->
                 Stream.of(Violation.of(
                                 Code.UNPERSISTED_CHANGE,
