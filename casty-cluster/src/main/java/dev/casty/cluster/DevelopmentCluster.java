@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1.0
  */
 public final class DevelopmentCluster implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration DISCOVERY_TIMEOUT = Duration.ofSeconds(30);
     private static final long CHECK_NANOS = 5_000_000;
     private static final int MAX_NODES = 100;
     /** Larger clusters ping and renew their leases less often, because all nodes compete for the same cores. */
@@ -194,11 +194,11 @@ public final class DevelopmentCluster implements AutoCloseable {
     }
 
     private static void await(BooleanSupplier condition) {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + DISCOVERY_TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadline > 0) {
                 throw new IllegalStateException(
-                        "the nodes of a development cluster did not discover each other within " + PATIENCE);
+                        "the nodes of a development cluster did not discover each other within " + DISCOVERY_TIMEOUT);
             }
             LockSupport.parkNanos(CHECK_NANOS);
         }

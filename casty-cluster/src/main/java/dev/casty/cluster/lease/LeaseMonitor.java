@@ -19,9 +19,9 @@ public final class LeaseMonitor {
     private final RegisterClient registers;
     private final Loop loop;
     private final long leaseNanos;
-    private final Map<LeaseTerm, List<Consumer<Verdict>>> waiting = new HashMap<>();
+    private final Map<LeaseTerm, List<Consumer<LeaseStatus>>> waiting = new HashMap<>();
 
-    public enum Verdict {
+    public enum LeaseStatus {
         ENDED,
         HELD,
         UNKNOWN
@@ -37,7 +37,7 @@ public final class LeaseMonitor {
      * @param renewed whether a renewal has been seen during this observation
      * @param generation the generation in which the register was read
      */
-    private record Watch(LeaseTerm leaseTerm, Register seen, long since, boolean renewed, long generation) {}
+    private record ExpiryWatch(LeaseTerm leaseTerm, Register seen, long since, boolean renewed, long generation) {}
 
     public LeaseMonitor(RegisterClient registers, Loop loop, long leaseNanos) {
         this.registers = registers;
@@ -51,7 +51,7 @@ public final class LeaseMonitor {
     }
 
     /** Watches a lease term, revokes it if it is not renewed, and reports the outcome. */
-    public void revokeIfExpired(long store, long term, Consumer<Verdict> callback) {
+    public void revokeIfExpired(long store, long term, Consumer<LeaseStatus> callback) {
         var leaseTerm = new LeaseTerm(store, term);
         var known = waiting.get(leaseTerm);
         if (known != null) {
@@ -66,7 +66,7 @@ public final class LeaseMonitor {
     public void revokeCurrentIfExpired(long store) {
         registers.read(Lease.register(store), register -> {
             if (register != null && !Lease.of(register).ended()) {
-                revokeIfExpired(store, Lease.of(register).term(), verdict -> {});
+                revokeIfExpired(store, Lease.of(register).term(), status -> {});
             }
         });
     }
@@ -74,20 +74,20 @@ public final class LeaseMonitor {
     private void read(LeaseTerm leaseTerm) {
         registers.read(Lease.register(leaseTerm.store()), register -> {
             if (register == null) {
-                complete(leaseTerm, Verdict.UNKNOWN);
+                complete(leaseTerm, LeaseStatus.UNKNOWN);
             } else if (hasEnded(leaseTerm, register)) {
-                complete(leaseTerm, Verdict.ENDED);
+                complete(leaseTerm, LeaseStatus.ENDED);
             } else {
-                watch(new Watch(leaseTerm, register, loop.nanoTime(), false, registers.generation()));
+                watch(new ExpiryWatch(leaseTerm, register, loop.nanoTime(), false, registers.generation()));
             }
         });
     }
 
     /** Polls the lease until it expires. A renewal restarts the wait. */
-    private void watch(Watch watch) {
+    private void watch(ExpiryWatch watch) {
         long remaining = watch.since() + expiryNanos(leaseNanos) - loop.nanoTime();
         if (watch.generation() != registers.generation()) {
-            complete(watch.leaseTerm(), Verdict.UNKNOWN);
+            complete(watch.leaseTerm(), LeaseStatus.UNKNOWN);
         } else if (remaining <= 0) {
             revoke(watch.leaseTerm(), watch.seen());
         } else {
@@ -98,16 +98,16 @@ public final class LeaseMonitor {
         }
     }
 
-    private void onPolled(Watch watch, @Nullable Register register) {
+    private void onPolled(ExpiryWatch watch, @Nullable Register register) {
         if (register == null || register.version() == watch.seen().version()) {
             watch(watch);
         } else if (hasEnded(watch.leaseTerm(), register)) {
-            complete(watch.leaseTerm(), Verdict.ENDED);
+            complete(watch.leaseTerm(), LeaseStatus.ENDED);
         } else if (watch.renewed()) {
-            complete(watch.leaseTerm(), Verdict.HELD);
+            complete(watch.leaseTerm(), LeaseStatus.HELD);
         } else {
             // One renewal may have been in flight when the node died. Only a second one proves that it is alive.
-            watch(new Watch(watch.leaseTerm(), register, loop.nanoTime(), true, registers.generation()));
+            watch(new ExpiryWatch(watch.leaseTerm(), register, loop.nanoTime(), true, registers.generation()));
         }
     }
 
@@ -122,20 +122,20 @@ public final class LeaseMonitor {
                 Lease.register(leaseTerm.store()),
                 seen.version(),
                 revoked.toBytes(),
-                register -> complete(leaseTerm, verdict(leaseTerm, register)));
+                register -> complete(leaseTerm, status(leaseTerm, register)));
     }
 
-    private static Verdict verdict(LeaseTerm leaseTerm, @Nullable Register register) {
+    private static LeaseStatus status(LeaseTerm leaseTerm, @Nullable Register register) {
         if (register == null) {
-            return Verdict.UNKNOWN;
+            return LeaseStatus.UNKNOWN;
         }
-        return hasEnded(leaseTerm, register) ? Verdict.ENDED : Verdict.HELD;
+        return hasEnded(leaseTerm, register) ? LeaseStatus.ENDED : LeaseStatus.HELD;
     }
 
-    private void complete(LeaseTerm leaseTerm, Verdict verdict) {
+    private void complete(LeaseTerm leaseTerm, LeaseStatus status) {
         var callbacks = waiting.remove(leaseTerm);
         if (callbacks != null) {
-            callbacks.forEach(each -> each.accept(verdict));
+            callbacks.forEach(each -> each.accept(status));
         }
     }
 }

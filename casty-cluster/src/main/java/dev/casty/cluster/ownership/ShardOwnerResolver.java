@@ -96,7 +96,7 @@ final class ShardOwnerResolver {
                 monitor.revokeIfExpired(
                         assignment.owner(),
                         assignment.leaseTerm(),
-                        verdict -> onLeaseChecked(shard, assignment, verdict, tries));
+                        status -> onLeaseChecked(shard, assignment, status, tries));
             } else {
                 claim(shard, register.version(), assignment, tries);
             }
@@ -107,8 +107,8 @@ final class ShardOwnerResolver {
         return assignment.owner() != 0 && assignment.owner() != self;
     }
 
-    private void onLeaseChecked(Shard shard, ShardAssignment seen, LeaseMonitor.Verdict verdict, int tries) {
-        switch (verdict) {
+    private void onLeaseChecked(Shard shard, ShardAssignment seen, LeaseMonitor.LeaseStatus status, int tries) {
+        switch (status) {
             case ENDED ->
                 registers.read(ShardAssignment.register(shard), register -> {
                     if (register == null) {

@@ -37,7 +37,7 @@ sealed interface ActorCommand {
     }
 
     /** Starts watching the actor. */
-    record Watch(RemoteWatches watches, NamedTarget target, Watcher watcher) implements ActorCommand {
+    record AddWatcher(RemoteWatches watches, NamedTarget target, Watcher watcher) implements ActorCommand {
         @Override
         public void executeLocally(HostedActor cell) {
             cell.addWatcher(new TargetWatcher(target, watcher));

@@ -40,7 +40,7 @@ public final class ActorLookups<T> implements ActorLocator {
     private final MessageLimits limits;
     private final long timeoutNanos;
     private final Strategy strategy;
-    private final Map<Long, Request<T>> requests = new TreeMap<>();
+    private final Map<Long, PendingLookup<T>> requests = new TreeMap<>();
     /** The start time of each lookup. Concurrent, because any thread may check whether it is empty. */
     private final Map<NamedTarget, Long> startTimes = new ConcurrentHashMap<>();
 
@@ -62,7 +62,7 @@ public final class ActorLookups<T> implements ActorLocator {
     }
 
     /** A pending request to another node for the location of a target. */
-    public record Request<T>(NamedTarget target, T asked) {}
+    public record PendingLookup<T>(NamedTarget target, T asked) {}
 
     public ActorLookups(Loop loop, Addresses addresses, MessageLimits limits, long timeoutNanos, Strategy strategy) {
         this.loop = loop;
@@ -132,7 +132,7 @@ public final class ActorLookups<T> implements ActorLocator {
      */
     public void ask(NamedTarget target, T asked, PeerLink link, int kind, Consumer<ByteBuf> rest, Runnable unanswered) {
         long number = ++lastRequest;
-        requests.put(number, new Request<>(target, asked));
+        requests.put(number, new PendingLookup<>(target, asked));
         boolean sent = link.send(out -> {
             Primitives.writeVarint(out.writeByte(kind), number);
             Primitives.writeString(out, target.name());
@@ -147,14 +147,14 @@ public final class ActorLookups<T> implements ActorLocator {
     }
 
     /** Removes and returns the request with this number, or returns null unless it was sent to the given node. */
-    public @Nullable Request<T> answered(long number, T by) {
+    public @Nullable PendingLookup<T> answered(long number, T by) {
         var request = requests.get(number);
         return request != null && request.asked().equals(by) ? requests.remove(number) : null;
     }
 
     /** Removes and returns the requests to a node that has failed, oldest first. */
-    public List<Request<T>> failed(T asked) {
-        var failed = new ArrayList<Request<T>>();
+    public List<PendingLookup<T>> failed(T asked) {
+        var failed = new ArrayList<PendingLookup<T>>();
         requests.values().removeIf(each -> each.asked().equals(asked) && failed.add(each));
         return failed;
     }

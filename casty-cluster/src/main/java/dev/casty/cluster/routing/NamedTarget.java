@@ -243,7 +243,7 @@ public final class NamedTarget implements Target, ActorEndpoint, Watchable, Forw
     private static boolean startsKeyedActor(Object element) {
         return switch (element) {
             case ActorCommand command ->
-                command instanceof ActorCommand.Watch || command instanceof ActorCommand.WatchLocal;
+                command instanceof ActorCommand.AddWatcher || command instanceof ActorCommand.WatchLocal;
             case Barrier barrier -> false;
             case PendingAsk ask
             when ask.message() instanceof EventRequest request ->
@@ -374,7 +374,7 @@ public final class NamedTarget implements Target, ActorEndpoint, Watchable, Forw
 
     @Override
     public void addWatcher(Watcher watcher) {
-        deliver(new ActorCommand.Watch(context.watches(), this, watcher));
+        deliver(new ActorCommand.AddWatcher(context.watches(), this, watcher));
     }
 
     @Override

@@ -19,16 +19,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RemoteWatches {
     private final AtomicLong lastNumber = new AtomicLong();
-    private final Map<Watch, Long> numbers = new ConcurrentHashMap<>();
-    private final Map<Long, Watch> byNumber = new ConcurrentHashMap<>();
+    private final Map<OutgoingWatch, Long> numbers = new ConcurrentHashMap<>();
+    private final Map<Long, OutgoingWatch> byNumber = new ConcurrentHashMap<>();
 
     /** A local watcher of a remote actor. */
-    private record Watch(Peer peer, Watchable onWatch, Watcher watcher) {}
+    private record OutgoingWatch(Peer peer, Watchable onWatch, Watcher watcher) {}
 
     // ---- local watchers
 
     void watch(PeerLink link, ActorAddress address, Watchable watched, Watcher watcher) {
-        var watch = new Watch(link.peer(), watched, watcher);
+        var watch = new OutgoingWatch(link.peer(), watched, watcher);
         long number = lastNumber.incrementAndGet();
         numbers.put(watch, number);
         byNumber.put(number, watch);
@@ -38,7 +38,7 @@ public final class RemoteWatches {
     }
 
     void unwatch(PeerLink link, ActorAddress address, Watchable watched, Watcher watcher) {
-        var number = numbers.remove(new Watch(link.peer(), watched, watcher));
+        var number = numbers.remove(new OutgoingWatch(link.peer(), watched, watcher));
         if (number != null) {
             byNumber.remove(number);
             send(ItemKind.UNWATCH, link, number, address);
@@ -52,7 +52,7 @@ public final class RemoteWatches {
         });
     }
 
-    private void complete(long number, Watch watch) {
+    private void complete(long number, OutgoingWatch watch) {
         if (byNumber.remove(number, watch)) {
             numbers.remove(watch, number);
             watch.watcher().watchedStopped(watch.onWatch());

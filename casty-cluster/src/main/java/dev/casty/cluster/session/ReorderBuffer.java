@@ -19,7 +19,7 @@ final class ReorderBuffer {
     private long last;
 
     /** How an incoming chunk relates to the stream. */
-    enum Verdict {
+    enum ChunkOrder {
         /** The next chunk in order. */
         NEXT,
         /** The first chunk of a new session. The rest of the previous session will never arrive. */
@@ -31,31 +31,31 @@ final class ReorderBuffer {
         STALE
     }
 
-    Verdict arrived(long ofSession, long number) {
+    ChunkOrder arrived(long ofSession, long number) {
         if (ofSession < session) {
-            return Verdict.STALE;
+            return ChunkOrder.STALE;
         }
         if (ofSession > session) {
             if (number != 1) {
                 if (session == 0) {
                     session = ofSession;
                 }
-                return Verdict.EARLY;
+                return ChunkOrder.EARLY;
             }
             session = ofSession;
             last = 1;
             early.clear();
             earlyBytes = 0;
-            return Verdict.NEW_SESSION;
+            return ChunkOrder.NEW_SESSION;
         }
         if (number <= last) {
-            return Verdict.DUPLICATE;
+            return ChunkOrder.DUPLICATE;
         }
         if (number > last + 1) {
-            return Verdict.EARLY;
+            return ChunkOrder.EARLY;
         }
         last = number;
-        return Verdict.NEXT;
+        return ChunkOrder.NEXT;
     }
 
     /** Buffers a copy of an out-of-order chunk, if it belongs to the current session and fits. */

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.cluster.authority.Authority;
 import dev.casty.cluster.authority.AuthorityUnavailableException;
 import dev.casty.cluster.authority.Register;
-import dev.casty.cluster.lease.LeaseMonitor.Verdict;
+import dev.casty.cluster.lease.LeaseMonitor.LeaseStatus;
 import dev.casty.cluster.simulated.SimulatedLoop;
 import dev.casty.cluster.simulated.VirtualScheduler;
 import dev.casty.depth.Depth;
@@ -137,19 +137,19 @@ class LocalLeaseTest {
 
     @Test
     void theMonitorRevokesALeaseOnlyAfterRenewalsStop() {
-        var verdicts = new ArrayList<Verdict>();
+        var verdicts = new ArrayList<LeaseStatus>();
         var monitor = new LeaseMonitor(new RegisterClient(authority, loop), loop, LEASE);
         localLease.acquire();
         advance(LEASE);
         monitor.revokeIfExpired(STORE, 1, verdicts::add);
         advance(2 * LEASE);
-        assertThat(verdicts).containsExactly(Verdict.HELD);
+        assertThat(verdicts).containsExactly(LeaseStatus.HELD);
         localLease.stop();
         monitor.revokeIfExpired(STORE, 1, verdicts::add);
         advance(LEASE);
         assertThat(verdicts).as("it may still be held").hasSize(1);
         advance(LEASE);
-        assertThat(verdicts).containsExactly(Verdict.HELD, Verdict.ENDED);
+        assertThat(verdicts).containsExactly(LeaseStatus.HELD, LeaseStatus.ENDED);
     }
 
     /** Otherwise a shard could have two owners. */

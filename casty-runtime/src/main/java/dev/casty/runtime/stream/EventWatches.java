@@ -29,18 +29,18 @@ public final class EventWatches implements ActorEndpoint {
 
     private final Platform platform;
     private final @Nullable SystemHost host;
-    private final Map<String, Watch> watches = new ConcurrentHashMap<>();
+    private final Map<String, EventWatch> watches = new ConcurrentHashMap<>();
 
     private @Nullable Cancellable sweep;
     private boolean isClosed;
 
-    private static final class Watch {
+    private static final class EventWatch {
         final Wait request;
         final @Nullable Object ownership;
         final List<PendingAsk> waiting = new ArrayList<>(1);
         long sinceNanos;
 
-        Watch(Wait request, @Nullable Object ownership, long sinceNanos) {
+        EventWatch(Wait request, @Nullable Object ownership, long sinceNanos) {
             this.request = request;
             this.ownership = ownership;
             this.sinceNanos = sinceNanos;
@@ -58,7 +58,7 @@ public final class EventWatches implements ActorEndpoint {
         if (watch == null) {
             // A simulation repeats its random numbers after a restart.
             long id = platform.random().nextLong() + platform.clock().nanoTime();
-            watch = new Watch(
+            watch = new EventWatch(
                     new Wait(path, id), ownership(path), platform.clock().nanoTime());
             watches.put(path, watch);
             scheduleSweep();
@@ -85,7 +85,7 @@ public final class EventWatches implements ActorEndpoint {
     }
 
     /** Another thread answers, because sending a reply to another node may block. */
-    private void answer(Watch watch, boolean hasEnded) {
+    private void answer(EventWatch watch, boolean hasEnded) {
         var waiting = List.copyOf(watch.waiting);
         watch.waiting.clear();
         if (!waiting.isEmpty()) {

@@ -101,7 +101,7 @@ public final class TraceRecorder implements MessageListener {
     public void actorStarted(ActorInfo actor) {
         trace.actorStarted(actor.actorClass());
         if (trace.isRecording() && !startedPaths.add(actor.path())) {
-            trace.note(name(actor.path()) + " begins anew");
+            trace.note(name(actor.path()) + " restarts");
         }
     }
 

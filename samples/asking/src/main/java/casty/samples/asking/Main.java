@@ -61,7 +61,7 @@ final class Main {
             }
             // endregion failure
 
-            System.out.println("-- nobody there any more");
+            System.out.println("-- the actor has stopped");
             // region stopped
             system.stop(parcel);
             try {

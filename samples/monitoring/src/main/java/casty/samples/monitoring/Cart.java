@@ -13,7 +13,7 @@ final class Cart {
     @On
     int add(Add msg) {
         if (msg.count() < 0) {
-            throw new IllegalArgumentException("nobody buys " + msg.count() + " things");
+            throw new IllegalArgumentException("invalid count: " + msg.count());
         }
         items += msg.count();
         return items;

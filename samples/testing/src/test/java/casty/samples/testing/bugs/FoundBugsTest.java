@@ -76,7 +76,7 @@ class FoundBugsTest {
                 .containsSubsequence(
                         "/session                 sets a timer for Expire[]",
                         "/session fails with IllegalStateException: the statistics are down",
-                        "/session begins anew",
+                        "/session restarts",
                         "IsOpen[] = true")
                 .containsOnlyOnce("sets a timer");
     }
