@@ -44,6 +44,11 @@
     </dependency>
     <dependency>
       <groupId>dev.casty</groupId>
+      <artifactId>casty-postgres</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.casty</groupId>
       <artifactId>casty-depth</artifactId>
       <scope>test</scope>
     </dependency>
@@ -136,8 +141,8 @@
   </build>
 
   <profiles>
-    <!-- Only @Slow tests need the journal tool and casty-postgres. Without them, a quick build tests this module in parallel with
-         those two instead of after them. Either of two properties enables slow tests, and a profile can check only one. -->
+    <!-- Only @Slow tests need the journal tool. Without it, a quick build tests this module in parallel with
+         the tool instead of after it. Either of two properties enables slow tests, and a profile can check only one. -->
     <profile>
       <id>slow-by-depth</id>
       <activation>

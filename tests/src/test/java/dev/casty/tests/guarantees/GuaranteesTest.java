@@ -52,7 +52,8 @@ class GuaranteesTest {
 
     @Test
     void aKeyedActorWhoseReminderDeletesItOnAFullDiskDoesNotRestartForever() {
-        check(checker, Storage.FILE, 3852);
+        var features = EnumSet.complementOf(EnumSet.of(Feature.OUTBOX));
+        check(new Checker(new Selection(features, Selection.ALL.faults(), Selection.ALL.kinds())), Storage.FILE, 3852);
     }
 
     @Test

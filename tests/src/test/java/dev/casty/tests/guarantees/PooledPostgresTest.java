@@ -11,6 +11,7 @@ import dev.casty.tests.guarantees.execution.Runner;
 import dev.casty.tests.guarantees.oracle.Oracle;
 import dev.casty.tests.guarantees.program.Action;
 import dev.casty.tests.guarantees.program.Command;
+import dev.casty.tests.guarantees.program.Feature;
 import dev.casty.tests.guarantees.program.Generator;
 import dev.casty.tests.guarantees.program.Printer;
 import dev.casty.tests.guarantees.program.Program;
@@ -26,7 +27,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -43,6 +46,9 @@ import org.junit.jupiter.api.parallel.Isolated;
 class PooledPostgresTest {
     private static final int SEEDS = Depth.of(0, 0, 10);
     private static final int CANDIDATES_PER_SEED = 50;
+
+    /** The simulated outbox table can't be restored atomically with a real database. */
+    private static final Set<Feature> FEATURES = EnumSet.complementOf(EnumSet.of(Feature.OUTBOX));
 
     /** How long a busy machine may delay a reminder. No other rule is relaxed. */
     private static final Duration JITTER = Duration.ofSeconds(1);
@@ -72,8 +78,7 @@ class PooledPostgresTest {
     /** Most programs have few requests or no faults, and real time is too expensive for them. */
     private static Program busiestProgram(long seed) {
         return LongStream.range(seed * CANDIDATES_PER_SEED, (seed + 1) * CANDIDATES_PER_SEED)
-                .mapToObj(each ->
-                        Generator.generate(Storage.SHARED, each, Selection.ALL.features(), PostgresEnvironment.FAULTS))
+                .mapToObj(each -> Generator.generate(Storage.SHARED, each, FEATURES, PostgresEnvironment.FAULTS))
                 .max(Comparator.comparingLong(each -> faults(each) * commands(each)))
                 .orElseThrow();
     }

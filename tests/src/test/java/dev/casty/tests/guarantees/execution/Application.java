@@ -6,6 +6,7 @@ import dev.casty.Mailbox;
 import dev.casty.RequestConflictException;
 import dev.casty.Supervision;
 import dev.casty.cluster.ClusterScope;
+import dev.casty.journal.KeyedMessages;
 import dev.casty.tests.guarantees.program.Action;
 import dev.casty.tests.guarantees.program.Command;
 import dev.casty.tests.guarantees.program.Program;
@@ -15,7 +16,9 @@ import dev.casty.tests.guarantees.trace.Observation.Answered;
 import dev.casty.tests.guarantees.trace.Observation.Identified;
 import dev.casty.tests.guarantees.trace.Observation.Released;
 import dev.casty.tests.guarantees.trace.Observation.Spawned;
+import dev.casty.tests.guarantees.trace.Observation.Transaction;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -75,6 +78,33 @@ final class Application {
                         }
                     });
         };
+    }
+
+    /** Enqueues the messages of a transaction, and returns the task that ends it. */
+    Runnable begin(Action.Transact transact) {
+        var node = node(transact.node());
+        var transaction = new Transaction(recorder.now(), transact.millis() > 0);
+        recorder.add(transaction);
+        var codec = new KeyedMessages(node);
+        var messages = new ArrayList<KeyedMessages.Encoded>();
+        for (var each : transact.messages()) {
+            var workers = new TreeMap<String, WorkerRef>();
+            spawnReceivers(node, each.body(), workers);
+            int effect = recorder.create(transaction.id(), Program.RELAY, each.receiver(), each);
+            messages.add(
+                    codec.encode(worker(node, each.receiver()), new Worker.Delivery(effect, new Peers(workers, null))));
+        }
+        var commit = world.outbox().insert(transaction.id(), messages);
+        return transact.commits() ? commit : () -> {};
+    }
+
+    /** Ensures that every node polls the outbox if it has rows. */
+    void pollOutbox() {
+        if (!world.outbox().isEmpty()) {
+            deployment
+                    .nodes()
+                    .forEach(node -> node.actor("poller", PollerRef.spec()).send(new Poller.Wake()));
+        }
     }
 
     /** Starts an ask without blocking the main thread, which must stay free to end the fault that fills a mailbox. */

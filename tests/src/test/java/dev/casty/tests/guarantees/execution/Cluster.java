@@ -167,13 +167,18 @@ final class Cluster implements Deployment {
     /** Returns the id of the backup's moment. */
     private int takeBackup() {
         var taken = new AtomicInteger();
-        environment.backUp(down, () -> taken.set(world.recorder().now().id()));
+        environment.backUp(down, () -> {
+            world.outbox().backUp();
+            taken.set(world.recorder().now().id());
+        });
         return taken.get();
     }
 
     private void restore(int backup) {
         hasBackup = false;
-        environment.restore(
-                down, () -> world.recorder().add(new Rewound(world.recorder().now(), backup, "")));
+        environment.restore(down, () -> {
+            world.outbox().restore();
+            world.recorder().add(new Rewound(world.recorder().now(), backup, ""));
+        });
     }
 }

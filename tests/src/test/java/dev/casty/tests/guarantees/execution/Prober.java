@@ -2,7 +2,10 @@ package dev.casty.tests.guarantees.execution;
 
 import static java.util.stream.Collectors.toSet;
 
+import dev.casty.ActorRef;
 import dev.casty.inspect.PendingWork;
+import dev.casty.postgres.outbox.OutboxRelay;
+import dev.casty.postgres.outbox.OutboxRelayRef;
 import dev.casty.tests.guarantees.program.Command;
 import dev.casty.tests.guarantees.program.Program;
 import dev.casty.tests.guarantees.trace.Observation.Effect;
@@ -11,6 +14,7 @@ import dev.casty.tests.guarantees.trace.Observation.OpenCalls;
 import dev.casty.tests.guarantees.trace.Observation.Parked;
 import dev.casty.tests.guarantees.trace.Observation.Snapshot;
 import dev.casty.tests.guarantees.trace.Observation.Spawned;
+import dev.casty.tests.guarantees.trace.Observation.TransactionCommitted;
 import dev.casty.tests.guarantees.trace.Trace;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,6 +57,9 @@ final class Prober {
 
     /** Records the state of each actor that responds, and what the inspector lists for it. */
     void read(Trace trace) {
+        if (!trace.all(TransactionCommitted.class).isEmpty()) {
+            inspectRelay();
+        }
         visit(trace, (name, actor) -> {
             var state = ask(name, () -> actor.askAsync(new Worker.Read(), Application.ASK_TIMEOUT));
             boolean current = !name.equals(Program.topLevel(name))
@@ -64,6 +71,17 @@ final class Prober {
         });
     }
 
+    /** Activates the relay first, so that it has an owner. */
+    private void inspectRelay() {
+        var relay = OutboxRelayRef.of(application.node(0));
+        try {
+            await(relay.askAsync(new OutboxRelay.Begin(), Application.ASK_TIMEOUT));
+            inspect(Program.RELAY, relay);
+        } catch (CompletionException unavailable) {
+            // Its messages stay open, so the runner probes again.
+        }
+    }
+
     /** Deletes the state of each actor, children first. Returns whether all deletions were acknowledged. */
     boolean deleteAll(Trace trace) {
         return visit(
@@ -73,7 +91,7 @@ final class Prober {
     }
 
     /** Asks the nodes in turn, because only the actor's owner is sure to know its history. */
-    private void inspect(String name, WorkerRef actor) {
+    private void inspect(String name, ActorRef actor) {
         for (var node : deployment.nodes()) {
             await(node.inspector().history(actor.path())).ifPresent(history -> {
                 var pending = history.pending();

@@ -12,6 +12,7 @@ import dev.casty.tests.guarantees.trace.Observation.Probing;
 import dev.casty.tests.guarantees.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -145,14 +146,21 @@ public final class Runner {
             return trace;
         }
         deployment.advance(MAX_PAUSE_MILLIS);
-        var paths = deployment.storedPaths().orElse(Set.of());
+        var paths = leftovers();
         if (!paths.isEmpty()) {
             deployment.advance(CLEANUP_MILLIS);
-            paths = deployment.storedPaths().orElse(Set.of());
+            paths = leftovers();
         }
         var observations = new ArrayList<>(trace.observations());
         paths.forEach(path -> observations.add(new Leftover(recorder.now(), EventRecorder.name(path))));
         return new Trace(trace.program(), observations, trace.end());
+    }
+
+    /** The outbox's relay is never deleted. */
+    private List<String> leftovers() {
+        return deployment.storedPaths().orElse(Set.of()).stream()
+                .filter(path -> !path.equals("/" + Program.RELAY))
+                .toList();
     }
 
     private long now() {

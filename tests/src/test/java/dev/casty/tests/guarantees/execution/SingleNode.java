@@ -89,7 +89,10 @@ final class SingleNode implements Deployment {
     /** Takes a backup, and returns the task that restores one actor from it, or all if the name is empty. */
     private Runnable backUp(String actor) {
         var backup = new HashMap<String, List<Entry>>();
-        journal.whileClosed(backup::putAll);
+        journal.whileClosed(contents -> {
+            backup.putAll(contents);
+            world.outbox().backUp();
+        });
         int taken = world.recorder().now().id();
         restart(simulation::crash);
         return () -> {
@@ -97,6 +100,9 @@ final class SingleNode implements Deployment {
                 backup.keySet().removeIf(key -> !actor.isEmpty() && !key.equals("/" + actor));
                 contents.keySet().removeIf(key -> actor.isEmpty() || key.equals("/" + actor));
                 contents.putAll(backup);
+                if (actor.isEmpty()) {
+                    world.outbox().restore();
+                }
             });
             world.recorder().add(new Rewound(world.recorder().now(), taken, actor));
             restart(simulation::crash);

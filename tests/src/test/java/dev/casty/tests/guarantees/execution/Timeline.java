@@ -9,12 +9,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Plays the actions of a program, and ends each fault when its time is up. */
+/** Plays the actions of a program, and ends each fault and transaction when its time is up. */
 final class Timeline {
     private static final long JUMP_MILLIS =
             Duration.ofMinutes(Program.CLOCK_JUMP_MINUTES).toMillis();
 
-    private record Active(Fault fault, long untilMillis, Runnable end) {}
+    private record Active(Action action, long untilMillis, Runnable end) {}
 
     private final Deployment deployment;
     private final Application application;
@@ -35,7 +35,7 @@ final class Timeline {
     void play() {
         world.program().actions().forEach(this::perform);
         while (!active.isEmpty()) {
-            endNextFault();
+            endNext();
         }
         repetitions.forEach(Runnable::run);
         readers.forEach(each -> each.endUnlessOn(deployment.nodes()));
@@ -60,6 +60,17 @@ final class Timeline {
             case Action.Follow follow -> readers.add(follow(follow));
             case Action.Wait wait -> advanceTo(now() + wait.millis());
             case Action.Inject inject -> inject(inject);
+            case Action.Transact transact -> transact(transact);
+        }
+        application.pollOutbox();
+    }
+
+    private void transact(Action.Transact transact) {
+        var end = application.begin(transact);
+        if (transact.millis() == 0) {
+            end.run();
+        } else {
+            endLater(transact, transact.millis(), end);
         }
     }
 
@@ -67,12 +78,16 @@ final class Timeline {
     private void inject(Action.Inject inject) {
         var fault = inject.fault();
         if (active.stream()
-                .anyMatch(each -> each.fault() == fault || (each.fault().rewinds() && fault.rewinds()))) {
+                .anyMatch(each -> each.action() instanceof Action.Inject other
+                        && (other.fault() == fault || (other.fault().rewinds() && fault.rewinds())))) {
             return;
         }
         world.recorder().add(new Injected(world.recorder().now(), fault));
-        var end = start(inject);
-        active.add(new Active(fault, now() + inject.millis(), end));
+        endLater(inject, inject.millis(), start(inject));
+    }
+
+    private void endLater(Action action, int millis, Runnable end) {
+        active.add(new Active(action, now() + millis, end));
         active.sort(Comparator.comparingLong(Active::untilMillis));
     }
 
@@ -96,15 +111,16 @@ final class Timeline {
 
     private void advanceTo(long millis) {
         while (!active.isEmpty() && active.getFirst().untilMillis() <= millis) {
-            endNextFault();
+            endNext();
         }
         deployment.advance(Math.max(0, millis - now()));
     }
 
-    private void endNextFault() {
+    private void endNext() {
         var next = active.removeFirst();
         deployment.advance(Math.max(0, next.untilMillis() - now()));
         next.end().run();
+        application.pollOutbox();
     }
 
     private long now() {

@@ -14,6 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 final class World {
     private final Program program;
     private final Recorder recorder;
+    private final SimulatedOutbox outbox;
     private final Map<ActorSystem, Cancellable> listeners = new ConcurrentHashMap<>();
     private final Map<ActorSystem, WitnessRef> witnesses = new ConcurrentHashMap<>();
     private final Map<Integer, Integer> handlerFailures = new ConcurrentHashMap<>();
@@ -24,6 +25,11 @@ final class World {
     World(Program program, Recorder recorder) {
         this.program = program;
         this.recorder = recorder;
+        outbox = new SimulatedOutbox(this);
+    }
+
+    SimulatedOutbox outbox() {
+        return outbox;
     }
 
     Program program() {

@@ -1,6 +1,7 @@
 package dev.casty.tests.guarantees.oracle;
 
 import dev.casty.tests.guarantees.program.Fault;
+import dev.casty.tests.guarantees.program.Program;
 import dev.casty.tests.guarantees.trace.Observation.Attempt;
 import dev.casty.tests.guarantees.trace.Observation.Called;
 import dev.casty.tests.guarantees.trace.Observation.Effect;
@@ -29,7 +30,7 @@ final class Channels {
                 .forEach(check::checkHandledOnce);
         for (var channel : history.channels()) {
             if (channel.getFirst().isDelivery()) {
-                check.checkOrder(channel);
+                history.orderedParts(channel).forEach(check::checkOrder);
             } else if (history.all(Rewound.class).isEmpty()) {
                 check.checkCallOrder(channel);
             }
@@ -43,7 +44,10 @@ final class Channels {
         var owners = new HashMap<String, Effect>();
         for (var effect : history.effects()) {
             var ids = history.deliveryIds(effect);
-            if (ids.size() > 1) {
+            // A restored row of the outbox becomes a new delivery.
+            boolean mayBeRelayedAgain = effect.sender().equals(Program.RELAY)
+                    && !history.all(Rewound.class).isEmpty();
+            if (ids.size() > 1 && !mayBeRelayedAgain) {
                 violations.add(Violation.of(Kind.DELIVERY_ID_CHANGED, "%s arrived with the ids %s", effect, ids));
             }
             for (var id : ids) {

@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Works out which handler attempts were committed (rules 1, 8 and 10).
+ * Works out which handler attempts and database transactions were committed (rules 1, 8 and 10).
  *
  * <p>Handlers run speculatively, so an attempt proves nothing by itself. The attempts of one incarnation form a tree, of
  * which exactly one path is committed. Three things identify that path: the actor's last snapshot, output that was
@@ -52,6 +52,9 @@ final class Commits {
                 .filter(each -> each.changesState() && !isUndone(each))
                 .forEach(each -> attempts.put(each.id(), each));
         attempts.values().forEach(each -> roots.put(each.id(), roots.getOrDefault(each.parent(), each.id())));
+        trace.all(Observation.TransactionCommitted.class).stream()
+                .filter(each -> !isUndone(each))
+                .forEach(each -> committed.add(each.transaction()));
         collectReleases(trace, effects);
         attempts.values().stream()
                 .collect(groupingBy(each -> roots.get(each.id())))
@@ -92,6 +95,11 @@ final class Commits {
     private boolean isUndone(Attempt attempt) {
         return rewinds.stream()
                 .anyMatch(each -> covers(each, attempt) && each.backup() < attempt.id() && attempt.id() < each.id());
+    }
+
+    private boolean isUndone(Observation.TransactionCommitted commit) {
+        return rewinds.stream()
+                .anyMatch(each -> each.actor().isEmpty() && each.backup() < commit.id() && commit.id() < each.id());
     }
 
     private static boolean covers(Rewound rewind, Attempt attempt) {

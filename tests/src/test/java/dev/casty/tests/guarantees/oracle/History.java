@@ -105,6 +105,17 @@ final class History {
                 .values();
     }
 
+    /** Separates the messages of each transaction that stayed open from the rest of a channel. */
+    Collection<List<Effect>> orderedParts(List<Effect> channel) {
+        var overlapping = all(Observation.Transaction.class).stream()
+                .filter(Observation.Transaction::staysOpen)
+                .map(Observation::id)
+                .toList();
+        return channel.stream()
+                .collect(groupingBy(each -> overlapping.indexOf(each.origin())))
+                .values();
+    }
+
     /** Importing one actor makes it inconsistent with the others, so only its new deliveries are guaranteed. */
     boolean isVoidedByImport(Effect effect) {
         return all(Rewound.class).stream()

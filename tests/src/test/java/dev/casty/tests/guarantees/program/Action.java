@@ -10,6 +10,9 @@ public sealed interface Action {
     /** Like {@link Ask}, with an id. It is repeated with each later request of its kind, and when all faults have ended. */
     record AskOnce(int node, String actor, List<Command> commands) implements Action {}
 
+    /** Enqueues messages in a database transaction, which stays open for the given time while later actions run. */
+    record Transact(int node, List<Command.Deliver> messages, int millis, boolean commits) implements Action {}
+
     /** Queries an actor that never changes. */
     record Query(int node) implements Action {}
 

@@ -45,6 +45,11 @@ final class CommandGenerator {
         return body(Trigger.REQUEST, 0, false);
     }
 
+    /** Returns the commands of a delivery that no handler has created. */
+    List<Command> delivery() {
+        return body(Trigger.DELIVERY, MAX_DEPTH, false);
+    }
+
     private List<Command> body(Trigger trigger, int depth, boolean inChild) {
         if (depth > MAX_DEPTH) {
             return List.of();

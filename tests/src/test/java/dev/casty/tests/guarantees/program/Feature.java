@@ -36,8 +36,10 @@ public enum Feature {
     /** {@code ctx.call} to durable actors. */
     INVOKE,
     /** Requests with an id, which the application repeats. */
-    ONCE;
+    ONCE,
+    /** Deliveries from database transactions. */
+    OUTBOX;
 
     /** The features that have random numbers of their own, so that they leave the rest of a seed's program unchanged. */
-    public static final Set<Feature> ADDED = Set.of(KEYS, INVOKE, ONCE, EVENTS);
+    public static final Set<Feature> ADDED = Set.of(KEYS, INVOKE, ONCE, EVENTS, OUTBOX);
 }

@@ -46,6 +46,9 @@ public final class Generator {
         var actors = generator.names.stream().map(generator::setup).toList();
         var actions = new CallGenerator(seed, generator.added).rewrite(generator.actions());
         var program = new Program(storage, seed, newArguments, actors, actions);
+        if (generator.added.contains(Feature.OUTBOX)) {
+            program = new OutboxGenerator(seed, generator.features, generator.names).addTo(program);
+        }
         return generator.added.contains(Feature.EVENTS) ? EventGenerator.addTo(program) : program;
     }
 

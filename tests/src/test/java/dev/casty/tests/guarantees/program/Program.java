@@ -18,6 +18,9 @@ public record Program(Storage storage, long seed, boolean newArguments, List<Set
     /** The end of a keyed worker's name, such as {@code worker-2,0}. Its key consists of its number and the version 0. */
     public static final String KEYED = ",0";
 
+    /** The name of the actor that sends the messages of database transactions. */
+    public static final String RELAY = "casty_outbox";
+
     /** The name of the child that an actor may spawn. */
     public static final String CHILD = "child";
 

@@ -72,6 +72,9 @@ public final class Shrinker {
                 smallerBodies(ask.commands()).map(each -> new Action.Ask(ask.node(), ask.actor(), each));
             case Action.AskOnce ask ->
                 smallerBodies(ask.commands()).map(each -> new Action.AskOnce(ask.node(), ask.actor(), each));
+            case Action.Transact transact ->
+                smaller(transact.messages(), each -> smallerBodies(each.body()).map(each::with))
+                        .map(each -> new Action.Transact(transact.node(), each, transact.millis(), transact.commits()));
             case Action.Inject inject
             when inject.millis() > 1_000 -> Stream.of(new Action.Inject(inject.fault(), inject.target(), 1_000));
             default -> Stream.empty();

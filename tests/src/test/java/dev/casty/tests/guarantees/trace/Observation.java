@@ -18,7 +18,7 @@ public sealed interface Observation {
     /**
      * A handler created an effect, or the application sent a request. This does not mean that it was committed.
      *
-     * @param origin the id of the creating {@link Attempt}, or 0 for a request
+     * @param origin the id of the creating {@link Attempt} or {@link Transaction}, or 0 for a request
      */
     record Effect(Moment at, int origin, String sender, String receiver, Command.WithBody command)
             implements Observation {
@@ -112,6 +112,11 @@ public sealed interface Observation {
 
     /** A request was sent with an id. */
     record Identified(Moment at, int effect) implements Observation {}
+
+    /** A database transaction began. If it stays open, its messages may interleave with those of others. */
+    record Transaction(Moment at, boolean staysOpen) implements Observation {}
+
+    record TransactionCommitted(Moment at, int transaction) implements Observation {}
 
     /** Supervision stopped an actor. */
     record GaveUp(Moment at, String actor, boolean becauseOfEffect) implements Observation {}
