@@ -29,7 +29,8 @@ public final class KotlinDeclarationRule implements Rule<ActorModel> {
                 unusable(
                         problem,
                         "takes or returns a value class, which hides it from Java",
-                        "use a data class or the wrapped type; instead of returning a Result, throw the exception");
+                        "use a data class or the wrapped type; instead of returning a Result, throw the exception;",
+                        "for an @OnResult method, import dev.casty.Result");
             case HIDDEN_FUNCTION ->
                 unusable(
                         problem,
