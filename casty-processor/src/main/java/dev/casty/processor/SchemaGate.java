@@ -161,6 +161,13 @@ final class SchemaGate {
                                 + " unnoticed. Compile once with -A"
                                 + UPDATE + "=true");
             }
+            if (findings.omissions().isEmpty()
+                    && !now.missingIn(NullMarks.unmarked(baseline.schema())).isEmpty()) {
+                addRemark(
+                        Kind.NOTE,
+                        file.name() + " does not list all keys, messages and replies that journals may store, so"
+                                + " changing them would go unnoticed. Compile once with -A" + UPDATE + "=true");
+            }
             return findings.omissions();
         }
         if (!now.facts().isEmpty()) {

@@ -16,6 +16,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 class KeyedTest {
 
     private static final String KEYED = "@Keyed(\"cart\")";
+    private static final String MAILER = """
+        @Actor @Keyed("mailer") final class Mailer {
+            record Mail(long order) {}
+            @On String send(Mail mail) { return null; }
+        }
+        """;
 
     @TempDir
     Path folder;
@@ -39,6 +45,41 @@ class KeyedTest {
                 .singleElement()
                 .asString()
                 .contains("[CASTY-0705] " + error);
+    }
+
+    @Test
+    void theSchemaRejectsAKeyTypeThatLosesValues() {
+        var source = cart(KEYED, "Region region, long number") + "enum Region { NORTH, SOUTH }";
+        var module = new SchemaModule(folder).release(source);
+
+        assertThat(module.update(source.replace(", SOUTH", "").replace("long", "int")))
+                .anyMatch(each -> each.contains("SOUTH"))
+                .anyMatch(each -> each.contains("changed from long to int"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        "mailer"     | "sender"    | [CASTY-0705] the prefix of Mailer has changed
+        Mail(long    | Mail(UUID   | [CASTY-0221] order
+        String send  | UUID send   | [CASTY-0221] the reply to
+        """)
+    void theSchemaCoversWhatOtherActorsStoreForAKeyedActor(String before, String after, String error) {
+        var module = new SchemaModule(folder).release(MAILER);
+
+        assertThat(module.update(MAILER.replace(before, after)))
+                .singleElement()
+                .asString()
+                .contains(error);
+    }
+
+    @Test
+    void aSchemaWithoutRepliesAndNonDurableActorsIsUpToDate() {
+        var source = MAILER + cart(KEYED, "int number");
+        var module = new SchemaModule(folder).release(source);
+        module.deleteLines("shop.Mailer");
+        module.deleteLines(" answers ");
+
+        assertThat(module.check(source)).isEmpty();
     }
 
     @Test

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /**
  * Checks that an actor still accepts the messages that older nodes send or that journals store as reminders and
- * deliveries, and that older nodes can read its replies.
+ * deliveries, and that its replies stay compatible with those that older nodes expect or that journals store.
  */
 final class MessageRule {
     private final Evolution evolution;
@@ -37,7 +37,7 @@ final class MessageRule {
             return Stream.of(removed(known));
         }
         accepted.forEach(now -> types.compare(known, now.type(), label(known), origin(name), use));
-        return evolution.isClustered() ? reply(known) : Stream.empty();
+        return reply(known, name);
     }
 
     /** Aliases apply only to journals. In a cluster the stable name identifies a message and must not change. */
@@ -68,8 +68,8 @@ final class MessageRule {
                         + ", but journals or older nodes may still deliver it");
     }
 
-    private Stream<Violation> reply(Fact message) {
-        var now = evolution.current().part(evolution.subject(), Verb.ANSWERS, message.name());
+    private Stream<Violation> reply(Fact message, String currentName) {
+        var now = evolution.current().part(evolution.subject(), Verb.ANSWERS, currentName);
         return evolution.recorded().part(evolution.subject(), Verb.ANSWERS, message.name()).stream()
                 .flatMap(before -> now.stream().flatMap(each -> reply(message, before, each)));
     }
@@ -92,11 +92,16 @@ final class MessageRule {
         var change = isVoid(now)
                 ? " changed from " + SchemaType.parse(before.type()).label() + " to void"
                 : " changed from void to " + SchemaType.parse(now.type()).label();
+        var reason = evolution.isClustered()
+                ? "nodes of the previous version still expect the old reply type"
+                : "journals store the replies to calls and once requests";
+        var condition =
+                evolution.isClustered() ? "no node of that version is still running" : "no such reply is stored";
         return Violation.of(Code.UNREADABLE_TYPE, origin(message.name()), "the reply to " + label(message) + change)
-                .because("nodes of the previous version still expect the old reply type", evolution.quoted(before))
+                .because(reason, evolution.quoted(before))
                 .help(
                         "add a new message for the new reply type;",
-                        "if no node of that version is still running, delete the line from " + evolution.file());
+                        "if " + condition + ", delete the line from " + evolution.file());
     }
 
     private Origin origin(String stableName) {

@@ -28,7 +28,8 @@ public record NullMarks(Evolution evolution) {
         return marked().without(evolution.current().facts()).missingIn(evolution.recorded());
     }
 
-    static Schema unmarked(Schema schema) {
+    /** Returns a schema without its marks. */
+    public static Schema unmarked(Schema schema) {
         return new Schema(schema.facts().stream()
                 .map(each -> withType(each, each.type().replace(SchemaType.NULLABLE, "")))
                 .toList());

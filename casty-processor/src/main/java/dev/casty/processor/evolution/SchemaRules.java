@@ -42,10 +42,12 @@ public final class SchemaRules {
         new MigrationRule(evolution, incompatibilities, risks).check();
         var predecessors = new ActorRenameCheck(evolution, mayBeShared);
         predecessors.check().ifPresent(risks::add);
+        var required =
+                evolution.with(known, ActorFacts.required(original.actor(), original.isClustered()), original.file());
         return new Findings(
                 incompatibilities,
                 risks,
-                new UpToDateRule(evolution, predecessors).check().toList());
+                new UpToDateRule(required, predecessors).check().toList());
     }
 
     /** Returns the other classes with the actor's stable name, if the actor declares that there may be any. */

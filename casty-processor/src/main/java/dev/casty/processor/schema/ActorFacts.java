@@ -34,15 +34,15 @@ import java.util.stream.Collectors;
 /** Converts an actor into schema facts that describe the data that journals and other nodes may hold for it. */
 public final class ActorFacts {
     private final ActorModel actor;
-    private final boolean isClustered;
+    private final boolean hasReplies;
     private final String subject;
     private final SerializabilityCheck serializability;
     private final List<Fact> facts = new ArrayList<>();
     private final Set<String> described = new HashSet<>();
 
-    private ActorFacts(ActorModel actor, boolean isClustered) {
+    private ActorFacts(ActorModel actor, boolean hasReplies) {
         this.actor = actor;
-        this.isClustered = isClustered;
+        this.hasReplies = hasReplies;
         subject = subject(actor);
         serializability = actor.serializability();
     }
@@ -54,12 +54,26 @@ public final class ActorFacts {
 
     /**
      * Returns the facts of an actor, or none if its data never leaves the process. The messages of a durable actor are
-     * included because journals store them as reminders and deliveries.
+     * included because journals store them as reminders and deliveries. Journals also store the events and calls that
+     * wait for a keyed actor, even if it is not durable, and the replies to calls and {@code once} requests.
      *
      * @param isClustered whether the program may run on several nodes
      */
     public static Schema of(ActorModel actor, boolean isClustered) {
-        var facts = new ActorFacts(actor, isClustered);
+        boolean isStored =
+                actor.key() instanceof KeyModel.Keyed || actor.calls().retention() != null;
+        var facts = collect(actor, isClustered || isStored);
+        facts.addKey();
+        return new Schema(facts.facts);
+    }
+
+    /** Returns the facts without which a file is out of date. The next update adds the others. */
+    public static Schema required(ActorModel actor, boolean isClustered) {
+        return new Schema(collect(actor, isClustered).facts);
+    }
+
+    private static ActorFacts collect(ActorModel actor, boolean withProtocol) {
+        var facts = new ActorFacts(actor, withProtocol);
         if (actor.durability() instanceof Durable durable) {
             facts.addState(durable);
             facts.addKey();
@@ -68,11 +82,11 @@ public final class ActorFacts {
                     .events()
                     .forEach(each -> facts.add(facts.subject, Verb.EMITS, each.stableName(), facts.text(each.name())));
         }
-        if (isClustered || actor.durability() instanceof Durable) {
+        if (withProtocol || actor.durability() instanceof Durable) {
             facts.addMessages();
             actor.constructors().forEach(facts::addConstructor);
         }
-        return new Schema(facts.facts);
+        return facts;
     }
 
     /** Returns the version of an actor's state; 1 if it is not durable. */
@@ -125,7 +139,7 @@ public final class ActorFacts {
         for (var each : actor.protocol().messages()) {
             if (serializability.isSerializable(each.type())) {
                 add(subject, Verb.TAKES, each.stableName(), text(each.type()));
-                if (isClustered) {
+                if (hasReplies) {
                     addReply(each);
                 }
             }

@@ -29,7 +29,7 @@ public enum Verb {
     /** A record has a component, or a behavior has a field. */
     HAS,
 
-    /** A durable actor is named by a prefix and a key. */
+    /** An actor is named by a prefix and a key. */
     KEYED,
     /** An enum has a constant. */
     IS,
