@@ -28,6 +28,7 @@
     <pekko-jdbc.version>1.1.1</pekko-jdbc.version>
     <vertx.version>5.2.3</vertx.version>
     <rocksdb.version>9.8.4</rocksdb.version>
+    <dbos.version>1.1.0-m6</dbos.version>
   </properties>
 
   <dependencies>
@@ -87,6 +88,11 @@
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>
       <version>${rocksdb.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.dbos</groupId>
+      <artifactId>transact</artifactId>
+      <version>${dbos.version}</version>
     </dependency>
     <dependency>
       <groupId>org.msgpack</groupId>

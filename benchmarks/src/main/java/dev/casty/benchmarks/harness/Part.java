@@ -7,6 +7,7 @@ import dev.casty.benchmarks.fork.Plan;
 import dev.casty.benchmarks.page.Section;
 import dev.casty.benchmarks.remote.RemoteForks;
 import dev.casty.benchmarks.replicas.Replicas;
+import dev.casty.benchmarks.services.ServiceForks;
 import dev.casty.benchmarks.startup.StartUps;
 import java.io.IOException;
 import java.util.Arrays;
@@ -49,6 +50,13 @@ enum Part {
         @Override
         Section measure(Options options) throws IOException, InterruptedException {
             return new DurableForks(options.plan(), options.disk()).measureDeliveries();
+        }
+    },
+    /** Keys, calls, {@code once} requests and events. */
+    SERVICES {
+        @Override
+        Section measure(Options options) throws IOException, InterruptedException {
+            return new ServiceForks(options.plan(), options.disk()).measure();
         }
     },
     /** Messages to another process. */

@@ -1,0 +1,68 @@
+package dev.casty.benchmarks.services;
+
+import dev.casty.benchmarks.fork.Timing;
+import dev.casty.benchmarks.page.NumberFormats;
+import java.nio.file.Path;
+import java.util.function.Function;
+
+/** The rows of the table, and the program that measures one of them in a fork. */
+enum ServiceSubject {
+    OF("`of` for an active actor", "`actor(name, spec)`", "under 100 ns", "ns"),
+    EVENT("a change with an event", "a change", "1.20", "us"),
+    ONCE("an ask with `once(id)`", "an ask", "1.25", "us"),
+    CALL("a call between durable actors", "an ask", "2.30", "us"),
+    SAGAS("a step of 512 three-step sagas on PostgreSQL", "a step of DBOS", "0.33", "us"),
+    READERS("an event with 10,000 readers on another node", "with one reader", "1.00", "bytes"),
+    EVENT_MANY("a change with an event, 512 in flight", "a change", "", "us"),
+    ONCE_MANY("an ask with `once(id)`, 512 in flight", "an ask", "", "us"),
+    CALL_MANY("a call, 512 in flight", "an ask", "", "us");
+
+    private static final int IN_FLIGHT = 512;
+
+    final String title;
+    final String baseline;
+    final String target;
+    final String unit;
+
+    ServiceSubject(String title, String baseline, String target, String unit) {
+        this.title = title;
+        this.baseline = baseline;
+        this.target = target;
+        this.unit = unit;
+    }
+
+    /** The arguments are the subject, a folder for its journal, and the {@link Timing}. */
+    public static void main(String[] args) throws Exception {
+        var folder = Path.of(args[1]);
+        var timing = Timing.parseTrailing(args);
+        switch (valueOf(args[0])) {
+            case OF -> {
+                try (var accounts = new LocalAccounts(folder, IN_FLIGHT)) {
+                    new AlternatingRounds(timing, System::nanoTime)
+                            .compare(accounts::lookUpByKey, accounts::lookUpByName);
+                }
+            }
+            case EVENT -> compareWithAsk(LocalAccounts::askWithEvent, 1, folder, timing);
+            case ONCE -> compareWithAsk(LocalAccounts::askOnce, 1, folder, timing);
+            case CALL -> compareWithAsk(LocalAccounts::call, 1, folder, timing);
+            case SAGAS -> PostgresSagas.compare(timing);
+            case READERS -> RemoteReaders.compare(timing);
+            case EVENT_MANY -> compareWithAsk(LocalAccounts::askWithEvent, IN_FLIGHT, folder, timing);
+            case ONCE_MANY -> compareWithAsk(LocalAccounts::askOnce, IN_FLIGHT, folder, timing);
+            case CALL_MANY -> compareWithAsk(LocalAccounts::call, IN_FLIGHT, folder, timing);
+        }
+    }
+
+    private static void compareWithAsk(
+            Function<LocalAccounts, Integer> subject, int inFlight, Path folder, Timing timing) throws Exception {
+        try (var accounts = new LocalAccounts(folder, inFlight)) {
+            new AlternatingRounds(timing.withWarmUpFactor(2), System::nanoTime)
+                    .compare(() -> subject.apply(accounts), accounts::askPlainly);
+        }
+    }
+
+    /** Formats a cost, which is measured in nanoseconds or bytes. */
+    String format(double cost) {
+        return NumberFormats.digits(unit.equals("us") ? cost / 1e3 : cost) + " " + unit;
+    }
+}
