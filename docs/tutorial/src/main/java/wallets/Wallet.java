@@ -3,11 +3,13 @@ package wallets;
 import dev.casty.ReplyTo;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
+import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
 import dev.casty.annotation.Queryable;
 
 @Actor(Wallet.Message.class)
 @Durable
+@Keyed("wallet")
 @Queryable
 final class Wallet {
     sealed interface Message {}
@@ -20,7 +22,12 @@ final class Wallet {
 
     record Credit(int cents) implements Message {}
 
+    final String owner;
     long balance;
+
+    Wallet(String owner) {
+        this.owner = owner;
+    }
 
     @On
     long getBalance(GetBalance query) {

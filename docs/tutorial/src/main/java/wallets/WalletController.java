@@ -1,7 +1,6 @@
 package wallets;
 
 import dev.casty.ActorSystem;
-import java.time.Duration;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -38,7 +37,7 @@ class WalletController {
     }
 
     private WalletRef wallet(String owner) {
-        return system.actor("wallet-" + owner, WalletRef.spec().passivateAfter(Duration.ofMinutes(10)));
+        return WalletRef.of(system, owner);
     }
 
     private static int positive(int cents) {

@@ -66,8 +66,8 @@ class TutorialTest {
 
             assertThat(query(
                             database, matches("(?m)^SELECT .*", page).getFirst().group()))
-                    .isEqualTo(matches("(?m)^ (/\\S+ \\| .*)", page).stream()
-                            .map(row -> row.group(1))
+                    .isEqualTo(matches("(?m)^ (\\w+) +\\| (\\d+)$", page).stream()
+                            .map(row -> row.group(1) + " | " + row.group(2))
                             .toList());
         } finally {
             thread.setContextClassLoader(original);

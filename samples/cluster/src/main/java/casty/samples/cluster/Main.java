@@ -36,7 +36,7 @@ final class Main {
 
     /** Finds a page that is placed on the given node. Placement depends on a hash of the actor's name. */
     private static String pageOn(NodeProcess node, NodeProcess visitor) throws IOException {
-        for (var name : IntStream.range(0, 1000).mapToObj(i -> "page-" + i).toList()) {
+        for (var name : IntStream.range(0, 1000).mapToObj(i -> "article-" + i).toList()) {
             if (visitor.visit(name)[0].equals(node.address())) {
                 return name;
             }

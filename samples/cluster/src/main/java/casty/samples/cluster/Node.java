@@ -2,7 +2,6 @@ package casty.samples.cluster;
 
 import dev.casty.AskException;
 import dev.casty.cluster.ClusterConfig;
-import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.dashboard.Dashboard;
 import java.io.BufferedReader;
@@ -35,7 +34,7 @@ final class Node {
 
     // region visit
     private static void visit(ClusterSystem system, String name) {
-        PageRef page = system.actor(name, PageRef.spec().scope(ClusterScope.cluster()));
+        PageRef page = PageRef.of(system, name);
         try {
             var visited = page.ask(new Page.Visit("ada"));
             System.out.println("VISITED " + visited.nodeId() + " " + visited.visits());

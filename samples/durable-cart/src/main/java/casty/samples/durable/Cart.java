@@ -3,6 +3,7 @@ package casty.samples.durable;
 import dev.casty.Behavior;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
+import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
 import java.util.HashMap;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.Map;
 /** A cart whose state survives a crash or restart of the process. */
 @Actor
 @Durable
+@Keyed("cart")
 final class Cart {
     record AddItem(String sku, int quantity) {}
 
@@ -20,8 +22,13 @@ final class Cart {
 
     record Deliver() {}
 
+    final String customer;
     Map<String, Integer> items = new HashMap<>();
     transient int questions;
+
+    Cart(String customer) {
+        this.customer = customer;
+    }
 
     @On
     void addItem(AddItem order) {

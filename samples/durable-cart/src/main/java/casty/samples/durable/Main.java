@@ -53,13 +53,13 @@ final class Main {
         // region back
         var journal = FileJournal.at(directory);
         try (var system = ActorSystem.builder().journal(journal).build()) {
-            CartRef cart = system.actor("ada", CartRef.spec());
+            CartRef cart = CartRef.of(system, "ada");
             int items = cart.ask(new Cart.CountItems());
             System.out.println("nothing is lost: " + (items >= ORDERS));
             cart.ask(new Cart.Checkout());
         }
         try (var system = ActorSystem.builder().journal(journal).build()) {
-            CartRef cart = system.actor("ada", CartRef.spec());
+            CartRef cart = CartRef.of(system, "ada");
             cart.ask(new Cart.AddItem("kettle", 1));
         } catch (UnhandledMessageException e) {
             System.out.println(e.getMessage());
@@ -71,10 +71,9 @@ final class Main {
         // region deliver
         var journal = FileJournal.at(directory);
         try (var system = ActorSystem.builder().journal(journal).build()) {
-            system.actor("ada", CartRef.spec()).ask(new Cart.Deliver());
-
-            CartRef next = system.actor("ada", CartRef.spec());
-            System.out.println("items in Ada's next cart: " + next.ask(new Cart.CountItems()));
+            CartRef cart = CartRef.of(system, "ada");
+            cart.ask(new Cart.Deliver());
+            System.out.println("items in Ada's next cart: " + cart.ask(new Cart.CountItems()));
         }
         // endregion deliver
     }

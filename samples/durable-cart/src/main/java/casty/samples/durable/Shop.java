@@ -12,7 +12,7 @@ final class Shop {
         // region shop
         var journal = FileJournal.at(Path.of(args[0]));
         try (var system = ActorSystem.builder().journal(journal).build()) {
-            CartRef cart = system.actor("ada", CartRef.spec());
+            CartRef cart = CartRef.of(system, "ada");
             while (true) {
                 cart.ask(new Cart.AddItem("teapot", 1));
                 System.out.println("acknowledged"); // the change is on disk by now

@@ -18,12 +18,12 @@ final class Store {
 
     @OnStart
     void openCarts(StoreContext ctx) {
-        carts.keySet().forEach(customer -> ctx.actor(customer, CartRef.spec()));
+        carts.keySet().forEach(customer -> ctx.actor(customer, CartRef.spec(customer)));
     }
 
     @On
     CartRef findCart(FindCart question, StoreContext ctx) {
-        return carts.computeIfAbsent(question.customer(), customer -> ctx.actor(customer, CartRef.spec()));
+        return carts.computeIfAbsent(question.customer(), customer -> ctx.actor(customer, CartRef.spec(customer)));
     }
 }
 // endregion store
