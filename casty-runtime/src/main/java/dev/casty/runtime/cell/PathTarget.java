@@ -37,10 +37,12 @@ public final class PathTarget implements HostedPath {
             "no actor has that path; after a system restart, an actor must be spawned again under the same name";
 
     private final Environment environment;
-    private final String path;
     private final ActorType<?, ?> type;
     private final List<String> names;
     private final boolean isKeyed;
+    /** Built on first use for a key, because sending to an active actor needs only its name. A race is harmless. */
+    private @Nullable String path;
+
     /** The messages that wait for a lookup, or null if there are none. */
     private volatile @Nullable List<Object> buffered;
 
@@ -50,7 +52,7 @@ public final class PathTarget implements HostedPath {
     }
 
     private PathTarget(
-            Environment environment, String path, ActorType<?, ?> type, List<String> names, boolean isKeyed) {
+            Environment environment, @Nullable String path, ActorType<?, ?> type, List<String> names, boolean isKeyed) {
         this.environment = environment;
         this.path = path;
         this.type = type;
@@ -60,7 +62,7 @@ public final class PathTarget implements HostedPath {
 
     /** Creates the target of a keyed actor, which activates the actor if it is not in memory. */
     public static PathTarget ofKey(Environment environment, String name, ActorType<?, ?> type) {
-        return new PathTarget(environment, "/" + name, type, List.of(name), true);
+        return new PathTarget(environment, null, type, List.of(name), true);
     }
 
     static boolean isKey(Environment environment, String path, ActorType<?, ?> type) {
@@ -77,7 +79,12 @@ public final class PathTarget implements HostedPath {
 
     @Override
     public String path() {
-        return path;
+        var known = path;
+        if (known == null) {
+            known = "/" + names.getFirst();
+            path = known;
+        }
+        return known;
     }
 
     /** Returns the names on the path, starting with the top-level actor's. */
@@ -177,7 +184,7 @@ public final class PathTarget implements HostedPath {
 
     private void refuse(Object element, String reason) {
         if (element instanceof Ask ask) {
-            var text = path + " did not handle " + Descriptions.name(ask.message()) + ": " + reason;
+            var text = path() + " did not handle " + Descriptions.name(ask.message()) + ": " + reason;
             ask.fail(() -> new ActorStoppedException(text, null, false));
         } else {
             deadLetter(element, reason);
@@ -186,7 +193,7 @@ public final class PathTarget implements HostedPath {
 
     @Override
     public void deadLetter(Object message, String reason) {
-        environment.eventBus().publish(new SystemEvent.DeadLetter(path, ObservedMessage.unwrap(message), reason));
+        environment.eventBus().publish(new SystemEvent.DeadLetter(path(), ObservedMessage.unwrap(message), reason));
     }
 
     @Override
@@ -252,7 +259,9 @@ public final class PathTarget implements HostedPath {
 
     boolean isChildOf(Cell parent) {
         var prefix = parent.path() + "/";
-        return environment == parent.environment() && path.startsWith(prefix) && path.indexOf('/', prefix.length()) < 0;
+        return environment == parent.environment()
+                && path().startsWith(prefix)
+                && path().indexOf('/', prefix.length()) < 0;
     }
 
     @Override
@@ -282,7 +291,7 @@ public final class PathTarget implements HostedPath {
     private void find(Consumer<@Nullable Cell> found) {
         var top = environment.topLevel(names.getFirst());
         if (top == null && !isKeyed) {
-            environment.reactivateTopLevel(path, cell -> findBelow(cell, found));
+            environment.reactivateTopLevel(path(), cell -> findBelow(cell, found));
         } else {
             findBelow(top, found);
         }
@@ -313,7 +322,7 @@ public final class PathTarget implements HostedPath {
         return environment == cell.environment()
                 && type == cell.type().standsFor()
                 && cell.hasLastingPath()
-                && path.equals(cell.path());
+                && path().equals(cell.path());
     }
 
     @Override
@@ -323,7 +332,7 @@ public final class PathTarget implements HostedPath {
                 : other instanceof PathTarget that
                         && environment == that.environment
                         && type == that.type
-                        && path.equals(that.path);
+                        && path().equals(that.path());
     }
 
     @Override
