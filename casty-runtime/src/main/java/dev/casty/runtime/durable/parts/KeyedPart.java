@@ -7,7 +7,7 @@ import dev.casty.runtime.durable.format.StateEncoder;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
  * @param <V> the type of the values, which are compared by identity
  */
 abstract class KeyedPart<V> implements StatePart {
-    private final Map<String, V> values = new LinkedHashMap<>();
+    private final SequencedMap<String, V> values = new LinkedHashMap<>();
 
     /** The previous value of each key that the running handler has changed. */
-    private final Map<String, @Nullable V> before = new LinkedHashMap<>();
+    private final SequencedMap<String, @Nullable V> before = new LinkedHashMap<>();
 
     private final Set<String> unwritten = new LinkedHashSet<>();
     private final int valueSize;
@@ -37,6 +37,9 @@ abstract class KeyedPart<V> implements StatePart {
 
     /** Called after every change to a key, including a rollback. */
     void replaced(@Nullable V previous, @Nullable V current) {}
+
+    /** Called when a rollback has put a removed value back as the oldest one. */
+    void restored(V value) {}
 
     /** Returns the value of a key, or null. */
     public @Nullable V get(String key) {
@@ -109,26 +112,40 @@ abstract class KeyedPart<V> implements StatePart {
 
     @Override
     public final void rollBack() {
-        before.forEach(this::replace);
+        before.reversed().forEach((key, value) -> {
+            if (replace(key, value) == null && value != null) {
+                values.putFirst(key, value);
+                restored(value);
+            }
+        });
         before.clear();
     }
 
     @Override
     public final byte @Nullable [] snapshot(StateEncoder encoder) {
-        return values.isEmpty() ? null : encode(values.keySet(), encoder);
+        if (values.isEmpty()) {
+            return null;
+        }
+        return encoder.encode(out -> {
+            out.packArrayHeader(values.size());
+            values.forEach((key, value) -> writeElement(key, value, out));
+        });
     }
 
     private byte[] encode(Set<String> keys, StateEncoder encoder) {
         return encoder.encode(out -> {
             out.packArrayHeader(keys.size());
             for (var key : keys) {
-                var value = values.get(key);
-                out.packArrayHeader(value == null ? 1 : 1 + valueSize);
-                out.packString(key);
-                if (value != null) {
-                    write(value, out);
-                }
+                writeElement(key, values.get(key), out);
             }
         });
+    }
+
+    private void writeElement(String key, @Nullable V value, Packer out) {
+        out.packArrayHeader(value == null ? 1 : 1 + valueSize);
+        out.packString(key);
+        if (value != null) {
+            write(value, out);
+        }
     }
 }

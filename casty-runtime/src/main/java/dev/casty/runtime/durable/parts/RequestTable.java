@@ -4,7 +4,6 @@ import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.host.StoredReplyTo;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Objects;
@@ -24,8 +23,7 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
 
     private static final int OWN_PARTS = 3;
 
-    private final TreeSet<Request> byExpiry =
-            new TreeSet<>(Comparator.comparingLong(Request::expiresMillis).thenComparing(Request::key));
+    private final TreeSet<Request> byExpiry = new TreeSet<>(RequestTable::compareExpiry);
 
     private final Map<String, Group> groups = Map.of(ID, new Group(), SOURCE, new Group(), CALL, new Group());
 
@@ -58,6 +56,11 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
 
     RequestTable() {
         super(OWN_PARTS + Fingerprint.SIZE + StoredReply.SIZE);
+    }
+
+    private static int compareExpiry(Request first, Request second) {
+        int order = Long.compare(first.expiresMillis(), second.expiresMillis());
+        return order != 0 ? order : first.key().compareTo(second.key());
     }
 
     private Group group(String prefix) {
@@ -141,6 +144,14 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
             if (!current.reply().isPending()) {
                 group(current.prefix()).answered.add(current.key());
             }
+        }
+    }
+
+    /** Otherwise a newer id would be evicted in its place, and could be handled again. */
+    @Override
+    void restored(Request request) {
+        if (!request.reply().isPending()) {
+            group(request.prefix()).answered.addFirst(request.key());
         }
     }
 
