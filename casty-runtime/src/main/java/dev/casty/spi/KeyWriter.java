@@ -1,5 +1,6 @@
 package dev.casty.spi;
 
+import dev.casty.InvalidKeyException;
 import java.util.HexFormat;
 import java.util.Objects;
 import java.util.UUID;
@@ -36,11 +37,11 @@ public final class KeyWriter {
      * Adds a string, or the stable name of an enum constant.
      *
      * @param part the name of the part, for error messages
-     * @throws IllegalArgumentException if the string is empty or is not valid Unicode
+     * @throws InvalidKeyException if the string is empty or is not valid Unicode
      */
     public KeyWriter text(String part, String value) {
         if (Objects.requireNonNull(value, part).isEmpty()) {
-            throw new IllegalArgumentException("the key " + part + " of " + actor + " must not be empty");
+            throw new InvalidKeyException("the key " + part + " of " + actor + " must not be empty");
         }
         for (int at = 0; at < value.length(); at++) {
             char each = value.charAt(at);
@@ -65,12 +66,12 @@ public final class KeyWriter {
     /**
      * Returns the name.
      *
-     * @throws IllegalArgumentException if it is longer than 255 characters
+     * @throws InvalidKeyException if it is longer than 255 characters
      */
     public String build() {
         var name = key == null ? prefix : prefix + key;
         if (name.length() > MAX_NAME_LENGTH) {
-            throw new IllegalArgumentException("the key of " + actor + " must have at most "
+            throw new InvalidKeyException("the key of " + actor + " must have at most "
                     + (MAX_NAME_LENGTH - prefix.length()) + " characters, but had " + (name.length() - prefix.length())
                     + ", where an escaped character such as '/' counts as three");
         }
@@ -84,7 +85,7 @@ public final class KeyWriter {
 
     private void checkSurrogates(String part, String value) {
         if (hasUnpairedSurrogate(value)) {
-            throw new IllegalArgumentException("the key " + part + " of " + actor
+            throw new InvalidKeyException("the key " + part + " of " + actor
                     + " must be valid Unicode, but had an unpaired surrogate. Was the string truncated?");
         }
     }

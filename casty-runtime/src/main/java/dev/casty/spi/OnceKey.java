@@ -1,5 +1,6 @@
 package dev.casty.spi;
 
+import dev.casty.InvalidKeyException;
 import java.util.Objects;
 
 /**
@@ -34,13 +35,13 @@ public final class OnceKey {
 
     private static String checked(String what, String text) {
         if (Objects.requireNonNull(text, what).isBlank()) {
-            throw new IllegalArgumentException(what + " must not be blank");
+            throw new InvalidKeyException(what + " must not be blank");
         } else if (text.length() > MAX_LENGTH) {
-            throw new IllegalArgumentException(
+            throw new InvalidKeyException(
                     what + " must have at most " + MAX_LENGTH + " characters, but had " + text.length());
         } else if (KeyWriter.hasUnpairedSurrogate(text)) {
             // UTF-8 can't represent it, so two different ids could be stored as one.
-            throw new IllegalArgumentException(what + " must be valid Unicode, but had an unpaired surrogate");
+            throw new InvalidKeyException(what + " must be valid Unicode, but had an unpaired surrogate");
         }
         return text;
     }

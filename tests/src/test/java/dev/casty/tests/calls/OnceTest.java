@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.ActorFailedException;
 import dev.casty.AskTimeoutException;
+import dev.casty.InvalidKeyException;
 import dev.casty.MailboxFullException;
 import dev.casty.NoReplyException;
 import dev.casty.RequestConflictException;
@@ -114,7 +115,9 @@ class OnceTest {
     void malformedKeysAreRejected() {
         var wallet = wallet();
 
-        assertThatThrownBy(() -> wallet.once(" ")).hasMessage("id must not be blank");
+        assertThatThrownBy(() -> wallet.once(" "))
+                .isInstanceOf(InvalidKeyException.class)
+                .hasMessage("id must not be blank");
         assertThatThrownBy(() -> wallet.once("x".repeat(257))).hasMessageContaining("but had 257");
         assertThatThrownBy(() -> wallet.once(String.valueOf((char) 0xd800))).hasMessageContaining("unpaired surrogate");
         assertThatThrownBy(() -> wallet.once("orders", -1)).hasMessage("number must not be negative, but was -1");

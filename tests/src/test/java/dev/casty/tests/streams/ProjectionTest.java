@@ -3,6 +3,7 @@ package dev.casty.tests.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.casty.InvalidKeyException;
 import dev.casty.SystemEvent;
 import dev.casty.depth.Depth;
 import dev.casty.journal.MemoryJournal;
@@ -107,7 +108,7 @@ class ProjectionTest {
             simulation.provide(Warehouse.class, new Warehouse());
             var cart = CartRef.of(simulation.system(), "ada");
 
-            assertThatThrownBy(() -> cart.ask(new Cart.Add("", 1))).hasCauseInstanceOf(IllegalArgumentException.class);
+            assertThatThrownBy(() -> cart.ask(new Cart.Add("", 1))).hasCauseInstanceOf(InvalidKeyException.class);
 
             assertThat(cart.ask(new Cart.Items())).isEmpty();
             simulation.follow(cart.events(EventPosition.START)).expectNothing(Duration.ofSeconds(1));
