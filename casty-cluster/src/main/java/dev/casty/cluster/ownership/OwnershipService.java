@@ -155,7 +155,8 @@ public final class OwnershipService implements LocalLease.Listener {
     private void recoverFromLostCommits() {
         LOG.warn(
                 "{}: the shared journal may have lost commits, as after a failover to a lagging standby or a restore."
-                        + " This node's actors discard their state and recover from the journal (generation {})",
+                        + " This node's actors discard their state and recover from the journal (generation {})."
+                        + " Reconcile the lost changes with external systems",
                 network.ownName(),
                 generations.generation());
         owned.table().closeAll("the shared journal may have lost commits");
