@@ -7,6 +7,7 @@ import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.read.ModuleFolder;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.report.Code;
+import dev.casty.processor.report.DiagnosticFormatter;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.schema.ActorFacts;
 import dev.casty.processor.schema.Baseline;
@@ -74,9 +75,37 @@ final class SchemaGate {
 
     /** Returns the actor's incompatibilities with earlier versions, or else what the file is missing. */
     List<Violation> check(ActorModel actor, Compilation compilation) {
+        var external = fileOfExternalSource(actor, compilation);
+        if (external.isPresent()) {
+            // Only warnings, because the sources may belong to another module, which this one merely compiles too.
+            var note = "the source is outside the module; pass -A" + FILE + "="
+                    + external.get().path() + " to make this an error";
+            check(actor, compilation, external.get())
+                    .forEach(each -> addRemark(Kind.WARNING, DiagnosticFormatter.of(each.because(note))));
+            return List.of();
+        }
         return file(actor, compilation)
                 .map(each -> check(actor, compilation, new SchemaFile(each)))
                 .orElse(List.of());
+    }
+
+    /** Returns the file above the class output, for a source outside that module that no other file covers. */
+    private Optional<SchemaFile> fileOfExternalSource(ActorModel actor, Compilation compilation) {
+        var type = actor.declaration().origin().element();
+        var filer = environment.getFiler();
+        if (named.isPresent()
+                || ModuleFolder.of(compilation, type, filer)
+                        .flatMap(SchemaGate::fileIn)
+                        .isPresent()) {
+            return Optional.empty();
+        }
+        return ModuleFolder.ofExternalSource(compilation, type, filer)
+                .filter(each -> !each.isTest())
+                .flatMap(SchemaGate::fileIn);
+    }
+
+    private static Optional<SchemaFile> fileIn(ModuleFolder module) {
+        return Optional.of(new SchemaFile(module.path().resolve(FILE))).filter(SchemaFile::exists);
     }
 
     private Optional<Path> file(ActorModel actor, Compilation compilation) {

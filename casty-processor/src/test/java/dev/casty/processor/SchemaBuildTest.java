@@ -81,6 +81,23 @@ class SchemaBuildTest {
     }
 
     @Test
+    void sourcesOutsideTheModuleAreCheckedWithWarnings(@TempDir Path parent) throws IOException {
+        Files.createFile(parent.resolve("pom.xml"));
+        var first = new Sources(parent.resolve("src")).add("test/Till.java", TILL);
+        assertThat(compile(first, UPDATE)).containsExactly("NOTE: casty.schema has 4 new lines");
+
+        var changed =
+                new Sources(parent.resolve("src")).add("test/Till.java", TILL.replace("int coins", "String coins"));
+
+        assertThat(compile(changed, "-proc:only"))
+                .filteredOn(each -> each.contains("[CASTY-"))
+                .singleElement()
+                .asString()
+                .startsWith("WARNING")
+                .contains("coins", "-Acasty.schema=" + file);
+    }
+
+    @Test
     void anUpdateWithoutAFileWarns() throws IOException {
         Files.delete(file);
 

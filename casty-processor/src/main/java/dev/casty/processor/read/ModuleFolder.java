@@ -32,14 +32,25 @@ public record ModuleFolder(Path path, boolean isTest) {
     /** Returns the module of a class, or empty if the compiler reveals no location inside a module. */
     public static Optional<ModuleFolder> of(Compilation compilation, Element type, Filer filer) {
         var packageName = compilation.elements().getPackageOf(type).getQualifiedName();
-        return compilation
-                .names()
-                .sourceFiles()
-                .locationOf(type)
-                .flatMap(ModuleFolder::folderOf)
+        return sourceFolder(compilation, type)
                 .map(folder -> withoutPackage(folder, packageName.toString()))
-                .or(() -> classOutput(filer))
+                .or(() -> classOutput(filer)) // some compilers hide their source files
                 .flatMap(ModuleFolder::above);
+    }
+
+    /**
+     * Returns the module that contains the class output, if the source of the class is outside that module, as with
+     * Maven's {@code <sourceDirectory>../src}.
+     */
+    public static Optional<ModuleFolder> ofExternalSource(Compilation compilation, Element type, Filer filer) {
+        return sourceFolder(compilation, type)
+                .flatMap(source -> classOutput(filer)
+                        .flatMap(ModuleFolder::above)
+                        .filter(module -> !source.startsWith(module.path())));
+    }
+
+    private static Optional<Path> sourceFolder(Compilation compilation, Element type) {
+        return compilation.names().sourceFiles().locationOf(type).flatMap(ModuleFolder::folderOf);
     }
 
     private static Optional<Path> folderOf(URI file) {
@@ -48,7 +59,6 @@ public record ModuleFolder(Path path, boolean isTest) {
                 : Optional.empty();
     }
 
-    /** The fallback for compilers that hide their source files. */
     private static Optional<Path> classOutput(Filer filer) {
         try {
             return folderOf(filer.getResource(StandardLocation.CLASS_OUTPUT, "", "casty.schema")

@@ -20,13 +20,13 @@ import java.util.stream.Collectors;
  * <p>The first line must make sense on its own, because many tools show no other. The text is ASCII, because compilers
  * print in the terminal's encoding.
  */
-final class DiagnosticFormatter {
+public final class DiagnosticFormatter {
     private static final String INDENT = "  ";
     private static final String HELP = "help: ";
 
     private DiagnosticFormatter() {}
 
-    static String of(Violation violation) {
+    public static String of(Violation violation) {
         var lines = new ArrayList<String>();
         lines.add("[" + violation.code() + "] " + violation.summary());
         violation.details().forEach(line -> lines.add(INDENT + line));

@@ -26,7 +26,7 @@ final class Main {
                     "node 3 is killed; node 1 notices: " + first.await("FAILED").equals(third.address()));
             var visited = first.visit(page);
             System.out.println("the page is on another node: " + (nodes.indexOf(visited[0]) < 2));
-            System.out.println("and begins anew: " + visits(visited));
+            System.out.println("and starts with empty state: " + visits(visited));
             if (System.getenv("DASHBOARD") != null) {
                 System.err.println("The nodes go on until you press Enter.");
                 System.in.read();
