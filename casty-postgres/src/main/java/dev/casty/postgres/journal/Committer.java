@@ -271,7 +271,8 @@ final class Committer implements AutoCloseable {
             lastStateWarning = now;
             LOG.warn(
                     "The database refused the @Queryable state of {}, so its state column is null or its row is"
-                        + " missing: {}. The actor is not affected. Further refusals will not be logged for a minute",
+                        + " missing: {}. The actor is not affected. Further refusals will not be logged for a minute."
+                        + " Fix the cause, then call refreshStates()",
                     key,
                     SqlErrorKind.describe(error));
         }
