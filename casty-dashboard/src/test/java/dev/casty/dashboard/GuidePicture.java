@@ -21,7 +21,7 @@ final class GuidePicture {
                 Thread.sleep(Math.max(0, start + (second + 1) * 1_000L - System.currentTimeMillis()));
             }
             try (var browser = Browser.start(Files.createTempDirectory("casty-pictures"))) {
-                browser.setViewport(1280, 960, false);
+                browser.setViewport(1280, 1080, false);
                 browser.open(payments.dashboard.address().resolve("#/overview?minutes=5"));
                 for (int second = SECONDS;
                         second < SECONDS + 60 && !browser.text().contains("failing");

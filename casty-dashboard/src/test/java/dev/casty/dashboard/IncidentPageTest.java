@@ -62,17 +62,12 @@ class IncidentPageTest {
 
     @Test
     void aPassivatedActorIsOneClickFromASearch() throws IOException {
-        payments.place("bob");
-        var inspector = payments.system.inspector();
-        await().atMost(TIMEOUT).until(() -> {
-            inspector.operations().passivate("/order-bob").join();
-            return inspector.actor("/order-bob").join().isEmpty();
-        });
+        payments.passivatedDraft("bob");
 
         PAGE.visit(payments.dashboard, "actors?text=bob");
         PAGE.click("/order-bob");
 
-        PAGE.awaitText("passivated", "from the journal", "customer", "Place", "Fire now");
+        PAGE.awaitText("passivated", "from the journal", "customer", "Fire now");
         assertThat(PAGE.count(".step time")).isPositive();
         PAGE.screenshot("passivated");
     }

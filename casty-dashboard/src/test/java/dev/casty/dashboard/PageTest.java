@@ -128,14 +128,15 @@ class PageTest {
     }
 
     @Test
-    void aLargeStateStartsCollapsed() {
+    void aLargeStateStartsCollapsed() throws IOException {
         for (int i = 0; i < 51; i++) {
             shop.cart("grace").ask(new Cart.Add("article " + i, 1, BigDecimal.ONE));
         }
         visit("actor?path=%2Fcart-grace");
-        PAGE.awaitText("52 entries", "newest first");
+        PAGE.awaitText("52 entries", "newest first", "Add");
         assertThat((Long) browser.evaluate("document.documentElement.scrollHeight"))
                 .isLessThan(2_000);
+        PAGE.screenshot("history");
     }
 
     @Test

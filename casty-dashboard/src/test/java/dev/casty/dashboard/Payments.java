@@ -44,6 +44,8 @@ final class Payments implements AutoCloseable {
 
     record Place(String customer) {}
 
+    record Draft(String customer) {}
+
     record Expire() {}
 
     record Charge(String customer) {}
@@ -66,8 +68,13 @@ final class Payments implements AutoCloseable {
 
         @On
         void place(Place place, OrderContext ctx) {
-            customer = place.customer();
+            draft(new Draft(place.customer()), ctx);
             ctx.deliverTo(ctx.system().actor("gateway", GatewayRef.spec())).send(new Charge(customer));
+        }
+
+        @On
+        void draft(Draft draft, OrderContext ctx) {
+            customer = draft.customer();
             ctx.remind("expiry", Duration.ofDays(1), new Expire());
         }
 
@@ -106,9 +113,12 @@ final class Payments implements AutoCloseable {
                 });
     }
 
+    private OrderRef order(String customer) {
+        return system.actor("order-" + customer, OrderRef.spec().passivateAfter(Duration.ofHours(1)));
+    }
+
     void place(String customer) {
-        system.actor("order-" + customer, OrderRef.spec().passivateAfter(Duration.ofHours(1)))
-                .ask(new Place(customer));
+        order(customer).ask(new Place(customer));
     }
 
     /** Places orders whose charges fail once, and waits for that. An invalid argument makes them dead letters. */
@@ -118,6 +128,23 @@ final class Payments implements AutoCloseable {
         List.of(customers).forEach(this::place);
         await().atMost(TIMEOUT).until(() -> failedEffects() == expected);
         failure = null;
+    }
+
+    /**
+     * Creates a passivated order. It has made no delivery, because closing the channel would wake it. Its cell isn't
+     * collected as long as the caller holds the ref.
+     */
+    OrderRef passivatedDraft(String customer) {
+        var order = order(customer);
+        order.ask(new Draft(customer));
+        var operations = system.inspector().operations();
+        // Passivation is declined while the actor has unfinished effects.
+        await().atMost(TIMEOUT)
+                .until(() -> operations.passivate("/order-" + customer).join().repaired() == 1);
+        await().atMost(TIMEOUT)
+                .until(() ->
+                        system.inspector().actor("/order-" + customer).join().isEmpty());
+        return order;
     }
 
     long failedEffects() {

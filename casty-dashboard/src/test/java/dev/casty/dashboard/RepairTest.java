@@ -11,6 +11,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import java.io.IOException;
+import java.lang.ref.Reference;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -116,15 +117,13 @@ class RepairTest {
 
     @Test
     void aPassivatedActorIsFoundAndShownWithoutBeingActivated() throws Exception {
-        // Passivation is declined while the actor is still writing.
-        await().atMost(TIMEOUT).until(() -> {
-            repair("passivate", "/order-bob");
-            return get("actor?path=/order-bob").startsWith("404");
-        });
+        var order = payments.passivatedDraft("kim");
 
-        assertThat(get("actors?text=BOB")).contains("'found':0", "/order-bob");
-        assertThat(get("state?path=/order-bob")).contains("'inMemory':false", "'value':'bob'", "Place");
-        assertThat(payments.activations).hasValue(2);
+        assertThat(get("actors?text=KIM")).contains("'stored':{'actors':[{'path':'/order-kim'");
+        assertThat(get("state?path=/order-kim")).contains("'inMemory':false", "'value':'kim'");
+        assertThat(get("history?path=/order-kim")).contains("expiry");
+        assertThat(payments.activations).hasValue(3);
+        Reference.reachabilityFence(order);
     }
 
     @Test

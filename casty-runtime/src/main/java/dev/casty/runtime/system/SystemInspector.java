@@ -7,6 +7,7 @@ import dev.casty.inspect.ActorReport;
 import dev.casty.inspect.Inspector;
 import dev.casty.inspect.JournalSummary;
 import dev.casty.inspect.Operations;
+import dev.casty.inspect.Phase;
 import dev.casty.inspect.RunningHandler;
 import dev.casty.inspect.StateHistory;
 import dev.casty.inspect.SystemReport;
@@ -16,6 +17,7 @@ import dev.casty.journal.Stored;
 import dev.casty.runtime.cell.ActorTree;
 import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.CellInspection;
+import dev.casty.runtime.cell.CellRepairs;
 import dev.casty.runtime.cell.TopLevelActors;
 import dev.casty.runtime.host.Platform;
 import dev.casty.runtime.inspection.StateDisplay;
@@ -121,8 +123,10 @@ final class SystemInspector implements Inspector {
     @Override
     public CompletableFuture<Optional<ActorReport>> actor(String path) {
         var actor = tree.find(Objects.requireNonNull(path, "path"));
-        if (actor == null) {
+        if (actor == null || !CellRepairs.isActive(actor)) {
             return CompletableFuture.completedFuture(Optional.empty());
+        } else if (actor.phase() == Phase.PASSIVATING) { // a request would reactivate it
+            return CompletableFuture.completedFuture(Optional.of(report(actor, CellInspection.NONE)));
         }
         var inspection = new CompletableFuture<CellInspection>();
         CellInspection.request(actor, inspection);
@@ -208,7 +212,7 @@ final class SystemInspector implements Inspector {
         if (journal == null) {
             return CompletableFuture.completedFuture(EMPTY);
         }
-        if (actor == null || journal instanceof FileLog) {
+        if (actor == null || !CellRepairs.isActive(actor) || journal instanceof FileLog) {
             return journal.readAsync(path);
         }
         // Other journals allow only one thread at a time per key, so read on the actor's thread.
