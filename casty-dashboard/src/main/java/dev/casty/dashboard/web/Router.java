@@ -45,7 +45,7 @@ public final class Router {
         } catch (IllegalArgumentException e) {
             return Response.text(Response.BAD_REQUEST, String.valueOf(e.getMessage()));
         } catch (RuntimeException | StackOverflowError e) {
-            LOG.warn("The dashboard failed to serve {}", path, e);
+            LOG.warn("The dashboard failed to serve {}. Actors are not affected. Report this if it repeats", path, e);
             return Response.text(Response.INTERNAL_ERROR, "internal error: " + e);
         }
     }

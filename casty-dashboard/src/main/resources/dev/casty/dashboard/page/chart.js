@@ -63,8 +63,7 @@ export function chart({ title, unit, range, step, series, points: all, bars }) {
   const x = (time) => (SIZE * (time - range.from)) / (range.to + step - range.from);
   const y = (value) => SIZE * (1 - value / ticks.at(-1));
   const describe = (point) => [clock(point.time), ...series.filter(({ key }) => point[key] != null).map(({ key, label }) => `${label}: ${unit.format(point[key])}`)].join("\n");
-  return card(
-    title,
+  return card(title, [
     h(
       "div",
       { class: "chart", role: "img", "aria-label": `${title}: at most ${unit.format(max)}` },
@@ -79,5 +78,5 @@ export function chart({ title, unit, range, step, series, points: all, bars }) {
       timeTicks(range).map((each) => h("span", { class: "tick x", style: { left: `${x(each)}%` } }, clock(each).slice(0, 5))),
     ),
     h("div", { class: "legend" }, series.map(({ key, label, summary }) => h("span", null, h("span", { class: `dot series ${key}` }), label, summary == null ? null : h("b", null, ` ${unit.format(summary)}`)))),
-  );
+  ]);
 }

@@ -17,6 +17,9 @@ const filterOf = (route) => withoutEmpty(Object.fromEntries(["status", ...CHIP_C
 
 const statusChip = (status) => h("span", { class: `chip ${STATUSES[status].chip}` }, STATUSES[status].label);
 
+/** Returns an effect's last error without the wrapper that only repeats its receiver and message. */
+export const causeOf = ({ lastError }) => lastError.replace(/^dev\.casty\.ActorFailedException: .*? failed while handling \S+: /, "");
+
 export const groupLink = ({ oldest: { status, kind, type, message } }, filter = {}) => link("effects", { ...filter, status, kind, type, message });
 
 /** Describes a group of effects, such as "3 failing deliveries of Till.Charge from Cart". */
@@ -45,8 +48,8 @@ function effect(each) {
     h(
       "div",
       { class: "text" },
-      h("div", { class: "route" }, h("b", { class: "mono" }, each.message), " ", actorLink(each.actor, localNode(each.actor, each.node)), each.receiver && each.receiver !== each.actor ? [" → ", actorLink(each.receiver, localNode(each.receiver, each.node))] : null),
-      each.lastError ? h("div", { class: "error" }, each.lastError) : null,
+      h("div", { class: "route" }, h("b", { class: "mono" }, each.message), " from ", actorLink(each.actor, localNode(each.actor, each.node)), each.receiver && each.receiver !== each.actor ? [" to ", actorLink(each.receiver, localNode(each.receiver, each.node))] : null),
+      each.lastError ? h("div", { class: "error" }, causeOf(each)) : null,
       h("div", { class: "muted", title: each.since && timestamp(each.since) }, details.filter(Boolean).join(" · "), " · ", h("span", { class: "mono" }, each.id), isCluster() ? [" ", place(each.node)] : null),
     ),
     h("div", { class: "tools" }, each.actions.map((action) => repairButton(action, each.message || `this ${each.kind}`, target))),
@@ -66,7 +69,7 @@ function bulkButtons(page, filter) {
 }
 
 const group = (each, filter) =>
-  h("a", { class: "finding", href: groupLink(each, filter) }, statusChip(each.oldest.status), h("span", { class: "text" }, groupTitle(each), h("span", { class: "muted" }, ` (${timing(each.oldest)})`), h("div", { class: "error" }, each.oldest.lastError)));
+  h("a", { class: "finding", href: groupLink(each, filter) }, statusChip(each.oldest.status), h("span", { class: "text" }, groupTitle(each), h("span", { class: "muted" }, ` (${timing(each.oldest)})`), h("div", { class: "error" }, causeOf(each.oldest))));
 
 function results(page, route) {
   const filter = filterOf(route);

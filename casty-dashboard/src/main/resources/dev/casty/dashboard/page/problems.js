@@ -1,5 +1,5 @@
 /** The overview's list of problems: the findings of all nodes, unresponsive journals and failing effects. */
-import { groupLink, groupTitle } from "./effects.js";
+import { causeOf, groupLink, groupTitle } from "./effects.js";
 import { isCluster, place } from "./nodes.js";
 import { card, link, none } from "./parts.js";
 import { h } from "./preact.js";
@@ -28,7 +28,7 @@ function ofEffects({ data, error }) {
   const groups = (data?.groups ?? []).filter(({ oldest }) => oldest.status !== "pending");
   const gaps = error ? [error] : (data?.gaps ?? []);
   return [
-    ...groups.map((each) => ({ isError: each.oldest.status === "dead-letter" || each.oldest.age >= STUCK_MILLIS, text: groupTitle(each), cause: each.oldest.lastError, since: each.oldest.since, href: groupLink(each), nodes: [] })),
+    ...groups.map((each) => ({ isError: each.oldest.status === "dead-letter" || each.oldest.age >= STUCK_MILLIS, text: groupTitle(each), cause: causeOf(each.oldest), since: each.oldest.since, href: groupLink(each), nodes: [] })),
     ...gaps.map((each) => ({ isError: false, text: `the list of effects may be incomplete: ${each}`, nodes: [] })),
   ];
 }

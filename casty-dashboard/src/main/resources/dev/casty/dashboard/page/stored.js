@@ -6,13 +6,17 @@ import { difference, valueOf } from "./value.js";
 
 const SHOWN_ENTRIES = 10;
 
+/** A snapshot stores the behavior stack even if it is empty. */
+const isUnusedInternal = ({ name, value }) => name.startsWith("@") && value?.length === 0;
+
 export function stateCard(fields, note, source) {
-  const values = facts(fields.map((each) => [h("span", { title: each.type }, each.name), valueOf(each.value)]));
+  const values = facts(fields.filter((each) => !isUnusedInternal(each)).map((each) => [h("span", { title: each.type }, each.name), valueOf(each.value)]));
   return card("State", fields.length ? h("div", { class: "body" }, values, note ? h("p", { class: "muted" }, note) : null) : none(note || "The actor has no fields."), h("span", { class: "muted" }, source));
 }
 
 function entry(step, before) {
-  const changed = step.changed.map((each) => h("div", { class: "field" }, h("span", { class: "mono muted" }, each.name), h("div", null, difference(step.whole ? undefined : before.get(each.name), each.value))));
+  const shown = step.changed.filter((each) => !(step.whole && isUnusedInternal(each)));
+  const changed = shown.map((each) => h("div", { class: "field" }, h("span", { class: "mono muted" }, each.name), h("div", null, difference(step.whole ? undefined : before.get(each.name), each.value))));
   step.changed.forEach((each) => before.set(each.name, each.value));
   return h(
     "div",
