@@ -13,7 +13,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 
 /**
@@ -43,7 +42,6 @@ public final class OutboxAutoConfiguration {
         };
     }
 
-    @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass({PostgresOutbox.class, ConnectionHolder.class})
     static class WithJdbc {
         @Bean
@@ -57,7 +55,6 @@ public final class OutboxAutoConfiguration {
         }
     }
 
-    @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass({PostgresOutbox.class, MeterBinder.class})
     static class WithMeters {
         @Bean
