@@ -14,23 +14,20 @@ final class GuidePicture {
     private GuidePicture() {}
 
     public static void main(String[] args) throws IOException, InterruptedException {
-        try (var payments = new Payments()) {
+        try (var browser = Browser.start(Files.createTempDirectory("casty-pictures"));
+                var payments = new Payments()) {
             long start = System.currentTimeMillis();
             for (int second = 0; second < SECONDS; second++) {
                 act(payments, second);
                 Thread.sleep(Math.max(0, start + (second + 1) * 1_000L - System.currentTimeMillis()));
             }
-            try (var browser = Browser.start(Files.createTempDirectory("casty-pictures"))) {
-                browser.setViewport(1280, 1080, false);
-                browser.open(payments.dashboard.address().resolve("#/overview?minutes=5"));
-                for (int second = SECONDS;
-                        second < SECONDS + 60 && !browser.text().contains("failing");
-                        second++) {
-                    act(payments, second);
-                    Thread.sleep(1_000);
-                }
-                browser.screenshot(Path.of(args[0]));
+            browser.setViewport(1280, 1080, false);
+            browser.open(payments.dashboard.address().resolve("#/overview?minutes=5"));
+            for (int second = SECONDS; second < SECONDS + 60 && !browser.text().contains("failing"); second++) {
+                act(payments, second);
+                Thread.sleep(1_000);
             }
+            browser.screenshot(Path.of(args[0]));
         }
     }
 
