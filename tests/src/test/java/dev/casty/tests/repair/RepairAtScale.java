@@ -6,14 +6,15 @@ import dev.casty.inspect.EffectPage;
 import dev.casty.inspect.RepairAction;
 import dev.casty.journal.Entry;
 import dev.casty.journal.FileJournal;
-import dev.casty.journal.Journal;
+import dev.casty.journal.OpenJournal;
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.host.ShardedStates;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
 
 /**
  * Measures the views and a bulk resend on a file journal. The arguments are an empty directory, the number of passivated
- * actors, and how many of them have a dead letter. Those run once; the others are copies of one stored state.
+ * actors, and how many of them have a dead letter. The others have a reminder.
  */
 final class RepairAtScale {
     private RepairAtScale() {}
@@ -36,10 +37,14 @@ final class RepairAtScale {
                 .journal(journal)
                 .provide(World.class, world)
                 .build();
+        long sequence;
         try (var system = start.get()) {
-            createDeadLetters(system, letters);
+            sequence = createOriginals(system);
         }
-        copyFirstState(journal, letters + 1, actors);
+        try (var open = journal.open()) {
+            copy(open, 1, IntStream.rangeClosed(2, letters), sequence);
+            copy(open, 0, IntStream.range(letters + 1, actors), sequence);
+        }
         try (var system = start.get()) {
             measureViews(system, actors);
             world.isBroken = false;
@@ -47,26 +52,32 @@ final class RepairAtScale {
         }
     }
 
-    private static void createDeadLetters(ActorSystem system, int letters) throws InterruptedException {
+    /** Stores a state with a reminder and one with a dead letter, and returns the id of that letter's sequence. */
+    private static long createOriginals(ActorSystem system) throws InterruptedException {
         ShopRef.of(system, 0).ask(new Shop.Run(Shop.Step.REMIND, 100_000));
-        for (int shop = 1; shop <= letters; shop++) {
-            ShopRef.of(system, shop).send(new Shop.Run(Shop.Step.BOOK, -shop));
-            while ((shop % 5_000 == 0 || shop == letters)
-                    && page(system, Site.DEAD).found() < shop) {
-                Thread.sleep(1_000);
-            }
+        ShopRef.of(system, 1).ask(new Shop.Run(Shop.Step.BOOK, -1));
+        while (page(system, Site.DEAD).found() == 0) {
+            Thread.sleep(100);
         }
+        var id = page(system, Site.DEAD).effects().getFirst().id();
+        return Long.parseUnsignedLong(id, 0, id.indexOf('-'), 16);
     }
 
-    private static void copyFirstState(Journal journal, int from, int to) {
-        try (var open = journal.open()) {
-            var payload = WakeTime.join(open.read("/outlet-0").entries().stream()
-                    .map(Entry::payload)
-                    .toList());
-            var receipt = ShardedStates.receiptFor(new CompletableFuture<>());
-            IntStream.range(from, to)
-                    .forEach(each -> open.append("/outlet-" + each, 1, Entry.Kind.SNAPSHOT, payload, receipt));
-        }
+    /** Gives each copy a sequence of its own, or the receiver would take its message for a duplicate. */
+    private static void copy(OpenJournal journal, int original, IntStream shops, long sequence) {
+        var entries = journal.read("/outlet-" + original).entries();
+        var state =
+                new String(WakeTime.join(entries.stream().map(Entry::payload).toList()), StandardCharsets.ISO_8859_1);
+        var receipt = ShardedStates.receiptFor(new CompletableFuture<>());
+        shops.forEach(each -> {
+            var payload =
+                    state.replace(bytesOf(sequence), bytesOf(sequence ^ each)).getBytes(StandardCharsets.ISO_8859_1);
+            journal.append("/outlet-" + each, 1, Entry.Kind.SNAPSHOT, payload, receipt);
+        });
+    }
+
+    private static String bytesOf(long number) {
+        return new String(ByteBuffer.allocate(Long.BYTES).putLong(number).array(), StandardCharsets.ISO_8859_1);
     }
 
     private static void measureViews(ActorSystem system, int actors) {
@@ -116,9 +127,7 @@ final class RepairAtScale {
             Thread.sleep(500);
         }
         var booked = till.ask(new Till.Booked());
-        System.out.printf(
-                "handled: %d, distinct %d, after %d ms%n",
-                booked.size(), Set.copyOf(booked).size(), millisSince(start));
+        System.out.printf("handled: %d,  after %d ms%n", booked.size(), millisSince(start));
     }
 
     private static EffectPage page(ActorSystem system, EffectFilter filter) {
