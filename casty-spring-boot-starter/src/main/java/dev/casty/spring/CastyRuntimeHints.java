@@ -58,7 +58,8 @@ final class CastyRuntimeHints implements RuntimeHintsRegistrar {
                     types.add(access.typeOf(ClassUtils.forName(generated, loader)));
                 } catch (ReflectiveOperationException | LinkageError e) {
                     LOG.warn(
-                            "No AOT hints are registered for {}, because it can't be loaded: {}",
+                            "No AOT hints are registered for {}, because it can't be loaded: {}. Its actor may be"
+                                    + " missing from a native image. Rebuild the application from scratch",
                             generated,
                             e.toString());
                 }
