@@ -24,6 +24,7 @@ class ClusterTest {
     /** Generous timeouts for a busy machine. */
     static final UnaryOperator<ClusterConfig.Builder> GENEROUS_TIMEOUTS =
             each -> each.askTimeout(Duration.ofSeconds(30))
+                    .joinTimeout(Duration.ofMinutes(1))
                     .lease(Duration.ofSeconds(10))
                     .suspicionMultiplier(20);
 
@@ -34,11 +35,24 @@ class ClusterTest {
         return CLIENT.send(request.build(), BodyHandlers.ofString()).body();
     }
 
+    private static String repair(Dashboard at, String fields) throws IOException, InterruptedException {
+        var request = HttpRequest.newBuilder(at.address().resolve("/api/repair"))
+                .headers("Content-Type", "application/json", "X-Casty-Token", Payments.TOKEN)
+                .POST(HttpRequest.BodyPublishers.ofString(("{'confirm':true," + fields + "}").replace('\'', '"')));
+        return CLIENT.send(request.build(), BodyHandlers.ofString()).body();
+    }
+
     @Test
     void anyNodeShowsAllNodesAndMembershipChanges() throws IOException, InterruptedException {
         try (var cluster = DevelopmentCluster.start(3, GENEROUS_TIMEOUTS);
-                var one = Dashboard.builder().bind("localhost", 0).start(cluster.node(0));
-                var other = Dashboard.builder().bind("localhost", 0).start(cluster.node(1))) {
+                var one = Dashboard.builder()
+                        .bind("localhost", 0)
+                        .operator("ada", Payments.TOKEN)
+                        .start(cluster.node(0));
+                var other = Dashboard.builder()
+                        .bind("localhost", 0)
+                        .operator("ada", Payments.TOKEN)
+                        .start(cluster.node(1))) {
             var cart = cluster.node(1).actor("cart", CartRef.spec().scope(ClusterScope.replicas(3)));
             cart.ask(new Cart.Add("pen", 1, BigDecimal.ONE));
             // Enough actors for the nodes with a dashboard to own some.
@@ -53,6 +67,11 @@ class ClusterTest {
             assertThat(get(one, "actors?text=on-two")).contains("\"found\":0");
             assertThat(get(one, "actors?text=on-two&node=" + second)).contains("/on-two");
             assertThat(get(other, "actors?text=on-two&node=" + second)).contains("/on-two");
+
+            var job = repair(other, "'action':'resend','status':'dead-letter'").split("\"", -1)[3];
+            assertThat(repair(one, "'action':'stop','job':'" + job + "','node':'" + second + "'"))
+                    .contains(job, "resend");
+            assertThat(get(one, "%2e%2e/stop?job=" + job + "&node=" + second)).startsWith("unknown view");
 
             var path = URLEncoder.encode("quorum-3:/cart", StandardCharsets.UTF_8);
             assertThat(get(one, "history?path=" + path)).contains("pen");

@@ -109,6 +109,14 @@ class RepairTest {
     }
 
     @Test
+    void aRepairOfOneEffectIsIncompleteIfThatEffectIsGone() throws Exception {
+        send(asOperator("{'action':'resend','actor':'/order-bob','id':'gone','confirm':true}"));
+
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(get("repairs")).contains("'incomplete'", "nothing matched"));
+    }
+
+    @Test
     void aRestartRunsTheStartHookAgain() throws Exception {
         repair("restart", "/order-bob");
 
@@ -156,7 +164,7 @@ class RepairTest {
         assertThat(send(post(payments.dashboard, DROP_ALL).header("X-Casty-Token", TOKEN + "?")))
                 .startsWith("403");
         assertNothingWasRepaired();
-        assertThat(auditLines()).hasSize(3).allMatch(each -> each.startsWith("Refused") && !each.contains("token of"));
+        assertThat(auditLines()).hasSize(4).allMatch(each -> each.startsWith("Refused") && !each.contains("token of"));
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.casty.dashboard.repair.RepairJob.Work;
 import dev.casty.dashboard.web.AuditLog;
 import dev.casty.dashboard.web.Futures;
 import dev.casty.dashboard.web.Json;
+import dev.casty.dashboard.web.NodeProxy;
 import dev.casty.dashboard.web.Request;
 import dev.casty.dashboard.web.Response;
 import dev.casty.dashboard.web.WriteAccess;
@@ -17,6 +18,8 @@ import dev.casty.inspect.RepairResult;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -25,6 +28,8 @@ public final class RepairApi implements AutoCloseable {
     private static final int DEFAULT_LIMIT = 50;
     /** A repair that takes longer is reported as running, and the client polls for its outcome. */
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(2);
+    /** Only other nodes can request this path, because HTTP requests are forwarded only below {@code /api/}. */
+    private static final String FORWARDED_STOP = "/stop";
 
     private final ActorSystem system;
     private final AuditLog audit = new AuditLog();
@@ -65,7 +70,10 @@ public final class RepairApi implements AutoCloseable {
     }
 
     private Response repair(String operator, Request request) {
-        var job = request.required("action").equals("stop") ? stop(operator, request) : start(operator, request);
+        return request.required("action").equals("stop") ? stop(operator, request) : report(start(operator, request));
+    }
+
+    private static Response report(RepairJob job) {
         int status = job.endsWithin(RESPONSE_TIMEOUT) ? Response.OK : Response.ACCEPTED;
         return Response.json(status, Json.write(job.toJson()));
     }
@@ -78,12 +86,29 @@ public final class RepairApi implements AutoCloseable {
         return job;
     }
 
-    private RepairJob stop(String operator, Request request) {
-        checkFields(request, List.of("job"));
-        var job = jobs.get(request.required("job"));
-        audit.requested(job.id(), operator, request.parameters());
+    /** Behind a load balancer, the request may arrive at a node other than the job's. */
+    private Response stop(String operator, Request request) {
+        checkFields(request, List.of("job", "node"));
+        var id = request.required("job");
+        audit.requested(id, operator, request.parameters());
+        var forwarded = new Request(FORWARDED_STOP, Map.of("job", id, "node", request.text("node")));
+        return system.inspector()
+                .others()
+                .map(others -> new NodeProxy(others, system.name()))
+                .filter(proxy -> proxy.isRemote(forwarded))
+                .map(proxy -> proxy.forward(forwarded))
+                .orElseGet(() -> stopLocally(id));
+    }
+
+    /** Handles a request if it is a stop that another node has authorized and logged. */
+    public Optional<Response> respondToNode(Request request) {
+        return request.path().equals(FORWARDED_STOP) ? Optional.of(stopLocally(request.text("job"))) : Optional.empty();
+    }
+
+    private Response stopLocally(String id) {
+        var job = jobs.get(id);
         job.stop();
-        return job;
+        return report(job);
     }
 
     private Work work(Request request) {

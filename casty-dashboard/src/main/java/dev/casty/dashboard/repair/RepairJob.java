@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /** One requested repair, which outlives its HTTP request, and its progress. Thread-safe. */
 final class RepairJob {
+    private static final RepairResult NOTHING = new RepairResult(0, 0, 0, List.of());
+
     /** Random, so that a request that a load balancer sends to another node can't match a different job. */
     private final String id =
             HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
@@ -31,7 +33,7 @@ final class RepairJob {
     /** Completes after the outcome has been logged. */
     private final CompletableFuture<Map<String, @Nullable Object>> outcome = new CompletableFuture<>();
 
-    private volatile RepairResult progress = new RepairResult(0, 0, 0, List.of());
+    private volatile RepairResult progress = NOTHING;
 
     /** Starts a repair without blocking. */
     interface Work {
@@ -58,7 +60,10 @@ final class RepairJob {
 
     private void end(RepairResult result, @Nullable Throwable failure, AuditLog audit) {
         Map<String, @Nullable Object> json;
-        if (failure == null) {
+        if (failure == null && result.equals(NOTHING) && request.containsKey("id")) {
+            json = describe(
+                    "incomplete", result, "nothing matched; the effect may have ended or changed since it was listed");
+        } else if (failure == null) {
             json = describe(result.isComplete() ? "completed" : "incomplete", result);
         } else if (failure instanceof CancellationException) {
             json = describe("stopped", progress, "the counts may not include the last batch");

@@ -34,6 +34,6 @@ final class RepairJobs {
                 .filter(each -> each.id().equals(id))
                 .findFirst()
                 .orElseThrow(() -> new StatusException(
-                        Response.NOT_FOUND, "this node has no repair " + id + "; ask the node that started it"));
+                        Response.NOT_FOUND, "this node has no repair " + id + "; specify the node that started it"));
     }
 }

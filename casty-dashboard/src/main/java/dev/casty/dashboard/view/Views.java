@@ -6,6 +6,7 @@ import dev.casty.ActorSystem;
 import dev.casty.dashboard.repair.RepairApi;
 import dev.casty.dashboard.web.Futures;
 import dev.casty.dashboard.web.Json;
+import dev.casty.dashboard.web.NodeProxy;
 import dev.casty.dashboard.web.Request;
 import dev.casty.dashboard.web.Response;
 import dev.casty.inspect.ActorQuery;
@@ -52,7 +53,9 @@ public final class Views implements AutoCloseable {
         views.put("/api/flow", request -> Optional.of(flow.snapshot()));
         views.put("/api/cluster", request -> inspector.cluster().join().map(ClusterJson::cluster));
         views.put("/api/nodes", request -> Optional.of(nodes()));
-        proxy = inspector.others().map(others -> new NodeProxy(others, system.name(), this::respondLocally));
+        proxy = inspector.others().map(others -> new NodeProxy(others, system.name()));
+        proxy.ifPresent(
+                each -> each.serve(request -> repairs.respondToNode(request).orElseGet(() -> respondLocally(request))));
     }
 
     /** Returns the requested view. The {@code node} parameter selects another node of the cluster. */

@@ -23,13 +23,13 @@ public final class AuditLog {
         LOG.info("Repair {} by {} ended: {}", job, Json.write(operator), Json.write(outcome));
     }
 
-    void refused(String user, StatusException reason) {
+    void refused(String user, String reason) {
         long count = countRefusal();
         if (count <= MAX_REFUSALS_PER_MINUTE) {
             LOG.warn(
                     "Refused a repair by {}: {}{}",
                     user.isEmpty() ? "an unauthenticated client" : Json.write(user),
-                    reason.getMessage(),
+                    reason,
                     count < MAX_REFUSALS_PER_MINUTE ? "" : ". Further refusals will not be logged for up to a minute");
         }
     }

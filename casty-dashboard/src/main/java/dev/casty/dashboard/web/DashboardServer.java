@@ -134,7 +134,9 @@ public final class DashboardServer implements AutoCloseable {
             var method = exchange.getRequestMethod();
             var body = exchange.getRequestBody().readNBytes(HttpCall.MAX_BODY_BYTES + 1);
             var call = new HttpCall(method, exchange.getRequestURI(), exchange.getRequestHeaders()::getFirst, "", body);
-            var response = accessControl.check(call).orElseGet(() -> router.respond(call));
+            var refusal = accessControl.check(call);
+            refusal.ifPresent(any -> router.refused(call));
+            var response = refusal.orElseGet(() -> router.respond(call));
             var headers = exchange.getResponseHeaders();
             response.headers().forEach(headers::set);
             if (method.equals("HEAD")) {

@@ -36,6 +36,13 @@ public final class Router {
         return catchingFailures(call.address().getRawPath(), () -> route(call));
     }
 
+    /** Logs a request that the server has refused before routing it, if it is a repair. */
+    void refused(HttpCall call) {
+        if (call.method().equals("POST") && REPAIR.equals(call.address().getPath())) {
+            writes.audit().refused(writeAccess().operator(call).orElse(""), "it may not access the dashboard");
+        }
+    }
+
     /** Returns the handler's response, or an error response if the handler throws. */
     public static Response catchingFailures(String path, Supplier<Response> handler) {
         try {

@@ -29,7 +29,7 @@ public record WriteGate(WriteAccess access, AuditLog audit, BiFunction<String, R
         try {
             return access.authorize(call);
         } catch (StatusException e) {
-            audit.refused(access.operator(call).orElse(call.user()), e);
+            audit.refused(access.operator(call).orElse(call.user()), String.valueOf(e.getMessage()));
             throw e;
         }
     }

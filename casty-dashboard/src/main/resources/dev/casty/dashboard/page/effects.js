@@ -39,7 +39,9 @@ function timing({ since, age, kind, status }) {
 }
 
 function effect(each) {
-  const target = { actor: each.actor, id: each.id, ...withoutEmpty({ node: localNode(each.actor, each.node) }) };
+  // A resent dead letter keeps its id, and must not be dropped from an outdated row.
+  const status = each.status === "dead-letter" ? each.status : "";
+  const target = { actor: each.actor, id: each.id, ...withoutEmpty({ status, node: localNode(each.actor, each.node) }) };
   const details = [each.kind, timing(each), each.attempts ? count(each.attempts, "attempt", "attempts") : ""];
   return h(
     "div",

@@ -129,7 +129,7 @@ export function jobSummary(job, ...details) {
   return [
     h("span", { class: `chip ${JOB_CHIPS[job.state]}` }, job.state),
     h("div", { class: "text grow" }, counts.filter(Boolean).join(", "), details, job.problems.map((each) => h("div", { class: "error" }, each))),
-    job.state === "running" ? repairButton("stop", "this repair", { job: job.job }) : null,
+    job.state === "running" ? repairButton("stop", "this repair", { job: job.job, node: job.node }) : null,
   ];
 }
 

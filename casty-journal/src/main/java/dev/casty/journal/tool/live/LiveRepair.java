@@ -59,7 +59,8 @@ record LiveRepair(DashboardClient client, String action, Map<String, String> tar
     }
 
     static String summary(JsonValue job) {
-        return "repair " + job.text("job") + " " + job.text("state") + ": " + Text.number(job.number("repaired"))
+        return "repair " + job.text("job") + " on " + job.text("node") + " " + job.text("state") + ": "
+                + Text.number(job.number("repaired"))
                 + " repaired, " + Text.number(job.number("skipped")) + " skipped, " + Text.number(job.number("failed"))
                 + " failed";
     }

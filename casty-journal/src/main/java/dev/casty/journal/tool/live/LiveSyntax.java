@@ -33,7 +33,8 @@ final class LiveSyntax {
         confirmed(operand(add(live, "restart", "Restarts an actor."), "ACTOR", PATH));
         confirmed(operand(add(live, "passivate", "Removes an actor from memory."), "ACTOR", PATH));
         add(live, "repairs", "Lists the recent repairs that were requested on this node.");
-        confirmed(operand(add(live, "stop", "Stops a running repair."), "JOB", "Its id, as `repairs` shows it."));
+        confirmed(operand(add(live, "stop", "Stops a running repair."), "JOB", "Its id, as `repairs` shows it.")
+                .addOption(condition("--node", "ADDRESS", "The node that runs it, if it is another one.")));
         return live;
     }
 

@@ -1,9 +1,5 @@
-package dev.casty.dashboard.view;
+package dev.casty.dashboard.web;
 
-import dev.casty.dashboard.web.Futures;
-import dev.casty.dashboard.web.Request;
-import dev.casty.dashboard.web.Response;
-import dev.casty.dashboard.web.Router;
 import dev.casty.inspect.OtherNodes;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -13,30 +9,34 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Forwards dashboard requests to other nodes over the cluster's connections, and serves their requests. */
-final class NodeProxy {
+public final class NodeProxy {
     private static final String NODE = "node";
     private static final int STATUS_DIGITS = 3;
 
     private final OtherNodes others;
     private final String self;
 
-    NodeProxy(OtherNodes others, String self, Function<Request, Response> localViews) {
+    public NodeProxy(OtherNodes others, String self) {
         this.others = others;
         this.self = self;
+    }
+
+    /** Starts answering the requests of other nodes. */
+    public void serve(Function<Request, Response> handler) {
         others.answer(target -> {
             var request = Request.of(URI.create(target));
-            var response = Router.catchingFailures(request.path(), () -> localViews.apply(request));
+            var response = Router.catchingFailures(request.path(), () -> handler.apply(request));
             return response.status() + new String(response.body(), StandardCharsets.UTF_8);
         });
     }
 
     /** Returns whether the request is addressed to another node. */
-    boolean isRemote(Request request) {
+    public boolean isRemote(Request request) {
         return !request.text(NODE).isEmpty() && !request.text(NODE).equals(self);
     }
 
     /** Forwards the request and blocks until the response arrives. */
-    Response forward(Request request) {
+    public Response forward(Request request) {
         var target = request.parameters().entrySet().stream()
                 .filter(each -> !each.getKey().equals(NODE))
                 .map(each -> encode(each.getKey()) + "=" + encode(each.getValue()))
@@ -45,7 +45,7 @@ final class NodeProxy {
             var response = others.ask(request.text(NODE), target).join();
             int status = Integer.parseInt(response.substring(0, STATUS_DIGITS));
             var body = response.substring(STATUS_DIGITS);
-            return status == Response.OK ? Response.json(body) : Response.text(status, body.trim());
+            return status < Response.BAD_REQUEST ? Response.json(status, body) : Response.text(status, body.trim());
         } catch (CompletionException e) {
             return Response.text(Response.UNAVAILABLE, Futures.reason(e));
         }
