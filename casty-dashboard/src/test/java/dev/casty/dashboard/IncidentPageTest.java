@@ -31,6 +31,10 @@ class IncidentPageTest {
         PAGE.visit(payments.dashboard, "overview");
         PAGE.awaitText("2 failing deliveries", "connection refused");
         PAGE.click("2 failing deliveries");
+        PAGE.pressButton("Drop all");
+        assertThat(PAGE.browser().evaluate("document.querySelector('dialog[open] h2').textContent"))
+                .isEqualTo("Drop 2 effects for /gateway?");
+        PAGE.browser().evaluate("document.querySelector('dialog[open] button').click()");
         PAGE.pressButton("Retry all");
         PAGE.confirm("not the operator's token");
         await().atMost(TIMEOUT).until(() -> PAGE.count("dialog .error") == 1);

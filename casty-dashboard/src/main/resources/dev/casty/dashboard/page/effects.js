@@ -11,14 +11,19 @@ const PLURALS = { delivery: "deliveries", reply: "replies", stashed: "stashed" }
 /** The conditions that have no control of their own, and appear as removable chips. */
 const CHIP_CONDITIONS = ["kind", "type", "message", "actor", "receiver", "id"];
 const SHOWN_GROUPS = 10;
+const SHOWN_RECEIVERS = 5;
 const SHOWN_JOBS = 10;
 
 const filterOf = (route) => withoutEmpty(Object.fromEntries(["status", ...CHIP_CONDITIONS, "text", "node"].map((name) => [name, route[name]])));
 
 const statusChip = (status) => h("span", { class: `chip ${STATUSES[status].chip}` }, STATUSES[status].label);
 
-/** Returns an effect's last error without the wrapper that only repeats its receiver and message. */
-export const causeOf = ({ lastError }) => lastError.replace(/^dev\.casty\.ActorFailedException: .*? failed while handling \S+: /, "");
+/** Renders an effect's last error with its root cause in bold, and without the wrapper that repeats the receiver. */
+export function causeOf({ lastError }) {
+  const text = lastError.replace(/^dev\.casty\.ActorFailedException: .*? failed while handling \S+: /, "");
+  const parts = text.match(/^(.*caused by )(.*)$/s);
+  return parts ? [parts[1], h("b", null, parts[2])] : text;
+}
 
 export const groupLink = ({ oldest: { status, kind, type, message } }, filter = {}) => link("effects", { ...filter, status, kind, type, message });
 
@@ -60,9 +65,28 @@ function effect(each) {
 
 export const effectList = (page) => h("div", null, gaps(page.gaps), page.effects.map(effect));
 
+const receiversOf = (page) => [...new Set(page.effects.map((each) => each.receiver).filter(Boolean))];
+
+/** One group may have several causes, such as two followers of an event that fail for different reasons. */
+function receiverChips(page, route) {
+  const receivers = receiversOf(page);
+  return receivers.length > 1 ? h("div", { class: "tools" }, h("span", { class: "muted" }, "Only to"), receivers.slice(0, SHOWN_RECEIVERS).map((each) => filterChip("effects", route, "receiver", each, each))) : null;
+}
+
+function audience(page) {
+  const receivers = receiversOf(page);
+  const hasMore = receivers.length > SHOWN_RECEIVERS || page.found > page.effects.length;
+  return receivers.length ? ` for ${receivers.slice(0, SHOWN_RECEIVERS).join(", ")}${hasMore ? " and any other receivers" : ""}` : "";
+}
+
+function totals(page, status) {
+  const all = { failing: `${number(page.failing)} failing`, "dead-letter": count(page.deadLetters, "dead letter", "dead letters"), pending: `${number(page.pending)} pending` };
+  return all[status] ?? Object.values(all).join(", ");
+}
+
 /** Dropping needs a chosen status and canceling a chosen kind, so that neither is ever offered for everything. */
 function bulkButtons(page, filter) {
-  const button = (action, size, noun, more) => (size ? repairButton(action, count(size, noun, `${noun}s`), { ...filter, ...more }, true) : null);
+  const button = (action, size, noun, more) => (size ? repairButton(action, count(size, noun, `${noun}s`) + (action === "drop" ? audience(page) : ""), { ...filter, ...more }, true) : null);
   return [
     button("retry", page.failing, "failing effect", { status: "failing" }),
     button("resend", page.deadLetters, "dead letter", { status: "dead-letter" }),
@@ -78,8 +102,9 @@ function results(page, route) {
   const paging = route.cursor || page.next ? [pageButton("First", route.cursor && link("effects", filter)), pageButton("Next", page.next && link("effects", { ...filter, cursor: page.next }))] : null;
   return [
     page.groups.length > 1 ? card("Oldest causes", h("div", null, page.groups.slice(0, SHOWN_GROUPS).map((each) => group(each, filter)))) : null,
+    receiverChips(page, route),
     card(
-      `${number(page.failing)} failing, ${count(page.deadLetters, "dead letter", "dead letters")}, ${number(page.pending)} pending`,
+      totals(page, filter.status),
       [effectList(page), page.effects.length ? null : none("No matching effects.")],
       canRepair() ? bulkButtons(page, filter) : h("span", { class: "muted" }, "Repairs are disabled"),
       paging,

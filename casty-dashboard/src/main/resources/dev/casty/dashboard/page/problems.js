@@ -50,7 +50,9 @@ function problem({ isError, text, cause, count, href, since, last, nodes }) {
 
 /** Lists errors before warnings, and likely causes before their symptoms. */
 export function problems(overviews, unresponsive, { effects, nodes }) {
-  const found = [...ofJournals(nodes.data?.nodes ?? []), ...ofEffects(effects), ...overviews.flatMap(ofNode), ...unresponsive.map(ofUnresponsive)];
+  // The health warning about stuck effects says less than their groups do.
+  const findings = overviews.flatMap(ofNode).filter((each) => !(effects.data?.failing && each.text.startsWith("stuck deliveries")));
+  const found = [...ofJournals(nodes.data?.nodes ?? []), ...ofEffects(effects), ...findings, ...unresponsive.map(ofUnresponsive)];
   const rows = [...Map.groupBy(found, (each) => each.text).values()]
     .map((same) => same.reduce(merge))
     .sort((one, other) => other.isError - one.isError)
