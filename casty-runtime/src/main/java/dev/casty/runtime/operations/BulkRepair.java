@@ -6,10 +6,13 @@ import dev.casty.inspect.RepairAction;
 import dev.casty.inspect.RepairResult;
 import dev.casty.runtime.repair.ActorRepair;
 import dev.casty.runtime.repair.ActorRepair.Outcome;
+import dev.casty.runtime.repair.EffectIds;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -35,6 +38,11 @@ final class BulkRepair {
     private final EffectFilter filter;
     private final Consumer<RepairResult> progress;
     private final Set<String> problems = new LinkedHashSet<>();
+    /** The id of the one reminder to cancel, or an empty string. It is looked up by name, since it may have ticked. */
+    private final String reminderId;
+    /** The actors of the calls that were dropped, by id. The results and withdrawals that this causes must remain. */
+    private final Map<String, String> droppedCalls = new HashMap<>();
+
     private EffectPosition position = EffectPosition.START;
     /** Excludes later dead letters, or a message that fails again could be resent forever. */
     private long newestDeadMillis;
@@ -59,7 +67,12 @@ final class BulkRepair {
     BulkRepair(NodeCalls calls, RepairAction action, EffectFilter filter, Consumer<RepairResult> progress) {
         this.calls = calls;
         this.action = action;
-        this.filter = narrow(filter, action);
+        reminderId = action == RepairAction.CANCEL
+                        && EffectIds.isReminder(filter.id())
+                        && !filter.actor().isEmpty()
+                ? filter.id()
+                : "";
+        this.filter = narrow(reminderId.isEmpty() ? filter : filter.withId(""), action);
         this.progress = progress;
         steps = calls.steps();
         lastProgressNanos = steps.nanoTime();
@@ -116,14 +129,46 @@ final class BulkRepair {
     private List<Job> jobsFor(List<EffectReport> effects) {
         var byActor = new LinkedHashMap<List<String>, List<EffectReport>>();
         for (var each : effects) {
-            if (action.appliesTo(each) && EffectPosition.deadMillis(each) <= newestDeadMillis) {
+            if (isTarget(each)) {
+                if (action == RepairAction.DROP
+                        && each.kind() == EffectReport.Kind.CALL
+                        && each.id().equals(EffectIds.base(each.id()))) {
+                    droppedCalls.put(each.id(), each.actor());
+                }
                 byActor.computeIfAbsent(List.of(each.actor(), each.node()), any -> new ArrayList<>())
-                        .add(each);
+                        .add(asRequested(each));
             }
         }
+        droppedCalls.values().removeIf(actor -> !actor.equals(position.actor()));
         return byActor.values().stream()
                 .map(each -> new Job(new ActorRepair(action, each)))
                 .collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    private boolean isTarget(EffectReport effect) {
+        var base = EffectIds.base(effect.id());
+        return action.appliesTo(effect)
+                && EffectPosition.deadMillis(effect) <= newestDeadMillis
+                && !droppedCalls.containsKey(base)
+                && (reminderId.isEmpty() || base.equals(EffectIds.base(reminderId)));
+    }
+
+    /** Restores the requested id, so that the owner doesn't cancel a one-shot reminder that has replaced that one. */
+    private EffectReport asRequested(EffectReport listed) {
+        return reminderId.isEmpty()
+                ? listed
+                : new EffectReport(
+                        listed.actor(),
+                        listed.actorType(),
+                        listed.node(),
+                        reminderId,
+                        listed.kind(),
+                        EffectReport.Status.PENDING,
+                        listed.receiver(),
+                        listed.message(),
+                        listed.since(),
+                        listed.attempts(),
+                        listed.lastError());
     }
 
     /** Sends the jobs to all nodes, since an actor may have moved. Returns whether to repeat the unfinished ones. */

@@ -9,10 +9,12 @@ import dev.casty.runtime.durable.format.EntryStamp;
 import dev.casty.runtime.durable.format.EntryWriter;
 import dev.casty.runtime.durable.format.StateEncoder;
 import dev.casty.runtime.durable.parts.CallTable;
+import dev.casty.runtime.durable.parts.DeadLetterNote;
 import dev.casty.runtime.durable.parts.OutboxEntry;
 import dev.casty.runtime.durable.parts.Reminder;
 import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.event.EventBus;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,7 +68,7 @@ public final class PartRepairs {
         for (var each : repair.effects()) {
             boolean isApplied = switch (repair.action()) {
                 case RETRY -> listener.retry(each.id());
-                case RESEND -> resend(each.id());
+                case RESEND -> resend(each);
                 case DROP -> drop(each);
                 case FIRE -> fire(each.id());
                 case CANCEL -> cancel(each);
@@ -76,9 +78,16 @@ public final class PartRepairs {
         return new ActorRepair.Outcome(repaired, problem);
     }
 
-    private boolean resend(String id) {
-        var entry = parts.hasOutbox() ? parts.outbox().findDeadLetter(id) : null;
-        if (entry == null) {
+    /** A resent message that is dead-lettered again has the same id, but a later time. */
+    private static boolean isAsListed(OutboxEntry deadLetter, EffectReport effect) {
+        return deadLetter.sequence().deadLetters().stream()
+                .anyMatch(each -> each.entry() == deadLetter
+                        && Objects.equals(DeadLetterNote.parse(each.note()).time(), effect.since()));
+    }
+
+    private boolean resend(EffectReport effect) {
+        var entry = parts.hasOutbox() ? parts.outbox().findDeadLetter(effect.id()) : null;
+        if (entry == null || !isAsListed(entry, effect)) {
             return false;
         } else if (parts.outbox().pending() >= MAX_PENDING) {
             problem = "it has " + MAX_PENDING + " or more pending deliveries, which must be handled first";
@@ -174,10 +183,12 @@ public final class PartRepairs {
         return reminder != null;
     }
 
-    /** A series is canceled even if it has ticked since it was listed. */
+    /** A series is canceled even if it has ticked since it was listed, unless that tick has ended its failure. */
     private boolean cancel(EffectReport effect) {
         var reminder = parts.hasReminders() ? parts.reminders().get(EffectIds.base(effect.id())) : null;
-        if (reminder == null || reminder.intervalMillis() == 0 && reminder(effect.id()) == null) {
+        if (reminder == null
+                || (reminder.intervalMillis() == 0 || effect.status() == Status.FAILING)
+                        && reminder(effect.id()) == null) {
             return false;
         }
         report(effect);

@@ -163,6 +163,10 @@ class RepairTest {
                 assertThat(site.effects(own))
                         .hasSize(2)
                         .noneMatch(each -> each.id().startsWith("ring @ 1"));
+                assertThat(site.repair(CANCEL, tick))
+                        .as("with the id of an earlier tick")
+                        .isOne();
+                assertThat(site.effects(own)).hasSize(1);
             }
             assertThat(site.effects(ALL.ofKind(Kind.REMINDER))).isEmpty();
         });
