@@ -46,7 +46,9 @@ final class AskProblems {
                 return problem(HttpStatus.BAD_REQUEST, "A key or id is empty, too long or not valid Unicode.");
             }
             if (each instanceof JournalUnavailableException) {
-                LOG.warn("A request failed because the journal is unavailable: {}", each.toString());
+                LOG.warn(
+                        "A request failed because the journal is unavailable: {}. Check the database or the disk",
+                        each.toString());
                 return problem(HttpStatus.SERVICE_UNAVAILABLE, "The storage is temporarily unavailable.");
             }
             if (DeclaredStatus.of(each).isPresent()) {
@@ -64,9 +66,9 @@ final class AskProblems {
     private static ResponseEntity<ProblemDetail> answer(AskException failure) {
         var status = statusOf(failure);
         if (status == HttpStatus.INTERNAL_SERVER_ERROR) {
-            LOG.error("A request failed because an ask failed", failure);
+            LOG.error("A request failed because an ask failed. Fix the cause if this repeats", failure);
         } else {
-            LOG.warn("A request failed because an ask failed: {}", failure.toString());
+            LOG.warn("A request failed because an ask failed: {}. Fix the cause if this repeats", failure.toString());
         }
         var problem = ProblemDetail.forStatusAndDetail(status, detailOf(failure, status));
         var answer = ResponseEntity.status(status);
