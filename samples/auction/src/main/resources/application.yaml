@@ -9,7 +9,9 @@ management.endpoints.web.exposure.include: health, prometheus
 casty:
   ask-timeout: 30s # longer than a failover
   dashboard.enabled: true
-logging.level.dev.casty.events: info
+logging.level:
+  root: info
+  dev.casty.events: info
 ---
 spring:
   config.activate.on-profile: folder

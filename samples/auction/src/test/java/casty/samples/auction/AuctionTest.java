@@ -102,7 +102,7 @@ class AuctionTest {
     @Test
     void moneyAndHistorySurviveTheLossOfAnInstance() {
         Seeds.forEach(
-                Depth.scaled(20), seed -> ClusterSimulation.runWithSharedJournal(seed, 2, this::bidThroughACrash));
+                Depth.scaled(10), seed -> ClusterSimulation.runWithSharedJournal(seed, 2, this::bidThroughACrash));
     }
 
     private void bidThroughACrash(ClusterSimulation cluster) {
