@@ -104,6 +104,11 @@ public class TurnsModelTest {
             this.head = head;
         }
 
+        @Override
+        Object instanceIfAny() {
+            return this;
+        }
+
         boolean hasMail() {
             int before = handled;
             run();
