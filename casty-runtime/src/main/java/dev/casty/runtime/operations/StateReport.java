@@ -1,5 +1,6 @@
 package dev.casty.runtime.operations;
 
+import dev.casty.codec.Unpacker;
 import dev.casty.inspect.ActorState;
 import dev.casty.inspect.StateHistory;
 import dev.casty.journal.Entry;
@@ -13,9 +14,12 @@ import dev.casty.runtime.inspection.StateDisplay;
 import dev.casty.runtime.inspection.StoredEvents;
 import dev.casty.runtime.inspection.StoredState;
 import dev.casty.runtime.repair.ActorClasses;
+import io.netty.buffer.Unpooled;
 import java.time.Instant;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -25,6 +29,14 @@ import org.jspecify.annotations.Nullable;
 final class StateReport {
     private static final int MAX_CHANGES = 50;
     private static final int MAX_ITEMS = 100;
+    private static final Map<String, String> PART_NAMES = Map.of(
+            "@reminders", "reminders",
+            "@deliveries", "deliveries",
+            "@arrivals", "received deliveries",
+            "@inbox", "stash",
+            "@requests", "requests",
+            "@calls", "calls",
+            "@events", "events");
 
     private StateReport() {}
 
@@ -91,20 +103,27 @@ final class StateReport {
 
     private static ActorState.Change describe(StateHistory.Step step, Entry entry) {
         var stamp = EntryStamp.of(entry.payload());
-        var parts = StateParts.read(List.of(entry));
-        var names = Stream.of(
-                parts.hasReminders() ? "reminders" : "",
-                parts.hasOutbox() ? "deliveries" : "",
-                parts.hasMarks() ? "received deliveries" : "",
-                parts.hasStash() ? "stash" : "",
-                parts.hasRequests() ? "requests" : "",
-                parts.hasCalls() ? "calls" : "",
-                parts.hasEvents() ? "events" : "");
         return new ActorState.Change(
                 step,
                 stamp == null ? null : Instant.ofEpochMilli(stamp.millis()),
                 stamp == null ? "" : stamp.message(),
-                names.filter(each -> !each.isEmpty()).toList());
+                changedParts(entry));
+    }
+
+    /** Reads only the keys, because a change to a part can't be decoded without the entries before it. */
+    private static List<String> changedParts(Entry entry) {
+        var names = new LinkedHashSet<String>();
+        var in = new Unpacker(Unpooled.wrappedBuffer(entry.payload()));
+        while (in.hasRemaining()) {
+            for (int left = in.unpackMapHeader(); left > 0; left--) {
+                var name = PART_NAMES.get(in.unpackString());
+                in.skip();
+                if (name != null) {
+                    names.add(name);
+                }
+            }
+        }
+        return List.copyOf(names);
     }
 
     private static ActorState.HandledRequest describe(RequestTable.Request request) {

@@ -96,6 +96,20 @@ class OperationsViewsTest {
 
     @ParameterizedTest
     @EnumSource
+    void theHistoryShowsAnEventThatIsStoredRelativeToThePreviousOne(Storage storage) {
+        Site.run(storage, site -> {
+            site.tell(1, Step.EMIT, 1);
+            site.tell(1, Step.EMIT, 2);
+
+            var state = site.state(1);
+
+            assertThat(state.events()).hasSize(2);
+            assertThat(state.history()).anyMatch(each -> each.parts().contains("events"));
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void anActorIsRestartedAndPassivatedOnItsNode(Storage storage) {
         Site.run(storage, site -> {
             site.tell(1, Step.REMIND, 5);

@@ -24,7 +24,8 @@ record LiveRepair(DashboardClient client, String action, Map<String, String> tar
     int run(boolean confirmed) {
         if (!confirmed) {
             preview();
-            throw new UsageException("nothing was changed. To " + action + ", add --yes");
+            var missing = target.isEmpty() ? "a filter, such as --status, and --yes" : "--yes";
+            throw new UsageException("nothing was changed. To " + action + ", add " + missing);
         }
         var job = client.repair(action, target);
         while (job.text("state").equals("running")) {
@@ -34,6 +35,9 @@ record LiveRepair(DashboardClient client, String action, Map<String, String> tar
         }
         out.println(summary(job));
         job.texts("problems").forEach(each -> out.println("  " + each));
+        if (SCOPES.containsKey(action) && job.number("repaired") + job.number("skipped") + job.number("failed") == 0) {
+            out.println("  no effect matched; spell paths and classes as `casty-journal live effects` shows them");
+        }
         return job.text("state").equals("completed") || action.equals("stop") ? ExitStatus.OK : ExitStatus.FAILED;
     }
 

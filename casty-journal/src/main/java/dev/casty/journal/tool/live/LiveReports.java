@@ -78,6 +78,12 @@ record LiveReports(DashboardClient client, PrintStream out) {
         out.println(state.text("path") + "  " + state.text("type") + ", "
                 + (state.text("deleted").equals("true") ? "deleted" : place));
         state.get("fields").items().forEach(each -> out.println("  " + each.text("name") + " = " + each.get("value")));
+        for (var each : state.get("requests").items()) {
+            out.println("  request " + each.text("message") + ": " + each.text("outcome"));
+        }
+        for (var each : state.get("events").items()) {
+            out.println("  event " + each.text("type") + " at " + each.text("position"));
+        }
         out.println(state.text("note"));
         var history = new TextTable(" entry", "time", "message", "changed");
         for (var entry : state.get("history").items()) {
