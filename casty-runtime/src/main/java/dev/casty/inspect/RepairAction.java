@@ -8,7 +8,10 @@ package dev.casty.inspect;
 public enum RepairAction {
     /** Ends the backoff of a failing effect. The attempt counts toward the limit of its retry policy. */
     RETRY,
-    /** Moves a dead letter to the end of its channel. It keeps its delivery id, and its attempts start from zero. */
+    /**
+     * Moves a dead letter to the end of its channel. It keeps its delivery id, and its attempts start from zero. It is
+     * refused if the sender is replicated with the consistency level {@code ONE}.
+     */
     RESEND,
     /**
      * Ends an effect other than a reminder, and reports it as a {@link dev.casty.SystemEvent.DeadLetter}. An attempt

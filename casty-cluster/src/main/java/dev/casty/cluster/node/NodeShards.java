@@ -157,6 +157,11 @@ final class NodeShards implements ShardedStates {
     }
 
     @Override
+    public boolean mayDiverge(String path) {
+        return !shardOf(path).isEmpty() && ReplicatedName.parse(path).consistency() == Consistency.ONE;
+    }
+
+    @Override
     public OpenJournal journal() {
         return mode instanceof StorageMode.WithSharedJournal shared ? shared.view() : replication.journal();
     }

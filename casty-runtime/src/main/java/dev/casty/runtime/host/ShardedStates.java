@@ -30,6 +30,9 @@ public interface ShardedStates {
     /** Returns the name of an actor's shard, or an empty string if its state is bound to one node. */
     String shardOf(String path);
 
+    /** Returns whether several nodes may change an actor's state at once, as the consistency level ONE allows. */
+    boolean mayDiverge(String path);
+
     /** Returns the journal in which this node finds the states. */
     OpenJournal journal();
 

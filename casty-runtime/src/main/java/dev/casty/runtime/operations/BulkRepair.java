@@ -31,8 +31,12 @@ final class BulkRepair {
 
     private static final long MAX_INDEXING_MILLIS = 120_000;
     private static final int MAX_PROBLEMS = 20;
+    private static final String UNSAFE_RESEND = "dead letters can't be resent with the consistency level ONE, because a"
+            + " network partition could duplicate or lose messages. Have the application send a new message, then drop"
+            + " the dead letter";
 
     private final NodeCalls calls;
+    private final NodeStates states;
     private final AsyncSteps steps;
     private final RepairAction action;
     private final EffectFilter filter;
@@ -64,8 +68,14 @@ final class BulkRepair {
         }
     }
 
-    BulkRepair(NodeCalls calls, RepairAction action, EffectFilter filter, Consumer<RepairResult> progress) {
+    BulkRepair(
+            NodeCalls calls,
+            NodeStates states,
+            RepairAction action,
+            EffectFilter filter,
+            Consumer<RepairResult> progress) {
         this.calls = calls;
+        this.states = states;
         this.action = action;
         reminderId = action == RepairAction.CANCEL
                         && EffectIds.isReminder(filter.id())
@@ -129,7 +139,10 @@ final class BulkRepair {
     private List<Job> jobsFor(List<EffectReport> effects) {
         var byActor = new LinkedHashMap<List<String>, List<EffectReport>>();
         for (var each : effects) {
-            if (isTarget(each)) {
+            if (isTarget(each) && isUnsafe(each)) {
+                failed++;
+                report(each.actor() + ": " + UNSAFE_RESEND);
+            } else if (isTarget(each)) {
                 if (action == RepairAction.DROP
                         && each.kind() == EffectReport.Kind.CALL
                         && each.id().equals(EffectIds.base(each.id()))) {
@@ -151,6 +164,14 @@ final class BulkRepair {
                 && EffectPosition.deadMillis(effect) <= newestDeadMillis
                 && !droppedCalls.containsKey(base)
                 && (reminderId.isEmpty() || base.equals(EffectIds.base(reminderId)));
+    }
+
+    /**
+     * A resend takes the next number of its sequence, which another version of the state could give to another message.
+     * Checking that the replicas agree wouldn't help, because a partition can begin right after the check.
+     */
+    private boolean isUnsafe(EffectReport effect) {
+        return action == RepairAction.RESEND && states.mayDiverge(effect.actor());
     }
 
     /** Restores the requested id, so that the owner doesn't cancel a one-shot reminder that has replaced that one. */

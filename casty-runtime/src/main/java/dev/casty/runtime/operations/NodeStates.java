@@ -85,6 +85,10 @@ final class NodeStates {
         return !shardOf(path).equals(UNSHARDED);
     }
 
+    boolean mayDiverge(String path) {
+        return host != null && host.shardedStates().mayDiverge(path);
+    }
+
     boolean isShared() {
         return host != null && host.shardedStates().isShared();
     }

@@ -80,7 +80,7 @@ public final class SystemOperations implements Operations {
                 && filter.id().isEmpty()) {
             throw new IllegalArgumentException("the filter for DROP must have a status or an id, but was " + filter);
         }
-        return new BulkRepair(calls, action, filter, Objects.requireNonNull(progress, "progress")).run();
+        return new BulkRepair(calls, states, action, filter, Objects.requireNonNull(progress, "progress")).run();
     }
 
     @Override
