@@ -33,7 +33,7 @@ public final class FounderReplacer {
     private final EmbeddedAuthority authority;
     private final PeerStorages storages;
     private final LongPredicate onRoster;
-    private final Consumer<Runnable> refreshRoster;
+    private final Consumer<Consumer<Boolean>> refreshRoster;
     private final Loop loop;
     private final long intervalNanos;
     private final FounderAbsences absences;
@@ -49,7 +49,7 @@ public final class FounderReplacer {
      *
      * @param configuredFounders the configured founders, which are preferred for a vacant seat
      * @param onRoster whether a storage ID is on the roster, which a node leaves at the start of its shutdown
-     * @param refreshRoster reads the roster again, and then runs its argument
+     * @param refreshRoster reads the roster again, and reports whether that has succeeded
      */
     public FounderReplacer(
             long self,
@@ -57,7 +57,7 @@ public final class FounderReplacer {
             EmbeddedAuthority authority,
             PeerStorages storages,
             LongPredicate onRoster,
-            Consumer<Runnable> refreshRoster,
+            Consumer<Consumer<Boolean>> refreshRoster,
             Loop loop,
             long replaceAfterNanos) {
         this.self = self;
@@ -245,7 +245,7 @@ public final class FounderReplacer {
                 return;
             }
             if (hasMajority()) {
-                refreshRoster.accept(task);
+                refreshRoster.accept(succeeded -> task.run());
             } else {
                 task.run();
             }

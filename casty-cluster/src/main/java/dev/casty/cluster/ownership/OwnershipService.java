@@ -247,9 +247,9 @@ public final class OwnershipService implements LocalLease.Listener {
         return roster.roster().stores().contains(other);
     }
 
-    /** Runs a callback after the roster has been read again, or the read has failed. Also works after leaving. */
-    public void refreshRoster(Runnable callback) {
-        roster.refresh(callback);
+    /** Reads the roster again, and reports whether that has succeeded. Also works after leaving. */
+    public void refreshRoster(Consumer<Boolean> callback) {
+        roster.tryRefresh(callback);
     }
 
     /** Returns whether this node's store is still waiting to be added to the roster. */

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -50,7 +51,7 @@ final class RosterTracker {
 
     private boolean busy;
     /** The callbacks that wait for the next read of the roster. */
-    private final List<Runnable> waiting = new ArrayList<>();
+    private final List<Consumer<Boolean>> waiting = new ArrayList<>();
 
     private int checks;
     /** The number of consecutive checks that found a live store missing from the roster. */
@@ -179,6 +180,11 @@ final class RosterTracker {
 
     /** Runs a callback after the roster has been read again, or the read has failed. */
     void refresh(Runnable callback) {
+        tryRefresh(succeeded -> callback.run());
+    }
+
+    /** Reads the roster again, and reports whether that has succeeded. */
+    void tryRefresh(Consumer<Boolean> callback) {
         waiting.add(callback);
         if (!busy) {
             reread();
@@ -194,7 +200,7 @@ final class RosterTracker {
                 adopt(register);
             }
             onOperationDone();
-            callbacks.forEach(Runnable::run);
+            callbacks.forEach(each -> each.accept(register != null));
         });
     }
 

@@ -107,19 +107,25 @@ public final class Reconfiguration {
      *     retry
      */
     public void reconfigure(UnaryOperator<VoterConfig> change, Consumer<Boolean> done) {
-        reconfigure(Runnable::run, change, done);
+        reconfigure(onRead -> onRead.accept(true), change, done);
     }
 
     /**
      * Like {@link #reconfigure(UnaryOperator, Consumer)}, for a change that depends on other registers.
      *
-     * @param readInputs reads those registers and then runs its argument. It is called after the configuration was
+     * @param readInputs reads those registers and reports its success. It is called after the configuration was
      *     read, so a node that writes such a register and then calls {@link #fence} can't be overlooked
      */
-    public void reconfigure(Consumer<Runnable> readInputs, UnaryOperator<VoterConfig> change, Consumer<Boolean> done) {
+    public void reconfigure(
+            Consumer<Consumer<Boolean>> readInputs, UnaryOperator<VoterConfig> change, Consumer<Boolean> done) {
         run(
-                (version, current, finished) ->
-                        readInputs.accept(() -> propose(version, current, change.apply(current), finished)),
+                (version, current, finished) -> readInputs.accept(succeeded -> {
+                    if (succeeded) {
+                        propose(version, current, change.apply(current), finished);
+                    } else {
+                        finished.accept(false);
+                    }
+                }),
                 done);
     }
 

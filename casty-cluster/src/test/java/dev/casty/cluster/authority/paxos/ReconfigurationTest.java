@@ -11,6 +11,7 @@ import dev.casty.cluster.simulated.VirtualScheduler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -67,8 +68,19 @@ class ReconfigurationTest {
     }
 
     @Test
+    void aChangeFailsIfItsInputsCannotBeRead() {
+        var changed = new ArrayList<Boolean>();
+
+        reconfiguration.reconfigure(onRead -> onRead.accept(false), now -> now.without(2), changed::add);
+        agenda.runUntil(10 * SECOND);
+
+        assertThat(changed).containsExactly(false);
+        assertThat(proposer.config()).isEqualTo(FIRST);
+    }
+
+    @Test
     void aFenceCancelsAChangeThatWasPlannedBeforeIt() {
-        var planned = new ArrayList<Runnable>();
+        var planned = new ArrayList<Consumer<Boolean>>();
         var changed = new ArrayList<Boolean>();
         var fenced = new ArrayList<Boolean>();
         reconfiguration.reconfigure(planned::add, now -> now.without(2), changed::add);
@@ -76,7 +88,7 @@ class ReconfigurationTest {
 
         new Reconfiguration(8, loop, proposer, SECOND, this::ask).fence(fenced::add);
         agenda.runUntil(2 * SECOND);
-        planned.getFirst().run();
+        planned.getFirst().accept(true);
         agenda.runUntil(10 * SECOND);
 
         assertThat(fenced).containsExactly(true);
