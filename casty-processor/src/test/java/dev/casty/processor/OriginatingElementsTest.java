@@ -85,6 +85,9 @@ class OriginatingElementsTest {
         protected ProcessingEnvironment wrap(ProcessingEnvironment environment) {
             var filer = (Filer) Proxy.newProxyInstance(
                     Filer.class.getClassLoader(), new Class<?>[] {Filer.class}, (proxy, method, arguments) -> {
+                        if (method.getName().equals("getResource")) {
+                            return call(method, environment.getFiler(), arguments);
+                        }
                         var elements = new ArrayList<String>();
                         int last = arguments.length - 1;
                         for (var each : (Element[]) arguments[last]) {
