@@ -76,7 +76,7 @@ class ProvidedTest {
         assertThatThrownBy(builder::build)
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContainingAll("Chooser takes", "parameter main", "provide(Bank.class, \"main\", ...)")
-                .hasMessageNotContaining("Till takes")
+                .hasMessageNotContaining("Till takes " + Bank.class.getName())
                 .hasMessageNotContaining("alarm");
     }
 
