@@ -167,8 +167,30 @@ final class History {
                 || deadLetters.stream().anyMatch(each -> each.effect() == 0 && receivers.contains(each.receiver()))
                 || parked().anyMatch(each -> receivers.contains(each.receiver())
                         && deliveryIds(effect).isEmpty()
-                        && effects().stream()
-                                .noneMatch(other -> deliveryIds(other).contains(each.deliveryId())));
+                        && hasUnknownId(each))
+                || isParkedAfterStashing(effect);
+    }
+
+    /**
+     * A stashed effect is parked under a new id, and no event names it if the outcome of that write was unknown. The
+     * actor must then keep one such dead letter for each stashed effect that it has not handled.
+     */
+    private boolean isParkedAfterStashing(Effect effect) {
+        var actor = effect.handler();
+        var unhandled = effects().stream()
+                .filter(each -> each.handler().equals(actor)
+                        && !committed(each, Result.STASHED).isEmpty()
+                        && !mayHave(each, Result.HANDLED))
+                .toList();
+        long kept = inspection(actor).stream()
+                .flatMap(each -> each.deadLetters().stream())
+                .filter(each -> each.receiver().equals(actor) && hasUnknownId(each))
+                .count();
+        return unhandled.contains(effect) && kept >= unhandled.size();
+    }
+
+    private boolean hasUnknownId(Parked deadLetter) {
+        return effects().stream().noneMatch(each -> deliveryIds(each).contains(deadLetter.deliveryId()));
     }
 
     /** Whether an actor keeps the effect as a dead letter at the end. */
