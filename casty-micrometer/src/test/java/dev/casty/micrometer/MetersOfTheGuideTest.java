@@ -28,9 +28,9 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks that the guide's table lists every meter with its type, unit and tags. */
+/** Checks that the reference lists every meter with its type, unit and tags. */
 class MetersOfTheGuideTest {
-    private static final Path PAGE = Path.of("../docs/guide/see-what-runs.md");
+    private static final Path PAGE = Path.of("../docs/reference/meters.md");
 
     @TempDir
     Path directory;
@@ -79,7 +79,7 @@ class MetersOfTheGuideTest {
     }
 
     @Test
-    void theGuideListsEachMeterAndNoOther() throws IOException {
+    void theReferenceListsEachMeterAndNoOther() throws IOException {
         var registry = new SimpleMeterRegistry();
         recordEveryEvent(registry);
         try (var system =
@@ -99,6 +99,7 @@ class MetersOfTheGuideTest {
                     .collect(Collectors.toCollection(TreeSet::new));
             var listed = Files.readAllLines(PAGE).stream()
                     .filter(each -> each.startsWith("| `casty."))
+                    .filter(each -> !each.startsWith("| `casty.outbox.")) // registered by the Spring starter
                     .collect(Collectors.toCollection(TreeSet::new));
             assertThat(String.join("\n", listed)).isEqualTo(String.join("\n", lines));
         }

@@ -16,23 +16,13 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /** Compares the reference of Spring properties with {@link CastyProperties}. */
 class PropertiesReferenceTest {
     private static final Path PAGE = Path.of("../docs/reference/spring-properties.md");
-    /** PostgreSQL properties may be described here instead, next to the settings that they map to. */
-    private static final Path POSTGRES_GUIDE = Path.of("../docs/guide/postgres.md");
-
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `(casty\\.[^`]+)` \\| ([^|]*) \\|");
 
     @Test
     void everyPropertyHasARow() throws IOException {
         var declared = declared("casty", CastyProperties.class).keySet();
-        var postgresGuide = Files.readString(POSTGRES_GUIDE);
-        var required = declared.stream()
-                .filter(name -> !(name.startsWith("casty.postgres.") && postgresGuide.contains("`" + name + "`")))
-                .toList();
 
-        assertThat(documented().keySet())
-                .as("the rows of %s", PAGE)
-                .containsAll(required)
-                .isSubsetOf(declared);
+        assertThat(documented().keySet()).as("the rows of %s", PAGE).hasSameElementsAs(declared);
     }
 
     @Test

@@ -20,18 +20,16 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that the alerts fire, and that they and the Grafana dashboard use only meters that the guide lists.
+ * Checks that the alerts fire, and that they and the Grafana dashboard use only meters that the reference lists.
  */
 class RulesTest {
-    private static final Path GUIDE = Path.of("../docs/guide/see-what-runs.md");
+    private static final Path REFERENCE = Path.of("../docs/reference/meters.md");
     private static final Path ALERTS = Path.of("monitoring/prometheus/alerts.yml");
     private static final Path ALERT_TESTS = ALERTS.resolveSibling("alerts-test.yml");
     private static final Path DASHBOARD = Path.of("monitoring/grafana/casty.json");
-    /** A meter of the Spring starter, which has its own page. */
-    private static final String OUTBOX_AGE = "casty.outbox.oldest";
 
     private static final Pattern NAME = Pattern.compile("\\bcasty_[a-z_]+");
-    /** Matches a row of the guide's meter table: name, type and unit. */
+    /** Matches a row of the reference's meter table: name, type and unit. */
     private static final Pattern METER = Pattern.compile("(?m)^\\| `(casty\\.[a-z.]+)` \\| (\\w+) \\| (\\w*) \\|");
 
     private static Set<String> namesIn(String text) {
@@ -40,7 +38,7 @@ class RulesTest {
 
     private static Set<String> known() throws IOException {
         var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-        METER.matcher(Files.readString(GUIDE)).results().forEach(meter -> {
+        METER.matcher(Files.readString(REFERENCE)).results().forEach(meter -> {
             var name = meter.group(1);
             var unit = meter.group(3);
             switch (meter.group(2)) {
@@ -49,8 +47,6 @@ class RulesTest {
                 default -> Timer.builder(name).register(registry);
             }
         });
-        assertThat(GUIDE.resolveSibling("outbox.md")).content().contains(OUTBOX_AGE);
-        Gauge.builder(OUTBOX_AGE, () -> 1).baseUnit("seconds").register(registry);
         return namesIn(registry.scrape());
     }
 

@@ -144,6 +144,17 @@ class ReferenceTest {
     }
 
     @Test
+    void everyMeterOfTheSpringStarterHasARow() throws IOException {
+        var page = "docs/reference/meters.md";
+        var starter = list(PACKAGES.get("dev.casty.spring")).stream()
+                .filter(Files::isRegularFile)
+                .map(ReferenceTest::read);
+        var meters = find("\\.builder\\(\\s*\"(casty\\.[\\w.]+)\"", starter.collect(Collectors.joining()));
+
+        assertRows(Tables.of(page, "Outbox meters"), meters, page);
+    }
+
+    @Test
     void everyExportedPackageHasARow() throws IOException {
         var page = "docs/reference/javadoc.md";
 
