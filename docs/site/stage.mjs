@@ -8,7 +8,7 @@ import { SourcePages } from "./sources.mjs";
 
 const FENCED = /^( *```[^]*?^ *```$)/m;
 const CODE_OR_LINK = /`[^`\n]*`|\]\(([^)#:\s]+)(#[^)]*)?\)/g;
-const JAVA_EXCERPT = /^<!-- snippet: (\S+\.(?:java|kt))#\S+ -->$/gm;
+const JAVA_EXCERPT = /^<!-- snippet: (\S+\.(?:java|kt))#.+ -->$/gm;
 const FIRST_CELL = /^\| `(@?([\w.]+))` \|/gm;
 const IMAGE = /\.(png|jpe?g|svg|webp)$/;
 

@@ -33,7 +33,7 @@
           </path></annotationProcessorPaths>
         </configuration>
       </plugin>
-      <!-- Makes one jar that `java -jar` runs. -->
+      <!-- Builds an executable jar. -->
       <plugin><groupId>org.springframework.boot</groupId><artifactId>spring-boot-maven-plugin</artifactId></plugin>
       <!-- Finds an installed JDK 21 or newer when Maven itself runs on an older Java. -->
       <plugin>

@@ -6,7 +6,7 @@ ORDER BY changed_at;
 -- endregion question
 
 -- region index
--- For all questions of the form state @> '...' about carts.
+-- For all queries of the form state @> '...' about carts.
 CREATE INDEX CONCURRENTLY cart_state ON casty_state USING gin (state jsonb_path_ops) WHERE type = 'shop.Cart';
 
 -- For a single value, which may be compared and sorted.

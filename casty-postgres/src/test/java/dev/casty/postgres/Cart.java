@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 // region cart
-/** A cart that the database can be asked for. */
+/** A cart whose state can be queried with SQL. */
 @Actor
 @Durable
 @Queryable

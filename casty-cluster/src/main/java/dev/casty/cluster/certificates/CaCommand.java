@@ -22,9 +22,9 @@ record CaCommand(CertificateFolder folder, String name, Duration validFor) imple
         var authority = CertificateAuthority.create(name, Validity.fromNow(validFor));
         boolean isPrivate = folder.write(CertificateFolder.AUTHORITY, authority.credentials());
         out.println(folder.certificate(CertificateFolder.AUTHORITY) + ": the certificate of " + name
-                + ", for all nodes; good" + " until " + authority.validity().lastDay());
+                + ", for all nodes; valid until " + authority.validity().lastDay());
         out.println(folder.key(CertificateFolder.AUTHORITY)
-                + ": its key. Who has it can let anybody join: no node needs it");
+                + ": its private key. Keep it off the nodes, because it can admit any node");
         CertificateFolder.warn(isPrivate, folder.key(CertificateFolder.AUTHORITY), out);
     }
 }

@@ -52,11 +52,11 @@ record NodeCommand(CertificateFolder folder, String name, List<HostName> hosts, 
 
     private void print(Validity validity, PrintStream out) {
         var reachedAt = hosts.stream().map(HostName::toString).collect(Collectors.joining(", "));
-        out.println(folder.certificate(name) + ": the certificate of the node that is reached at " + reachedAt
-                + "; good until " + validity.lastDay());
+        out.println(folder.certificate(name) + ": the certificate of the node at " + reachedAt + "; valid until "
+                + validity.lastDay());
         out.println(folder.key(name) + ": its key, for this node only");
-        out.println(
-                "The node needs these two and " + folder.certificate(CertificateFolder.AUTHORITY) + ", and says so:");
+        out.println("The node needs these two files and " + folder.certificate(CertificateFolder.AUTHORITY)
+                + ". Configure it with:");
         out.println("  .tls(new ClusterTls(" + java(folder.certificate(name)) + ", " + java(folder.key(name)) + ", "
                 + java(folder.certificate(CertificateFolder.AUTHORITY)) + "))");
     }

@@ -20,7 +20,7 @@ final class Main {
             System.out.println("-- an ask inside a handler");
             System.out.println(till.ask(new Till.Pay("ada", new BigDecimal("40"))));
 
-            System.out.println("-- asks that do not wait");
+            System.out.println("-- asynchronous asks");
             // region async
             CompletableFuture<Receipt> ada = bank.askAsync(new Bank.Charge("ada", new BigDecimal("5")));
             CompletableFuture<Receipt> bob = bank.askAsync(new Bank.Charge("bob", new BigDecimal("7")));
@@ -29,13 +29,13 @@ final class Main {
             System.out.println("charged " + sum);
             // endregion async
 
-            System.out.println("-- work that comes back to the actor");
+            System.out.println("-- pipeToSelf");
             System.out.println(till.ask(new Till.PayLater("bob", new BigDecimal("60"))));
             System.out.println(till.ask(new Till.PayLater("eve", new BigDecimal("600"))));
             System.out.println(till.ask(new Till.GetReceipts()).size() + " receipts, "
                     + bank.ask(new Bank.CountCharges()) + " charges tried");
 
-            System.out.println("-- an answer that has to wait");
+            System.out.println("-- a deferred reply");
             // region later
             ParcelRef parcel = system.actor("parcel", ParcelRef.spec());
             CompletableFuture<String> arrival = parcel.askAsync(new Parcel.AwaitArrival());
@@ -43,7 +43,7 @@ final class Main {
             System.out.println("collect it at " + arrival.join());
             // endregion later
 
-            System.out.println("-- no answer in time");
+            System.out.println("-- a timeout");
             // region timeout
             try {
                 parcel.ask(new Parcel.AwaitArrival(), Duration.ofMillis(50));
@@ -52,7 +52,7 @@ final class Main {
             }
             // endregion timeout
 
-            System.out.println("-- the answer is a failure");
+            System.out.println("-- a failure");
             // region failure
             try {
                 bank.ask(new Bank.Charge("eve", new BigDecimal("600")));
@@ -71,7 +71,7 @@ final class Main {
             }
             // endregion stopped
 
-            System.out.println("-- actors that wait for each other");
+            System.out.println("-- a deadlock");
             // region cycle
             StockRef stock = system.actor("stock", StockRef.spec());
             SupplierRef supplier = system.actor("supplier", SupplierRef.spec());

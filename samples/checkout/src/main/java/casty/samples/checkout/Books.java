@@ -114,13 +114,13 @@ final class Books {
     @Override
     public String toString() {
         return """
-            teapots held for ever: %d
+            teapots held forever: %d
             teapots missing: %d
-            orders without an end: %d
+            unfinished orders: %d
             orders accepted and forgotten: %d
             customers charged twice: %d
-            charged and not delivered, or the other way round: %d
-            cents too much at the bank: %d\
+            charged but not delivered, or vice versa: %d
+            excess cents at the bank: %d\
             """.formatted(teapots.held(), missing(), unfinished, forgotten, chargedTwice, differing, cents);
     }
 }

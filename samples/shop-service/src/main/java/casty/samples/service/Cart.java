@@ -3,6 +3,7 @@ package casty.samples.service;
 import dev.casty.ReplyTo;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
+import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
 import dev.casty.annotation.Provided;
 import dev.casty.annotation.Queryable;
@@ -13,9 +14,10 @@ import java.util.List;
 /** One customer's cart. It is emptied when it is paid, or half an hour after the last item was added. */
 @Actor(Cart.Message.class)
 @Durable
+@Keyed("cart")
 @Queryable
 final class Cart {
-    private static final Duration PATIENCE = Duration.ofMinutes(30);
+    private static final Duration EXPIRY = Duration.ofMinutes(30);
 
     sealed interface Message {}
 
@@ -44,7 +46,7 @@ final class Cart {
     @On
     List<Item> add(Add order, CartContext ctx) {
         items.add(order.item());
-        ctx.remind("expiry", PATIENCE, new Expire());
+        ctx.remind("expiry", EXPIRY, new Expire());
         return List.copyOf(items);
     }
 

@@ -2,7 +2,6 @@ package casty.samples.service;
 
 import casty.samples.service.Cart.Item;
 import dev.casty.ActorSystem;
-import dev.casty.cluster.ClusterScope;
 import java.util.List;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -54,6 +53,6 @@ class CartController {
     }
 
     private CartRef cart(String customer) {
-        return system.actor("cart-" + customer, CartRef.spec(customer).scope(ClusterScope.replicas(3)));
+        return CartRef.of(system, customer);
     }
 }

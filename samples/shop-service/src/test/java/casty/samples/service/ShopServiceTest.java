@@ -44,7 +44,7 @@ class ShopServiceTest {
     }
 
     @Test
-    void whatTheBankRefusesStaysInTheCart() {
+    void aDeclinedPaymentLeavesTheCartUnchanged() {
         add("bob", "samovar");
         add("bob", "samovar");
         assertThat(shop.post().uri("/carts/bob/payment"))

@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 /** Reads a file of orders, gives each customer a cart, and prints what each of them owes. */
 final class Main {
     /** The ask timeout. It is long because all orders are sent at once, and the last one waits for all others. */
-    private static final Duration PATIENCE = Duration.ofHours(1);
+    private static final Duration TIMEOUT = Duration.ofHours(1);
 
     private Main() {}
 
@@ -54,7 +54,7 @@ final class Main {
             var answers = new LinkedHashMap<Entry, CompletableFuture<Outcome>>();
             for (var entry : file.entries()) {
                 var cart = carts.computeIfAbsent(entry.customer(), customer -> cart(system, customer));
-                answers.put(entry, cart.askAsync(new Take(entry.order()), PATIENCE));
+                answers.put(entry, cart.askAsync(new Take(entry.order()), TIMEOUT));
             }
             answers.forEach(report::order);
             carts.forEach((customer, cart) -> report.summary(customer, cart.ask(new GetSummary())));

@@ -23,7 +23,7 @@ final class Main {
             System.out.println("sales: " + till.ask(new Till.CountSales()));
             // endregion restart
 
-            System.out.println("-- who asked learns of it");
+            System.out.println("-- a failed ask");
             // region asker
             PrinterRef printer = system.actor("printer", PrinterRef.spec());
             try {
@@ -46,7 +46,7 @@ final class Main {
             }
             // endregion stop
 
-            System.out.println("-- giving up after too many");
+            System.out.println("-- the restart limit");
             // region giving-up
             var gaveUp = new CompletableFuture<SystemEvent.ActorGaveUp>();
             system.events().subscribe(SystemEvent.ActorGaveUp.class, event -> {
@@ -73,7 +73,7 @@ final class Main {
             System.out.println("it waited about 100 ms first: " + waited);
             // endregion backoff
 
-            System.out.println("-- passing a failure on to the parent");
+            System.out.println("-- escalating to the parent");
             // region escalation
             var reopened = new CompletableFuture<SystemEvent.ActorRestarted>();
             system.events().subscribe(SystemEvent.ActorRestarted.class, event -> {

@@ -41,7 +41,7 @@ class BasketTest {
 
     // region journal
     @CastyTest
-    void aBasketOutlivesACrash(Simulation sim) {
+    void aBasketSurvivesACrash(Simulation sim) {
         sim.actor("basket", BasketRef.spec()).ask(new Basket.Add("teapot"));
         sim.advance(Duration.ofMinutes(10));
 

@@ -30,7 +30,7 @@ class OrderTest {
 
     // region fake
     @CastyTest
-    void whatIsPaidIsPacked(Simulation sim) {
+    void aPaidOrderIsPacked(Simulation sim) {
         order.send(new Order.Pay(1999));
 
         bank.expect(new Bank.Charge("7", 1999));
@@ -41,14 +41,14 @@ class OrderTest {
 
     // region failure
     @CastyTest
-    void whatTheBankRefusesIsNotPacked(Simulation sim) {
+    void aDeclinedOrderIsNotPacked(Simulation sim) {
         bank.answer(Bank.Charge.class, charge -> {
-            throw new IllegalStateException("no cover");
+            throw new IllegalStateException("insufficient funds");
         });
 
         order.send(new Order.Pay(1999));
 
-        assertThat(sim.events().expect(ActorFailed.class).cause()).hasRootCauseMessage("no cover");
+        assertThat(sim.events().expect(ActorFailed.class).cause()).hasRootCauseMessage("insufficient funds");
         sim.events().expect(ActorRestarted.class);
         warehouse.expectNothing(Duration.ofDays(1));
         assertThat(order.ask(new Order.IsPaid())).isFalse();
@@ -57,7 +57,7 @@ class OrderTest {
 
     // region silence
     @CastyTest
-    void anOrderGivesUpASilentBank(Simulation sim) {
+    void aPaymentFailsIfTheBankTimesOut(Simulation sim) {
         bank.ignore(Bank.Charge.class);
 
         assertThatThrownBy(() -> order.ask(new Order.Pay(1999), Duration.ofMinutes(1)))
@@ -68,7 +68,7 @@ class OrderTest {
 
     // region disk
     @CastyTest
-    void nothingIsPackedThatIsNotOnDisk(Simulation sim) {
+    void anOrderIsPackedOnlyOnceItIsDurable(Simulation sim) {
         sim.fillDisk(true);
         assertThatThrownBy(() -> order.ask(new Order.Pay(1999))).hasRootCauseInstanceOf(JournalFullException.class);
         warehouse.expectNothing(Duration.ofMinutes(1));

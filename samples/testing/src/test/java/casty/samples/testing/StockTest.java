@@ -15,7 +15,7 @@ import java.time.Duration;
 class StockTest {
     // region partition
     @CastyTest(nodes = 3)
-    void theMajorityGoesOnSelling(ClusterSimulation cluster) {
+    void theMajorityKeepsSelling(ClusterSimulation cluster) {
         var spec = StockRef.spec().scope(ClusterScope.replicas(3));
         assertThat(cluster.node(0).actor("stock", spec).ask(new Stock.Take())).isEqualTo(2);
 

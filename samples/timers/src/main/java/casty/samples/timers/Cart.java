@@ -18,25 +18,23 @@ final class Cart {
 
     record GetItems() {}
 
-    private final Duration patience;
+    private final Duration timeout;
     List<String> items = new ArrayList<>();
 
-    Cart(Duration patience) {
-        this.patience = patience;
+    Cart(Duration timeout) {
+        this.timeout = timeout;
     }
 
-    // region expiry
     @On
     void add(AddItem item, CartContext ctx) {
         items.add(item.article());
-        ctx.remind("expiry", patience, new Expire());
+        ctx.remind("expiry", timeout, new Expire());
     }
 
     @On
     void expire(Expire event) {
         items.clear();
     }
-    // endregion expiry
 
     @On
     List<String> items(GetItems query) {

@@ -25,7 +25,7 @@ final class Main {
         // endregion restart
 
         try (var system = ActorSystem.create()) {
-            System.out.println("-- later");
+            System.out.println("-- a one-shot timer");
             // region later
             WindowLightRef light = system.actor("light", WindowLightRef.spec(Duration.ofMillis(500)));
             light.send(new WindowLight.ComeBy());
@@ -33,13 +33,13 @@ final class Main {
             System.out.println(light.ask(new WindowLight.AwaitDark()));
             // endregion later
 
-            System.out.println("-- again and again");
+            System.out.println("-- a periodic timer");
             // region again
             StocktakingRef stocktaking = system.actor("stocktaking", StocktakingRef.spec());
             System.out.println(stocktaking.ask(new Stocktaking.AwaitThird()));
             // endregion again
 
-            System.out.println("-- when nothing comes");
+            System.out.println("-- a receive timeout");
             // region silence
             DoorbellRef doorbell = system.actor("doorbell", DoorbellRef.spec());
             doorbell.send(new Doorbell.Ring());

@@ -16,20 +16,20 @@ final class WindowLight {
 
     record AwaitDark() {}
 
-    private final Duration patience;
+    private final Duration timeout;
     private int people;
     private Cancellable goingOut = () -> {};
     private ReplyTo<String> waiting;
 
-    WindowLight(Duration patience) {
-        this.patience = patience;
+    WindowLight(Duration timeout) {
+        this.timeout = timeout;
     }
 
     @On
     void comeBy(ComeBy event, WindowLightContext ctx) {
         people++;
         goingOut.cancel();
-        goingOut = ctx.schedule(patience, new GoOut());
+        goingOut = ctx.schedule(timeout, new GoOut());
     }
 
     @On

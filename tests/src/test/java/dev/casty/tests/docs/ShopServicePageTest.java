@@ -14,12 +14,12 @@ class ShopServicePageTest {
     private static final Path SHOP = Source.ROOT.resolve("samples/shop-service");
 
     @Test
-    void thePageShowsEveryFile() throws IOException {
+    void thePageShowsEveryFileExceptTheOptionalFrontEnd() throws IOException {
         var page = Files.readString(Source.ROOT.resolve("docs/guide/spring-boot.md"));
 
         try (var sources = Files.walk(SHOP.resolve("src"))) {
             var files = Stream.concat(Stream.of(SHOP.resolve("alone/pom.xml")), sources.filter(Files::isRegularFile));
-            assertThat(files)
+            assertThat(files.filter(file -> !file.endsWith("index.html")))
                     .allSatisfy(each ->
                             assertThat(page).contains("<!-- snippet: " + Source.ROOT.relativize(each) + " -->"));
         }

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * A source file with uniquely named regions, which may be nested. A region runs from {@code // region name} to
@@ -13,6 +14,9 @@ import java.util.List;
 final class Source {
     /** The root of the checkout, given that tests run in a module's directory. */
     static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+
+    private static final String WITH_IMPORTS = " with imports";
+    private static final Pattern IMPORT = Pattern.compile("import (?:static )?[\\w.]+\\.(\\w+);?");
 
     private final String path;
     private final List<String> lines;
@@ -30,12 +34,35 @@ final class Source {
         return new Source(path, Files.readAllLines(file));
     }
 
-    /** Returns the lines for a marker {@code path} or {@code path#region}, unindented and without region comments. */
+    /**
+     * Returns the lines for a marker {@code path}, {@code path#region} or {@code path#region with imports}, unindented
+     * and without region comments.
+     */
     static List<String> snippet(String marker) throws IOException {
         var hash = marker.indexOf('#');
-        return hash < 0
-                ? withoutMarks(read(marker).lines)
-                : read(marker.substring(0, hash)).region(marker.substring(hash + 1));
+        if (hash < 0) {
+            return withoutMarks(read(marker).lines);
+        }
+        var source = read(marker.substring(0, hash));
+        var code = source.region(marker.substring(hash + 1).replace(WITH_IMPORTS, ""));
+        return marker.endsWith(WITH_IMPORTS) ? source.withImports(code) : code;
+    }
+
+    /** Prepends those of the file's imports that the code uses. */
+    private List<String> withImports(List<String> code) {
+        var words = List.of(String.join("\n", code).split("\\W+"));
+        var result = new ArrayList<String>();
+        for (var line : lines) {
+            var imported = IMPORT.matcher(line);
+            if (imported.matches() && words.contains(imported.group(1))) {
+                result.add(line);
+            }
+        }
+        if (!result.isEmpty()) {
+            result.add("");
+        }
+        result.addAll(code);
+        return result;
     }
 
     List<String> region(String name) {
