@@ -1,7 +1,7 @@
 // Renders fenced "mermaid" blocks, and renders them again when the theme changes. Mermaid is large, so only pages with diagrams load it.
 (() => {
   /** A diagram shrinks to fit the page, but not below this scale; then it scrolls. */
-  const SMALLEST_SCALE = 0.6;
+  const SMALLEST_SCALE = 0.55;
 
   const diagrams = [...document.querySelectorAll("code.language-mermaid")].map((code) => ({
     text: code.textContent,
@@ -22,6 +22,8 @@
       suppressErrorRendering: true,
       theme: dark ? "dark" : "neutral",
       fontFamily: getComputedStyle(document.body).fontFamily,
+      // Narrow columns with wrapped labels let four participants fit on a phone.
+      sequence: { wrap: true, width: innerWidth > 620 ? 220 : 120, height: 45, actorMargin: 20, diagramMarginX: 10, mirrorActors: false },
     });
     for (const diagram of diagrams) {
       const element = await draw(diagram.text);
