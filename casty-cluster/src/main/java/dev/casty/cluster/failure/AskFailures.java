@@ -9,9 +9,11 @@ import dev.casty.cluster.wire.FailureCodec;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Surroundings;
 import dev.casty.runtime.host.AskFailure;
+import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.spec.TypeIndex;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Serializes ask failures, and normalizes them so that local and remote callers see the same cause.
@@ -20,6 +22,9 @@ import java.util.List;
  * reads only those two. Thread-safe.
  */
 public final class AskFailures {
+    /** Short enough that {@link FailureCodec} doesn't truncate the end, even with surrogate pairs. */
+    private static final int MAX_MESSAGE_CHARS = 990;
+
     private final FailureAttributes attributes;
     private final CauseCodec causes;
 
@@ -48,13 +53,30 @@ public final class AskFailures {
         return portable == cause ? failure : withCause(failure, portable);
     }
 
+    /**
+     * Like {@link #toPortable}, but adds the root cause to the message if a {@link RemoteFailure} cuts it off. The sender
+     * of a delivery reports that message to operators, and stores it with a dead letter.
+     */
+    public AskException toPortableWithRootCause(AskException failure) {
+        var portable = toPortable(failure);
+        if (portable == failure) {
+            return failure;
+        }
+        var text = Descriptions.withRootCause(String.valueOf(failure.getMessage()), failure);
+        return withCause(
+                failure, Descriptions.abbreviate(text, MAX_MESSAGE_CHARS), Objects.requireNonNull(portable.getCause()));
+    }
+
     /** Returns whether the cause was thrown by the actor or sent as its reply. */
     private static boolean isCausedByActor(AskException failure) {
         return failure instanceof ActorFailedException || failure instanceof ActorStoppedException;
     }
 
     private static AskException withCause(AskException failure, Throwable cause) {
-        var text = String.valueOf(failure.getMessage());
+        return withCause(failure, String.valueOf(failure.getMessage()), cause);
+    }
+
+    private static AskException withCause(AskException failure, String text, Throwable cause) {
         return failure instanceof ActorStoppedException
                 ? new ActorStoppedException(text, cause)
                 : new ActorFailedException(text, cause);

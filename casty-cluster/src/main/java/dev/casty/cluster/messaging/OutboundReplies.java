@@ -67,7 +67,7 @@ public final class OutboundReplies {
 
     /** Tells the sender of a delivery that it was not handled, and what kind of failure that was. */
     void refuseDelivery(PeerLink asker, long number, AskFailure failure) {
-        var portable = failures.toPortable(failure.toException());
+        var portable = failures.toPortableWithRootCause(failure.toException());
         asker.send(out -> {
             Primitives.writeVarint(out.writeByte(ItemKind.FAILURE), number);
             failures.write(out, portable);

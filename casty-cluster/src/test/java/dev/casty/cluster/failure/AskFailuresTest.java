@@ -13,6 +13,7 @@ import dev.casty.codec.Surroundings;
 import dev.casty.codec.Unpacker;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.spec.TypeIndex;
 import dev.casty.spi.ExceptionType;
 import io.netty.buffer.Unpooled;
@@ -132,6 +133,18 @@ class AskFailuresTest {
                         .hasMessage(thrown.toString())
                         .hasNoCause());
         assertThat(seenHere(thrown).getStackTrace()).isEqualTo(thrown.getStackTrace());
+    }
+
+    @Test
+    void theSenderOfADeliveryLearnsTheRootCauseOfAnUnserializableException() {
+        for (var text : List.of("odd", "a long statement ".repeat(500))) {
+            var thrown = new UnknownException(text, new IOException("disk"));
+            var failure = FAILURES.toPortableWithRootCause(new ActorFailedException("/cart failed: " + thrown, thrown));
+
+            assertThat(Descriptions.withRootCause(travelled(failure)))
+                    .contains("/cart failed")
+                    .endsWith("; caused by java.io.IOException: disk");
+        }
     }
 
     @Test

@@ -21,15 +21,18 @@ const TARGETS = {
 const ofNode = ({ node, data }) =>
   data.findings.map((each) => ({ ...each, isError: each.severity === "bad", text: each.text.replace(/^warning: /, ""), href: TARGETS[each.about]?.(each.target, node || undefined), nodes: [node] }));
 
-const ofJournals = (reports) =>
-  reports.filter((each) => each.answered && each.journal && each.storedActors < 0).map((each) => ({ isError: true, text: `the journal is not responding: ${each.journal}`, nodes: isCluster() ? [each.node] : [] }));
+function ofJournals(reports, findings) {
+  // A node lists its journal's problem after its other health errors.
+  const { text: cause, since } = findings.findLast((each) => each.about === "health" && each.isError) ?? {};
+  return reports.filter((each) => each.answered && each.journal && each.storedActors < 0).map((each) => ({ isError: true, text: `the journal is not responding: ${each.journal}`, cause, since, nodes: isCluster() ? [each.node] : [] }));
+}
 
 function ofEffects({ data, error }) {
   const groups = (data?.groups ?? []).filter(({ oldest }) => oldest.status !== "pending");
   const gaps = error ? [error] : (data?.gaps ?? []);
   return [
     ...groups.map((each) => ({ isError: each.oldest.status === "dead-letter" || each.oldest.age >= STUCK_MILLIS, text: groupTitle(each), cause: causeOf(each.oldest), since: each.oldest.since, href: groupLink(each), nodes: [] })),
-    ...gaps.map((each) => ({ isError: false, text: `the list of effects may be incomplete: ${each}`, nodes: [] })),
+    ...gaps.map((each) => ({ isError: false, text: `the list of effects may be incomplete: ${each}`, about: "journal", nodes: [] })),
   ];
 }
 
@@ -52,13 +55,14 @@ function problem({ isError, text, cause, count, href, since, last, nodes }) {
 export function problems(overviews, unresponsive, { effects, nodes }) {
   // The health warning about stuck effects says less than their groups do.
   const findings = overviews.flatMap(ofNode).filter((each) => !(effects.data?.failing && each.text.startsWith("stuck deliveries")));
-  const found = [...ofJournals(nodes.data?.nodes ?? []), ...ofEffects(effects), ...findings, ...unresponsive.map(ofUnresponsive)];
-  const rows = [...Map.groupBy(found, (each) => each.text).values()]
-    .map((same) => same.reduce(merge))
-    .sort((one, other) => other.isError - one.isError)
-    .map(problem);
+  const stalls = ofJournals(nodes.data?.nodes ?? [], findings);
+  const found = [...stalls, ...ofEffects(effects), ...findings, ...unresponsive.map(ofUnresponsive)];
+  const rows = [...Map.groupBy(found, (each) => each.text).values()].map((same) => same.reduce(merge)).sort((one, other) => other.isError - one.isError);
   if (!rows.length) {
     return card("Problems", effects.data ? h("div", { class: "body" }, h("span", { class: "allgood" }, "✓ No problems")) : none("Checking…"));
   }
-  return card("Problems", h("div", null, rows.slice(0, SHOWN), rows.length > SHOWN ? h("details", { class: "more" }, h("summary", null, `${number(rows.length - SHOWN)} more`), rows.slice(SHOWN)) : null));
+  // Every node reports an unresponsive journal in several ways, so those symptoms are collapsed.
+  const shown = rows.filter((each) => !stalls.length || !["health", "journal"].includes(each.about)).slice(0, SHOWN);
+  const rest = rows.filter((each) => !shown.includes(each));
+  return card("Problems", h("div", null, shown.map(problem), rest.length ? h("details", { class: "more" }, h("summary", null, `${number(rest.length)} more`), rest.map(problem)) : null));
 }

@@ -12,6 +12,7 @@ import dev.casty.runtime.durable.parts.DeadLetterNote;
 import dev.casty.runtime.durable.parts.DeliverySequence;
 import dev.casty.runtime.durable.parts.OutboxEntry;
 import dev.casty.runtime.durable.parts.StateParts;
+import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.inspection.StoredDeliveries;
 import dev.casty.spi.ActorType;
 import dev.casty.stream.Emitted;
@@ -214,14 +215,8 @@ public final class EffectListing {
         return isEvent || message.equals(Emitted.class.getName()) ? Kind.EVENT : Kind.DELIVERY;
     }
 
-    /** Keeps the end, which has the root cause. The result is interned, because an incident repeats the same error. */
+    /** The result is interned, because an incident repeats the same error. */
     private static String shorten(String error) {
-        int half = MAX_ERROR_CHARS / 2;
-        if (error.codePointCount(0, error.length()) <= MAX_ERROR_CHARS) {
-            return error.intern();
-        }
-        return (error.substring(0, error.offsetByCodePoints(0, half)) + " ... "
-                        + error.substring(error.offsetByCodePoints(error.length(), -half)))
-                .intern();
+        return Descriptions.abbreviate(error, MAX_ERROR_CHARS).intern();
     }
 }

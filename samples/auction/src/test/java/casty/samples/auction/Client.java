@@ -8,6 +8,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.Map;
 import java.util.UUID;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -39,6 +40,16 @@ record Client(int port) {
                 .header("Content-Type", "application/json")
                 .header("Idempotency-Key", idempotencyKey)
                 .method(method, HttpRequest.BodyPublishers.ofString(JSON.writeValueAsString(body))));
+    }
+
+    /** Applies an operator's action to all effects with a status. */
+    void repair(String action, String status) {
+        var body = JSON.writeValueAsString(Map.of("action", action, "status", status, "confirm", true));
+        var response = send(HttpRequest.newBuilder(uri("/casty/api/repair"))
+                .header("Content-Type", "application/json")
+                .header("X-Casty-Token", Deployment.TOKEN)
+                .POST(HttpRequest.BodyPublishers.ofString(body)));
+        assertThat(response.status()).as(response.body()).isIn(200, 202);
     }
 
     /** Reports a failed connection as 502, like a proxy. */

@@ -48,7 +48,14 @@ class IncidentsTest {
         db = new JdbcTemplate(new DriverManagerDataSource(deployment.database.url()));
     }
 
+    /** Keeps the effects of a failed test from failing the next one. */
     @BeforeEach
+    void discardLeftovers() {
+        deployment.first.client.repair("drop", "dead-letter,failing");
+        deployment.first.client.repair("cancel", "failing");
+        awaitNoAlerts();
+    }
+
     @AfterEach
     void awaitNoAlerts() {
         deployment.browser.open(URI.create("about:blank"));
@@ -59,28 +66,34 @@ class IncidentsTest {
     void thePaymentProviderIsDown() throws IOException {
         var users = List.of("ada", "bob", "cy", "dee");
         deployment.payments.isDown = true;
-        users.forEach(user -> client.topUp(user, 500));
+        try {
+            users.forEach(user -> client.topUp(user, 500));
 
-        alerts.awaitFiring(STUCK);
-        diagnose("provider", "4 failing deliveries", "The payment provider returned 503");
+            alerts.awaitFiring(STUCK);
+            diagnose("provider", "4 failing deliveries", "The payment provider returned 503");
 
-        // Retried during the outage, because afterward the automatic retry could come first.
-        repair("Retry all", "4 retried");
-        deployment.payments.isDown = false;
+            // Retried during the outage, because afterward the automatic retry could come first.
+            repair("Retry all", "4 retried");
+        } finally {
+            deployment.payments.isDown = false;
+        }
         users.forEach(user -> client.awaitAvailable(user, 500));
     }
 
     @Test
     void aPoisonMessageIsSetAsideAndResent() throws IOException {
         deployment.payments.limit = 100_000;
-        client.topUp("eve", 200_000);
-        client.topUp("eve", 500);
-        client.awaitAvailable("eve", 500);
+        try {
+            client.topUp("eve", 200_000);
+            client.topUp("eve", 500);
+            client.awaitAvailable("eve", 500);
 
-        alerts.awaitFiring(DEAD_LETTERS);
-        diagnose("poison", "1 dead letter", "The amount exceeds the merchant's limit");
+            alerts.awaitFiring(DEAD_LETTERS);
+            diagnose("poison", "1 dead letter", "The amount exceeds the merchant's limit");
+        } finally {
+            deployment.payments.limit = Integer.MAX_VALUE;
+        }
 
-        deployment.payments.limit = Integer.MAX_VALUE;
         repair("Resend", "1 resent");
         client.awaitAvailable("eve", 200_500);
     }
@@ -89,13 +102,16 @@ class IncidentsTest {
     void aFollowersTableIsMissing() throws IOException {
         prepare("desk", "finn");
         db.execute("ALTER TABLE bid RENAME TO bid_old");
-        client.bid("desk", "first", "finn", 100).json();
-        client.bid("desk", "second", "finn", 200).json();
+        try {
+            client.bid("desk", "first", "finn", 100).json();
+            client.bid("desk", "second", "finn", 200).json();
 
-        alerts.awaitFiring(STUCK);
-        diagnose("table", "failing event", "relation \"bid\" does not exist");
+            alerts.awaitFiring(STUCK);
+            diagnose("table", "failing event", "relation \"bid\" does not exist");
+        } finally {
+            db.execute("ALTER TABLE bid_old RENAME TO bid");
+        }
 
-        db.execute("ALTER TABLE bid_old RENAME TO bid");
         awaitHistory("desk", "100", "200");
     }
 
@@ -110,6 +126,7 @@ class IncidentsTest {
 
             alerts.awaitFiring(STALLED);
             openOverviews("database", "the journal is not responding: PostgreSQL");
+            assertThat(deployment.browser.text()).doesNotContain("the list of effects may be incomplete");
         } finally {
             deployment.database.resume();
         }

@@ -11,10 +11,19 @@ final class World {
     final AtomicInteger shopStarts = new AtomicInteger();
     final List<Integer> exported = new CopyOnWriteArrayList<>();
 
+    /** Can't be serialized between nodes, like the exceptions of most libraries. */
+    private static final class DriverException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        DriverException(Throwable cause) {
+            super("bad grammar", cause);
+        }
+    }
+
     /** Fails for a negative amount while the world is broken. */
     void check(int cents) {
         if (isBroken && cents < 0) {
-            throw new IllegalStateException("bad grammar", new IOException("the table is missing"));
+            throw new DriverException(new IOException("the table is missing"));
         }
     }
 }
