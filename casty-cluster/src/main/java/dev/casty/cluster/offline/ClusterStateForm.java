@@ -18,8 +18,10 @@ import dev.casty.runtime.journal.StateConverter;
 import dev.casty.runtime.journal.StateForm;
 import dev.casty.runtime.journal.StoredStates;
 import dev.casty.runtime.journal.TargetJournalKind;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -87,6 +89,27 @@ public final class ClusterStateForm implements StateForm {
             return withWakeTime(
                     isVersioned(key) ? nextVersion(journaled, wrapped) : OfflineReplica.next(journaled, wrapped),
                     wrapped);
+        });
+    }
+
+    @Override
+    public boolean isReplicated(String key) {
+        return isVersioned(key) || key.startsWith(OfflineReplica.PREFIX);
+    }
+
+    @Override
+    public Entry nextForAll(String key, SequencedMap<String, OpenJournal> journals, Entry entry) {
+        return parse(() -> {
+            new NewestReplicaCheck(journals).require(key);
+            var journaled =
+                    new ArrayList<>(journals.firstEntry().getValue().read(key).entries());
+            var next = next(key, journaled, entry);
+            if (next.kind() == Entry.Kind.SNAPSHOT) {
+                return next;
+            }
+            journaled.add(next);
+            var state = OfflineReplica.read(journaled);
+            return withWakeTime(OfflineReplica.entryOf(state), state.entries().getLast());
         });
     }
 

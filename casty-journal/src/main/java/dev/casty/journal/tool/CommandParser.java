@@ -6,6 +6,7 @@ import dev.casty.journal.tool.command.CopyCommand;
 import dev.casty.journal.tool.command.DeadLetterCommand;
 import dev.casty.journal.tool.command.DeadLetterCommand.Action;
 import dev.casty.journal.tool.command.DeleteCommand;
+import dev.casty.journal.tool.command.EditTarget;
 import dev.casty.journal.tool.command.ExplainCommand;
 import dev.casty.journal.tool.command.ExportCommand;
 import dev.casty.journal.tool.command.ImportCommand;
@@ -63,11 +64,11 @@ final class CommandParser {
         add("export DIR PATH FILE", in -> new ExportCommand(location(in), in.get(1), file(in.get(2))));
         add("import DIR FILE [--yes]", in -> new ImportCommand(location(in), file(in.get(1)), in.has(YES)));
         add(
-                "delete DIR PATH --yes [--purge]",
-                in -> new DeleteCommand(location(in), in.get(1), in.has(YES), in.has("--purge")));
+                "delete DIR... PATH --yes [--purge] [--all-nodes]",
+                in -> new DeleteCommand(target(in, 1), in.operands().getLast(), in.has(YES), in.has("--purge")));
         add("dead-letters DIR", in -> new ListDeadLettersCommand(location(in)));
-        add("resend DIR PATH ID", in -> deadLetter(in, Action.RESEND));
-        add("drop DIR PATH ID --yes", in -> deadLetter(in, Action.DROP));
+        add("resend DIR... PATH ID [--all-nodes]", in -> deadLetter(in, Action.RESEND));
+        add("drop DIR... PATH ID --yes [--all-nodes]", in -> deadLetter(in, Action.DROP));
         add(new Syntax("rescue FOUNDERS DIR... [--yes]", RESCUE_HINT), this::rescue);
         add(RENAME_CLUSTER, this::renameCluster);
         commands.put("help", args -> Help::usage);
@@ -114,7 +115,13 @@ final class CommandParser {
     }
 
     private Command deadLetter(Parsed in, Action action) {
-        return new DeadLetterCommand(location(in), in.get(1), in.get(2), action, in.has(YES));
+        int last = in.operands().size() - 1;
+        return new DeadLetterCommand(target(in, 2), in.get(last - 1), in.get(last), action, in.has(YES));
+    }
+
+    private EditTarget target(Parsed in, int trailingOperands) {
+        var names = in.operands().subList(0, in.operands().size() - trailingOperands);
+        return new EditTarget(names.stream().map(this::location).toList(), in.has("--all-nodes"));
     }
 
     private Command copy(Parsed in) {

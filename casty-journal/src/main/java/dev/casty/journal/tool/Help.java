@@ -31,6 +31,7 @@ final class Help {
           dead-letters DIR          the messages that actors have delivered, and their receivers can't handle
           resend DIR PATH ID        lets the actor that has delivered one send it once more
           drop DIR PATH ID --yes    drops it
+              --all-nodes           to delete, resend or drop in a replicated actor: name the journals of all nodes as DIR
           rescue FOUNDERS DIR...    makes a new cluster of these journals when most founders or copies are gone for
                                     good; FOUNDERS are all founders, as in node-1:7100,node-2:7100
               --yes                 does it: else it only says what may be missing

@@ -76,7 +76,7 @@ class CopyClusterTest {
     }
 
     /** Uses timeouts that even a busy machine doesn't reach. */
-    private static ClusterConfig.Builder config() {
+    static ClusterConfig.Builder config() {
         return ClusterConfig.local()
                 .lease(Duration.ofSeconds(5))
                 .quorumTimeout(Duration.ofSeconds(30))

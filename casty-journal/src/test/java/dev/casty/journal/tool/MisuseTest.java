@@ -70,7 +70,7 @@ class MisuseTest {
     @Test
     void aFlagTakesNoValue() {
         assertRefused(
-                "delete has no option --yes=false: casty-journal delete DIR PATH --yes [--purge]",
+                "delete has no option --yes=false: casty-journal delete DIR... PATH --yes [--purge] [--all-nodes]",
                 "delete",
                 "x",
                 "/y",

@@ -3,6 +3,7 @@ package dev.casty.runtime.journal;
 import dev.casty.journal.Entry;
 import dev.casty.journal.OpenJournal;
 import java.util.List;
+import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +34,22 @@ public interface StateForm {
      * @throws dev.casty.codec.CodecException if they are not in the module's format
      */
     Entry next(String key, List<Entry> journaled, Entry entry);
+
+    /** Returns whether other journals may have a newer replica of the state under this key. */
+    default boolean isReplicated(String key) {
+        return false;
+    }
+
+    /**
+     * Like {@link #next} for the first journal, but returns a snapshot that can replace the state in each of them.
+     *
+     * @param key a {@linkplain #isReplicated replicated} key
+     * @param journals the journals of all nodes, by the names to use in messages
+     * @throws IllegalStateException if the first journal's state is not the newest; the message says what to do
+     */
+    default Entry nextForAll(String key, SequencedMap<String, OpenJournal> journals, Entry entry) {
+        throw new IllegalArgumentException(key + " is not replicated");
+    }
 
     /**
      * Re-forms a cluster from these journals after a majority of its nodes was lost permanently.

@@ -84,6 +84,10 @@ record StoppedJournal(Path directory, Framing framing, Set<String> paths) {
         run.setAccessible(true);
         var line = new ArrayList<>(List.of(command, directory.toString()));
         line.addAll(List.of(arguments));
+        if (Set.of("resend", "drop", "delete").contains(command)
+                && new ClusterStateForm().isReplicated(framing.key("/"))) {
+            line.add("--all-nodes");
+        }
         var status = run.invoke(constructor.newInstance(out, out, List.of(new ClusterStateForm())), line);
         assertThat(status)
                 .as("%s: %s", line, printed.toString(StandardCharsets.UTF_8))

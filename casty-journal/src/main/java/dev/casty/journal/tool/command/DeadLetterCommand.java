@@ -5,7 +5,6 @@ import dev.casty.journal.tool.command.JournalEditor.Edit;
 import dev.casty.journal.tool.console.Suggestions;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.console.UsageException;
-import dev.casty.journal.tool.location.JournalLocation;
 import dev.casty.journal.tool.location.JournalView;
 import dev.casty.journal.tool.state.ActorState;
 import dev.casty.journal.tool.state.ReplayResult;
@@ -21,7 +20,7 @@ import java.io.PrintStream;
  * @param path the path of the sender
  * @param confirmed whether the user has confirmed a drop
  */
-public record DeadLetterCommand(JournalLocation location, String path, String id, Action action, boolean confirmed)
+public record DeadLetterCommand(EditTarget target, String path, String id, Action action, boolean confirmed)
         implements Command {
     public enum Action {
         RESEND("nothing was resent"),
@@ -36,16 +35,16 @@ public record DeadLetterCommand(JournalLocation location, String path, String id
 
     @Override
     public int run(PrintStream out) throws IOException {
-        return new JournalEditor(location, action.failurePrefix, action.failurePrefix + ".")
-                .run(location.inspect(), this::plan, out);
+        return new JournalEditor(target, action.failurePrefix, action.failurePrefix + ".")
+                .run(target.first().inspect(), this::plan, out);
     }
 
     private Edit plan(JournalView view) throws IOException {
-        var actor = new StoredActors(view, location).get(path);
+        var actor = new StoredActors(view, target.first()).get(path);
         var message = action == Action.DROP
                 ? "dropped " + id + " of " + Text.printable(path)
                 : Text.printable(path) + " sends " + id + " once more when its system runs again";
-        return new Edit(actor, new Entry(Entry.Kind.CHANGE, payload(view, actor)), message);
+        return new Edit(actor, new Entry(Entry.Kind.CHANGE, payload(view, actor)), true, message);
     }
 
     private byte[] payload(JournalView view, StoredActor actor) throws IOException {
@@ -79,6 +78,6 @@ public record DeadLetterCommand(JournalLocation location, String path, String id
                                 refused.stream()
                                         .map(StoredDeliveries.Message::id)
                                         .toList())
-                        + "; `casty-journal dead-letters " + location + "` lists them"));
+                        + "; `casty-journal dead-letters " + target.first() + "` lists them"));
     }
 }

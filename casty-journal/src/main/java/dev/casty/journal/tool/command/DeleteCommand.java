@@ -5,7 +5,6 @@ import dev.casty.journal.Entry;
 import dev.casty.journal.tool.command.JournalEditor.Edit;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.console.UsageException;
-import dev.casty.journal.tool.location.JournalLocation;
 import dev.casty.journal.tool.location.JournalView;
 import dev.casty.journal.tool.state.ActorState;
 import dev.casty.journal.tool.state.ReplayResult;
@@ -22,8 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param purges whether to discard the pending deliveries, deduplication marks and all else that a tombstone would keep
  */
-public record DeleteCommand(JournalLocation location, String path, boolean confirmed, boolean purges)
-        implements Command {
+public record DeleteCommand(EditTarget target, String path, boolean confirmed, boolean purges) implements Command {
     private static final Entry DELETION = new Entry(Entry.Kind.DELETION, new byte[0]);
     private static final String TOMBSTONE =
             "A tombstone keeps its deliveries and deduplication marks for as long as they"
@@ -31,12 +29,12 @@ public record DeleteCommand(JournalLocation location, String path, boolean confi
 
     @Override
     public int run(PrintStream out) throws IOException {
-        return new JournalEditor(location, "nothing was deleted", "Nothing was deleted.")
-                .run(location.inspect(), this::plan, out);
+        return new JournalEditor(target, "nothing was deleted", "Nothing was deleted.")
+                .run(target.first().inspect(), this::plan, out);
     }
 
     private Edit plan(JournalView view) throws IOException {
-        var actors = new StoredActors(view, location);
+        var actors = new StoredActors(view, target.first());
         var actor = actors.get(path);
         var key = actor.key();
         if (key.isDeleted()
@@ -51,7 +49,8 @@ public record DeleteCommand(JournalLocation location, String path, boolean confi
         var message = "deleted the state of " + Text.printable(path);
         var state = purges ? null : read(view, actor);
         if (state == null) {
-            return new Edit(actor, DELETION, purges ? message : message + ". It was unreadable, so nothing was kept");
+            return new Edit(
+                    actor, DELETION, !purges, purges ? message : message + ". It was unreadable, so nothing was kept");
         } else if (state.isTombstone()) {
             throw new UsageException("the state of " + Text.printable(path) + " was already deleted. " + TOMBSTONE);
         }
@@ -59,7 +58,7 @@ public record DeleteCommand(JournalLocation location, String path, boolean confi
             message += ", including " + Text.count(state.stashed(), "stashed message", "stashed messages");
         }
         var entry = state.delete(System.currentTimeMillis(), anyHasWork(view, actors.below(actor)));
-        return new Edit(actor, entry, entry.kind() == Entry.Kind.DELETION ? message : message + ". " + TOMBSTONE);
+        return new Edit(actor, entry, true, entry.kind() == Entry.Kind.DELETION ? message : message + ". " + TOMBSTONE);
     }
 
     private static boolean anyHasWork(JournalView view, List<StoredActor> actors) throws IOException {

@@ -19,6 +19,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -31,13 +32,14 @@ public record ImportCommand(JournalLocation location, Path file, boolean confirm
     @Override
     public int run(PrintStream out) throws IOException {
         var exported = read();
-        return new JournalEditor(location, "nothing was imported", "Nothing was imported.")
+        return new JournalEditor(
+                        new EditTarget(List.of(location), false), "nothing was imported", "Nothing was imported.")
                 .run(location.inspectForWriting(), view -> plan(actor(view, exported), exported), out);
     }
 
     private Edit plan(StoredActor actor, ExportedState exported) {
         var message = Text.printable(actor.path()) + " has the state of " + Text.printable(file.toString()) + " now";
-        return new Edit(actor, new Entry(Entry.Kind.SNAPSHOT, exported.payload()), message);
+        return new Edit(actor, new Entry(Entry.Kind.SNAPSHOT, exported.payload()), false, message);
     }
 
     private ExportedState read() throws IOException {

@@ -7,26 +7,38 @@ import dev.casty.journal.OpenJournal;
 import dev.casty.journal.QueryableState;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.tool.console.ExitStatus;
-import dev.casty.journal.tool.location.JournalLocation;
+import dev.casty.journal.tool.console.Text;
+import dev.casty.journal.tool.console.UsageException;
 import dev.casty.journal.tool.location.JournalView;
 import dev.casty.journal.tool.state.StoredActor;
 import dev.casty.runtime.inspection.ReservedFields;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a command that appends one entry to one actor's state, in a journal that no actor system has open.
+ * Runs a command that appends one entry to one actor's state, in journals that no actor system has open.
  *
  * @param failurePrefix starts the error message if the journal can't be opened
  * @param damagedMessage is printed if the journal is damaged
  */
-record JournalEditor(JournalLocation location, String failurePrefix, String damagedMessage) {
-    /** An entry to append, and the message to print once it is durable. */
-    record Edit(StoredActor actor, Entry entry, String message) {}
+record JournalEditor(EditTarget target, String failurePrefix, String damagedMessage) {
+    /**
+     * An entry to append, and the message to print once it is durable.
+     *
+     * @param keepsState whether part of the stored state remains, which must therefore be the newest
+     */
+    record Edit(StoredActor actor, Entry entry, boolean keepsState, String message) {
+        String key() {
+            return actor.key().key();
+        }
+    }
 
     interface Planner {
         /** Decides on the edit, or throws {@code UsageException}. */
@@ -36,29 +48,75 @@ record JournalEditor(JournalLocation location, String failurePrefix, String dama
     /** Plans the edit, closes the view, and appends the entry. Returns the {@link ExitStatus}. */
     int run(JournalView view, Planner planner, PrintStream out) throws IOException {
         Edit edit;
-        Journal journal;
+        var journals = new LinkedHashMap<String, Journal>();
         try (view) {
             if (view.reportDamage(out) != ExitStatus.OK) {
                 out.println(damagedMessage);
                 return ExitStatus.DAMAGED;
             }
             edit = planner.plan(view);
-            journal = location.journal(view);
+            journals.put(target.first().toString(), target.first().journal(view));
         }
-        var key = edit.actor().key().key();
-        var form = edit.actor().form();
-        try (var open = open(journal)) {
-            var stored = open.read(key);
-            append(
-                    open,
-                    key,
-                    stored.sequence() + 1,
-                    form.next(key, stored.entries(), edit.entry()),
-                    ReservedFields.isTombstone(List.of(edit.entry())));
+        checkTarget(edit);
+        for (var each : target.locations().subList(1, target.locations().size())) {
+            try (var other = each.inspect()) {
+                if (journals.put(each.toString(), each.journal(other)) != null) {
+                    throw refusal(each + " is named twice");
+                }
+            }
         }
+        write(edit, journals);
         out.println(edit.message());
-        form.advice(key).lines().forEach(out::println);
+        if (!target.isAllNodes()) {
+            edit.actor().form().advice(edit.key()).lines().forEach(out::println);
+        }
         return ExitStatus.OK;
+    }
+
+    private void checkTarget(Edit edit) {
+        var path = Text.printable(edit.actor().path());
+        boolean isReplicated = edit.actor().form().isReplicated(edit.key());
+        if (target.isAllNodes() && !isReplicated) {
+            throw refusal(path + " is not replicated. Name only its journal, without --all-nodes");
+        } else if (!target.isAllNodes() && isReplicated && edit.keepsState()) {
+            throw refusal(path + " is replicated, and changing a stale replica could lose or duplicate messages."
+                    + " Stop the cluster, name the journals of all its nodes in place of DIR, and add --all-nodes");
+        }
+    }
+
+    /** Locks all journals before it writes to any of them. */
+    private void write(Edit edit, Map<String, Journal> journals) {
+        var opened = new LinkedHashMap<String, OpenJournal>();
+        try {
+            journals.forEach((name, journal) -> opened.put(name, open(journal)));
+            var entry = wrap(edit, opened);
+            boolean isTombstone = ReservedFields.isTombstone(List.of(edit.entry()));
+            for (var each : opened.values()) {
+                var stored = each.read(edit.key());
+                if (!target.isAllNodes() || !stored.entries().isEmpty()) {
+                    append(each, edit.key(), stored.sequence() + 1, entry, isTombstone);
+                }
+            }
+        } finally {
+            opened.values().forEach(OpenJournal::close);
+        }
+    }
+
+    private Entry wrap(Edit edit, SequencedMap<String, OpenJournal> journals) {
+        var form = edit.actor().form();
+        if (!target.isAllNodes()) {
+            var stored = journals.firstEntry().getValue().read(edit.key());
+            return form.next(edit.key(), stored.entries(), edit.entry());
+        }
+        try {
+            return form.nextForAll(edit.key(), journals, edit.entry());
+        } catch (IllegalStateException e) {
+            throw refusal(Text.printable(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private UsageException refusal(String reason) {
+        return new UsageException(failurePrefix + ": " + reason);
     }
 
     private OpenJournal open(Journal journal) {
