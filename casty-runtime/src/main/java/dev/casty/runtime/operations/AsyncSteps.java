@@ -17,6 +17,9 @@ import java.util.function.Supplier;
 
 /** Timeouts and loops for futures, on the platform's time. Continuations run on the callback executor. Thread-safe. */
 final class AsyncSteps {
+    /** A task that took longer was probably waiting for an outage to end. */
+    private static final long MAX_PAUSE_MILLIS = 1_000;
+
     private final Platform platform;
     private final AtomicLong lastId = new AtomicLong();
     private final Map<Long, CompletableFuture<?>> unfinished = new ConcurrentHashMap<>();
@@ -90,14 +93,27 @@ final class AsyncSteps {
         });
     }
 
-    /** Processes a list in batches, one after the other. */
-    <T> CompletableFuture<Boolean> inBatches(
-            List<T> items, int size, long pauseMillis, Function<List<T>, CompletableFuture<?>> action) {
+    /**
+     * Runs a background task, and then waits for as long as it took. A series of such tasks leaves the journal and the
+     * processors free half of the time, and slows down when the application keeps them busy.
+     */
+    <T> CompletableFuture<T> paced(Supplier<CompletableFuture<T>> task) {
+        long startNanos = nanoTime();
+        return task.get().thenCompose(result -> {
+            var pause = this.<T>newFuture();
+            schedule(Math.min(millisSince(startNanos), MAX_PAUSE_MILLIS), () -> pause.complete(result));
+            return detach(pause, CompletableFuture::completedFuture);
+        });
+    }
+
+    /** Processes a list in batches, one after the other. All but the last are {@linkplain #paced paced}. */
+    <T> CompletableFuture<Boolean> inBatches(List<T> items, int size, Function<List<T>, CompletableFuture<?>> action) {
         var position = new AtomicInteger();
-        return repeat(pauseMillis, () -> {
+        return repeat(0, () -> {
             int from = position.getAndAdd(size);
-            int to = Math.min(from + size, items.size());
-            return action.apply(items.subList(from, to)).thenApply(any -> to < items.size());
+            return from + size < items.size()
+                    ? paced(() -> action.apply(items.subList(from, from + size)).thenApply(any -> true))
+                    : action.apply(items.subList(from, items.size())).thenApply(any -> false);
         });
     }
 

@@ -30,8 +30,6 @@ import java.util.stream.Stream;
 final class EffectIndex {
     private static final int MAX_EFFECTS = 250_000;
     private static final int CONCURRENT_READS = 256;
-    /** Leaves most of the journal's time to the application. */
-    private static final long SCAN_PAUSE_MILLIS = 5;
 
     private static final long SCAN_TIMEOUT_MILLIS = 30_000;
 
@@ -106,12 +104,13 @@ final class EffectIndex {
     }
 
     private CompletableFuture<Boolean> scanPage(AtomicReference<String> cursor, Ownership acquired) {
-        return steps.within(
-                        SCAN_TIMEOUT_MILLIS, "the journal", actors.states().paths(Objects.requireNonNull(cursor.get())))
+        var from = Objects.requireNonNull(cursor.get());
+        return steps.paced(() -> steps.within(
+                        SCAN_TIMEOUT_MILLIS, "the journal", actors.states().paths(from)))
                 .thenCompose(page -> {
                     cursor.set(page.next());
                     var paths = page.keys().stream().filter(acquired::includes).toList();
-                    return steps.inBatches(paths, CONCURRENT_READS, SCAN_PAUSE_MILLIS, this::scanBatch)
+                    return steps.inBatches(paths, CONCURRENT_READS, this::scanBatch)
                             .thenCompose(any -> updates.request())
                             .thenApply(any -> !page.isLast());
                 });
@@ -154,10 +153,7 @@ final class EffectIndex {
         var problem = new AtomicReference<>("");
         var paths = changed.stream().filter(owned::includes).toList();
         return steps.inBatches(
-                        paths,
-                        CONCURRENT_READS,
-                        0,
-                        batch -> AsyncSteps.forAll(batch, path -> update(path, problem::set)))
+                        paths, CONCURRENT_READS, batch -> AsyncSteps.forAll(batch, path -> update(path, problem::set)))
                 .whenComplete((any, failure) -> unreadable = Objects.requireNonNull(problem.get()));
     }
 

@@ -140,11 +140,11 @@ final class RepairAtScale {
         System.out.println(name + ": " + millisSince(start) + " ms, " + result);
     }
 
-    private static long millisSince(long startNanos) {
+    static long millisSince(long startNanos) {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
     }
 
-    private static long heapMegabytes() {
+    static long heapMegabytes() {
         System.gc();
         return (Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory()) >> 20;
     }

@@ -1,0 +1,71 @@
+package dev.casty.tests.repair;
+
+import static org.awaitility.Awaitility.await;
+
+import dev.casty.ActorSystem;
+import dev.casty.cluster.quorum.ReplicatedName;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Fills a database with passivated shops, by copying the rows of two real ones. */
+final class StoredShops {
+    static final String PREFIX = "shared:/outlet-";
+
+    private static final int BATCH_SIZE = 50_000;
+
+    private static final String ACTORS = """
+        INSERT INTO casty_actor (key, range, sequence, changed_at, wake_at)
+        SELECT copy.key, copy.range, sequence, changed_at, wake_at
+        FROM unnest(?::text[], ?::integer[]) AS copy (key, range), casty_actor WHERE casty_actor.key = ?
+        """;
+
+    /** Gives each copy a delivery sequence of its own, or the receiver would take its message for a duplicate. */
+    private static final String ENTRIES = """
+        INSERT INTO casty_entry
+        SELECT copy.key, sequence, piece, pieces, snapshot, entries,
+            decode(replace(encode(payload, 'hex'), lpad(?, 16, '0'), '4' || left(md5(copy.key), 15)), 'hex')
+        FROM unnest(?::text[]) AS copy (key), casty_entry WHERE casty_entry.key = ?
+        """;
+
+    private StoredShops() {}
+
+    /** Stores shop 0 with a reminder and shop 1 with a dead letter, and returns the id of that letter's sequence. */
+    static String createOriginals(ActorSystem system) {
+        ShopRef.of(system, 0).ask(new Shop.Run(Shop.Step.REMIND, 100_000));
+        ShopRef.of(system, 1).ask(new Shop.Run(Shop.Step.BOOK, -1));
+        var operations = system.inspector().operations();
+        var page = await().forever()
+                .until(() -> operations.effects(Site.DEAD, "", 1).join(), each -> each.found() > 0);
+        var id = page.effects().getFirst().id();
+        return id.substring(0, id.indexOf('-'));
+    }
+
+    static void copy(String url, int original, int from, int to, String sequence) throws SQLException {
+        try (var connection = DriverManager.getConnection(url);
+                var actors = connection.prepareStatement(ACTORS);
+                var entries = connection.prepareStatement(ENTRIES);
+                var vacuum = connection.prepareStatement("VACUUM ANALYZE")) {
+            for (int first = from; first < to; first += BATCH_SIZE) {
+                var keys = IntStream.range(first, Math.min(to, first + BATCH_SIZE))
+                        .mapToObj(each -> PREFIX + each)
+                        .toArray(String[]::new);
+                var ranges = Stream.of(keys)
+                        .mapToInt(each -> ReplicatedName.parse(each).shard().range())
+                        .toArray();
+                execute(actors, keys, ranges, PREFIX + original);
+                execute(entries, sequence, keys, PREFIX + original);
+            }
+            vacuum.execute();
+        }
+    }
+
+    private static void execute(PreparedStatement statement, Object... parameters) throws SQLException {
+        for (int index = 0; index < parameters.length; index++) {
+            statement.setObject(index + 1, parameters[index]);
+        }
+        statement.execute();
+    }
+}
