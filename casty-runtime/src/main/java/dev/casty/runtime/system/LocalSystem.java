@@ -8,6 +8,7 @@ import dev.casty.Events;
 import dev.casty.Health;
 import dev.casty.inspect.Inspector;
 import dev.casty.journal.OpenJournal;
+import dev.casty.journal.SharedJournal;
 import dev.casty.runtime.cell.ActorTree;
 import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.Environment;
@@ -86,6 +87,9 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
         // Do everything that can fail before starting any threads, so that a failure leaks nothing.
         DependencyCheck.check(config.name(), config.provisions());
         var journal = open(config);
+        if (journal != null && config.journal() instanceof SharedJournal) {
+            journal = ClusterStateGuard.guard(journal);
+        }
         return new LocalSystem(config, Platform.production(config.name(), workers), journal, null).startWakeUps();
     }
 
