@@ -115,7 +115,7 @@ class ArchitectureTest {
                             "versions",
                             "view",
                             "wire")),
-            entry("sharedjournal", Set.of("hosting", "quorum", "routing")),
+            entry("sharedjournal", Set.of("api", "hosting", "quorum", "routing", "transport")),
             entry("keys", Set.of("hosting", "link", "membership", "quorum", "routing", "storage", "transport", "wire")),
             entry("wakeup", Set.of(API, "hosting", "ownership", "quorum", "transport")),
             entry(

@@ -29,6 +29,7 @@ import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.host.HostedSystem;
 import io.netty.buffer.ByteBuf;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -60,9 +61,8 @@ public final class EventualReplication implements ReplicationStrategy, VersionMe
     private final VersionMerger merger;
     private boolean rebalancing;
 
-    @SuppressWarnings("this-escape")
-    public // no message arrives before the node has started
-    EventualReplication(
+    @SuppressWarnings("this-escape") // no message arrives before the node has started
+    public EventualReplication(
             long self,
             TargetContext context,
             MembershipView view,
@@ -110,7 +110,7 @@ public final class EventualReplication implements ReplicationStrategy, VersionMe
             onFailure.run();
             return;
         }
-        var request = new ActivationRequest(key, spec.type(), null, null);
+        var request = ActivationRequest.existing(key, spec.type());
         activate(
                 ReplicatedName.parse(key),
                 request,
@@ -127,10 +127,7 @@ public final class EventualReplication implements ReplicationStrategy, VersionMe
 
         @Override
         public Stream<String> keysFrom(String first) {
-            return store.replicas().keySet().stream()
-                    .filter(key -> key.compareTo(first) >= 0
-                            && ReplicatedName.parse(key).shard().equals(shard))
-                    .sorted();
+            return store.keysFrom(shard, first);
         }
 
         @Override
@@ -176,7 +173,7 @@ public final class EventualReplication implements ReplicationStrategy, VersionMe
     }
 
     @Override
-    public @Nullable Object ownership(String key, ReplicatedName name) {
+    public @Nullable Object ownership(String key, Shard shard) {
         var replica = store.replicas().get(key);
         return replica == null ? null : replica.ownership;
     }
@@ -201,7 +198,7 @@ public final class EventualReplication implements ReplicationStrategy, VersionMe
                 reader.onState(state(key));
             });
         } else {
-            var ownership = ownership(key, name);
+            var ownership = ownership(key, name.shard());
             if (ownership != null) {
                 reader.onOwned(ownership);
             }
@@ -221,7 +218,7 @@ public final class EventualReplication implements ReplicationStrategy, VersionMe
 
     @Override
     public void append(StateChange change) {
-        if (ownership(change.key(), change.name()) != change.ownership()) {
+        if (ownership(change.key(), change.name().shard()) != change.ownership()) {
             change.receipt().failed(superseded(change.key()));
         } else {
             write(change);
@@ -350,17 +347,30 @@ public final class EventualReplication implements ReplicationStrategy, VersionMe
     /** Hands all local replicas to the remaining nodes, and runs {@code onDone} when they have acknowledged them. */
     public void leave(Runnable onDone) {
         distributor.leave();
-        handOver(onDone);
+        handOver(List.of(), onDone);
     }
 
-    private void handOver(Runnable onDone) {
-        var all = new TreeMap<>(store.replicas());
-        all.forEach(distributor::sendMissing);
-        if (all.entrySet().stream().allMatch(each -> distributor.isRedundant(each.getKey(), each.getValue()))) {
+    /** Polls the replicas that were missing last time, and all of them once those have been acknowledged. */
+    private void handOver(List<String> awaited, Runnable onDone) {
+        var stillAwaited = sendUnacknowledged(awaited);
+        var missing = stillAwaited.isEmpty() ? sendUnacknowledged(store.keys()) : stillAwaited;
+        if (missing.isEmpty()) {
             onDone.run();
         } else {
-            loop.schedule(REBALANCE_NANOS, () -> handOver(onDone));
+            loop.schedule(REBALANCE_NANOS, () -> handOver(missing, onDone));
         }
+    }
+
+    private List<String> sendUnacknowledged(List<String> keys) {
+        var missing = new ArrayList<String>();
+        for (var key : keys) {
+            var replica = store.replicas().get(key);
+            if (replica != null && !distributor.isRedundant(key, replica)) {
+                distributor.sendMissing(key, replica);
+                missing.add(key);
+            }
+        }
+        return missing;
     }
 
     /** Handles a peer that was declared dead, or has reappeared or restarted, so messages in flight may be lost. */

@@ -20,6 +20,9 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
@@ -42,6 +45,7 @@ public final class VersionStore {
     private final Loop loop;
     private final ObjLongConsumer<String> wakeAt;
     private final Map<String, LocalReplica> replicas = new ConcurrentHashMap<>();
+    private final Map<Shard, NavigableSet<String>> keysByShard = new TreeMap<>();
 
     /** The local replica of one actor, and what is known about the other replicas. */
     static final class LocalReplica {
@@ -85,7 +89,7 @@ public final class VersionStore {
         var store = new VersionStore(journal, loop, wakeAt);
         for (var key : journal.keys()) {
             if (key.startsWith(PREFIX)) {
-                store.replicas.put(key.substring(PREFIX.length()), read(journal.read(key)));
+                store.add(key.substring(PREFIX.length()), read(journal.read(key)));
             }
         }
         return store;
@@ -135,13 +139,31 @@ public final class VersionStore {
 
     /** Returns the shards in which this node has a replica. */
     public Stream<Shard> shards() {
-        return replicas.keySet().stream()
-                .map(key -> ReplicatedName.parse(key).shard())
-                .distinct();
+        return keysByShard.keySet().stream();
+    }
+
+    /** Returns the keys of all replicas. */
+    List<String> keys() {
+        return keysByShard.values().stream().flatMap(NavigableSet::stream).toList();
+    }
+
+    /** Returns a shard's keys in ascending order, starting at {@code first}. */
+    Stream<String> keysFrom(Shard shard, String first) {
+        var keys = keysByShard.get(shard);
+        return keys == null ? Stream.empty() : List.copyOf(keys.tailSet(first)).stream();
     }
 
     LocalReplica getOrCreate(String key) {
-        return replicas.computeIfAbsent(key, any -> new LocalReplica());
+        var known = replicas.get(key);
+        return known == null ? add(key, new LocalReplica()) : known;
+    }
+
+    private LocalReplica add(String key, LocalReplica replica) {
+        keysByShard
+                .computeIfAbsent(ReplicatedName.parse(key).shard(), any -> new TreeSet<>())
+                .add(key);
+        replicas.put(key, replica);
+        return replica;
     }
 
     /** Persists an entry that was just added to the replica. */
@@ -228,6 +250,10 @@ public final class VersionStore {
     /** Deletes a replica that this node no longer needs to hold. */
     void drop(String key) {
         var replica = replicas.remove(key);
+        keysByShard.computeIfPresent(ReplicatedName.parse(key).shard(), (any, keys) -> {
+            keys.remove(key);
+            return keys.isEmpty() ? null : keys;
+        });
         if (replica != null && !replica.sequenceUnknown) {
             journal.append(
                     PREFIX + key, replica.sequence + 1, Entry.Kind.DELETION, new byte[0], FailureReceipt.IGNORED);

@@ -13,12 +13,18 @@ import org.jspecify.annotations.Nullable;
  * @param type the stable name of the expected actor class, or null to accept any class
  * @param encoded the spec to create the actor from, or null to activate only an existing actor
  * @param spec the decoded spec, if the request was made on this node
+ * @param isImplicit whether the spec was derived from a key for a message, rather than passed to a spawn
  */
 public record ActivationRequest(
         String key,
         @Nullable String type,
         @Nullable EncodedSpec encoded,
-        @Nullable ActorSpec<?> spec) {
+        @Nullable ActorSpec<?> spec,
+        boolean isImplicit) {
+    /** Returns a request that doesn't create the actor. */
+    public static ActivationRequest existing(String key, @Nullable String type) {
+        return new ActivationRequest(key, type, null, null, false);
+    }
 
     public sealed interface Outcome {
         /** The actor is running on this node. */

@@ -91,14 +91,11 @@ public final class CoordinatedReplication implements ReplicationStrategy {
 
     /** Activates an actor that has a state, unless it is running. No caller waits, so a failure is a dead letter. */
     public void activate(ShardPrimary owner, String key) {
-        activator.activate(
-                new OwnerAccess(owner, replicaStore), new ActivationRequest(key, null, null, null), outcome -> {
-                    if (outcome instanceof Outcome.Refused(var reason)
-                            && reason.get() instanceof UnknownTypeException e) {
-                        events.publish(
-                                new SystemEvent.DeadLetter(key, "its activation", String.valueOf(e.getMessage())));
-                    }
-                });
+        activator.activate(new OwnerAccess(owner, replicaStore), ActivationRequest.existing(key, null), outcome -> {
+            if (outcome instanceof Outcome.Refused(var reason) && reason.get() instanceof UnknownTypeException e) {
+                events.publish(new SystemEvent.DeadLetter(key, "its activation", String.valueOf(e.getMessage())));
+            }
+        });
     }
 
     private record OwnerAccess(ShardPrimary owner, ReplicaStore store) implements ShardAccess {
@@ -146,9 +143,9 @@ public final class CoordinatedReplication implements ReplicationStrategy {
     }
 
     @Override
-    public @Nullable Object ownership(String key, ReplicatedName name) {
+    public @Nullable Object ownership(String key, Shard shard) {
         var current = owners;
-        return current == null ? null : current.ownershipToken(name.shard());
+        return current == null ? null : current.ownershipToken(shard);
     }
 
     @Override
@@ -171,7 +168,7 @@ public final class CoordinatedReplication implements ReplicationStrategy {
 
     @Override
     public CompletableFuture<List<Entry>> peek(ReplicatedName name) {
-        return replicaStore.find(name.key()).thenApply(ReplicaState::entries);
+        return replicaStore.find(name).thenApply(ReplicaState::entries);
     }
 
     private @Nullable ShardPrimary owner(ReplicatedName name) {

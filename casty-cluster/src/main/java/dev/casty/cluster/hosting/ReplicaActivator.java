@@ -1,6 +1,7 @@
 package dev.casty.cluster.hosting;
 
 import dev.casty.ActorStoppedException;
+import dev.casty.cluster.Consistency;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.UnknownTypeException;
 import dev.casty.cluster.hosting.ActivationRequest.Outcome;
@@ -8,6 +9,7 @@ import dev.casty.cluster.routing.EncodedSpec;
 import dev.casty.cluster.routing.ScopeCheck;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.codec.CodecException;
+import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
@@ -22,8 +24,9 @@ import java.util.function.Supplier;
 
 /**
  * Activates replicated actors on the node that owns their shard. An existing actor starts with the state from its
- * replicas, and a new one starts once the replicas have recorded its creation. Concurrent requests for the same actor
- * share one activation. Confined to the event loop.
+ * replicas, and a new one once the replicas have recorded its creation, unless that can be
+ * {@linkplain DeferredCreations deferred}. Concurrent requests for the same actor share one activation. Confined to the
+ * event loop.
  */
 public final class ReplicaActivator {
     private final ReplicatedActors actors;
@@ -89,17 +92,28 @@ public final class ReplicaActivator {
         } else {
             scopes.check(key, requested, refusal -> {
                 if (refusal == null) {
-                    // A quorum must have recorded the actor before it handles its first message.
-                    shard.append(
-                            key,
-                            state.sequence() + 1,
-                            ReplicatedEntry.creation(requested),
-                            creationReceipt(key, () -> run(shard, request, requested)));
+                    create(shard, request, state.sequence() + 1, requested);
                 } else {
                     complete(key, new Outcome.Refused(refusal));
                 }
             });
         }
+    }
+
+    private void create(ShardAccess shard, ActivationRequest request, long sequence, EncodedSpec requested) {
+        var key = request.key();
+        var creation = ReplicatedEntry.creation(requested);
+        // With ONE, the local replica is what makes this node the actor's owner.
+        if (!request.isImplicit() || shard.shard().consistency() == Consistency.ONE) {
+            runAfter(creation, sequence, shard, request, requested);
+            return;
+        }
+        actors.journal().deferCreation(key, sequence, creation);
+        var outcome = run(shard, request, requested);
+        if (!(outcome instanceof Outcome.Running)) {
+            actors.journal().forget(key);
+        }
+        complete(key, outcome);
     }
 
     /**
@@ -110,14 +124,16 @@ public final class ReplicaActivator {
     private void start(ShardAccess shard, ActivationRequest request, Stored state, EncodedSpec stored) {
         var key = request.key();
         var requested = request.encoded();
+        boolean isSameSpec = stored.equals(requested);
         boolean startsIncarnation = requested != null
-                && !requested.equals(stored)
+                && !isSameSpec
                 && ReservedFields.isTombstone(
                         ReplicatedEntry.unwrap(state.entries().subList(0, 1)));
         // A copied state lacks its class if the actor has only refused a call.
         startsIncarnation |= stored.type().isEmpty();
         if (requested == null
-                || !startsIncarnation && (!stored.type().equals(requested.type()) || actors.canCreate(stored))) {
+                || !startsIncarnation
+                        && (isSameSpec || !stored.type().equals(requested.type()) || actors.canCreate(stored))) {
             complete(
                     key, checkType(request, stored, () -> run(shard, request, requested == null ? stored : requested)));
             return;
@@ -149,7 +165,7 @@ public final class ReplicaActivator {
         if (entry.payload().length > maxEntryBytes) {
             complete(key, run(shard, request, requested)); // the next snapshot records the spec
         } else {
-            shard.append(key, state.sequence() + 1, entry, creationReceipt(key, () -> run(shard, request, requested)));
+            runAfter(entry, state.sequence() + 1, shard, request, requested);
         }
     }
 
@@ -158,6 +174,9 @@ public final class ReplicaActivator {
         var resident = actors.resident(request.key());
         var requested = request.encoded();
         if (resident != null && requested != null && !resident.cell().isTerminating()) {
+            if (!request.isImplicit()) {
+                actors.journal().flushCreation(request.key());
+            }
             actors.offerSpawn(resident, requested);
         }
         if (resident != null && !resident.cell().isTerminating()) {
@@ -199,18 +218,23 @@ public final class ReplicaActivator {
                 "there is no actor " + key + " now: its state was deleted, or it was never spawned", null);
     }
 
-    private Receipt creationReceipt(String key, Supplier<Outcome> running) {
-        return new Receipt() {
+    /** Writes a snapshot with the actor's spec, which refs on other nodes lack, and then starts the actor from it. */
+    private void runAfter(
+            Entry snapshot, long sequence, ShardAccess shard, ActivationRequest request, EncodedSpec spec) {
+        var key = request.key();
+        var state = new Stored(sequence, List.of(snapshot));
+        Runnable start = () -> complete(key, run(shard, request, spec));
+        shard.append(key, sequence, snapshot, new Receipt() {
             @Override
             public void safe() {
-                loop.dispatch(() -> complete(key, running.get()));
+                loop.dispatch(() -> actors.journal().whileCached(key, state, start));
             }
 
             @Override
             public void failed(JournalException cause) {
                 loop.dispatch(() -> complete(key, new Outcome.RetryLater(String.valueOf(cause.getMessage()))));
             }
-        };
+        });
     }
 
     private Outcome run(ShardAccess shard, ActivationRequest request, EncodedSpec encoded) {

@@ -39,6 +39,8 @@ public final class ReplicatedActorLocator implements ActorLocator {
 
     private static final int NO_SPEC = 0;
     private static final int SPEC = 1;
+    /** Earlier versions take any value but {@link #NO_SPEC} for {@link #SPEC}. */
+    private static final int IMPLICIT_SPEC = 2;
 
     private static final int RUNNING = 1;
     private static final int REFUSED = 2;
@@ -54,9 +56,8 @@ public final class ReplicatedActorLocator implements ActorLocator {
     private final Function<ReplicatedName, ReplicationStrategy> strategies;
     private final ActorLookups<Long> searches;
 
-    @SuppressWarnings("this-escape")
-    public // no lookup starts before the node does
-    ReplicatedActorLocator(
+    @SuppressWarnings("this-escape") // no lookup starts before the node does
+    public ReplicatedActorLocator(
             long storageId,
             TargetContext context,
             PeerStorages storages,
@@ -89,7 +90,9 @@ public final class ReplicatedActorLocator implements ActorLocator {
         if (hint != null && hint != storageId && storages.livePeer(hint) != null) {
             requestActivation(target, encoded, hint);
         } else {
-            activate(new ActivationRequest(target.name(), target.type().stableName(), encoded, spec), outcome -> {
+            var request =
+                    new ActivationRequest(target.name(), target.type().stableName(), encoded, spec, isImplicit(target));
+            activate(request, outcome -> {
                 switch (outcome) {
                     case Outcome.Running(var cell) -> {
                         searches.end(target);
@@ -101,6 +104,10 @@ public final class ReplicatedActorLocator implements ActorLocator {
                 }
             });
         }
+    }
+
+    private static boolean isImplicit(NamedTarget target) {
+        return target.isKeyed() && !target.isSpawnPending();
     }
 
     private static Shard shardOf(NamedTarget target) {
@@ -141,7 +148,7 @@ public final class ReplicatedActorLocator implements ActorLocator {
                     if (encoded == null) {
                         out.writeByte(NO_SPEC);
                     } else {
-                        encoded.write(out.writeByte(SPEC));
+                        encoded.write(out.writeByte(isImplicit(target) ? IMPLICIT_SPEC : SPEC));
                     }
                 },
                 () -> {
@@ -186,9 +193,10 @@ public final class ReplicatedActorLocator implements ActorLocator {
         long requestId = Primitives.readVarint(item);
         var key = Primitives.readString(item, ReplicationCodec.MAX_KEY_BYTES);
         var type = Primitives.readString(item, EncodedSpec.MAX_TYPE_BYTES);
-        var encoded = Primitives.readByte(item) == NO_SPEC ? null : EncodedSpec.read(item);
+        int specKind = Primitives.readByte(item);
+        var encoded = specKind == NO_SPEC ? null : EncodedSpec.read(item);
         activate(
-                new ActivationRequest(key, type, encoded, null),
+                new ActivationRequest(key, type, encoded, null, specKind == IMPLICIT_SPEC),
                 outcome -> from.send(out -> {
                     Primitives.writeVarint(out.writeByte(ItemKind.ACTIVATED), requestId);
                     switch (outcome) {

@@ -18,7 +18,6 @@ import dev.casty.cluster.routing.NamedTargets;
 import dev.casty.cluster.routing.TargetContext;
 import dev.casty.cluster.wire.Primitives;
 import dev.casty.codec.CodecException;
-import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.host.HostedActor;
 import dev.casty.spi.ActorType;
 import java.util.HashMap;
@@ -45,7 +44,7 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
     private final Map<String, EncodedSpec> specs = new ConcurrentHashMap<>();
 
     private final ShardEvictions evictions;
-    /** The passivated actors of each owned shard. Other nodes still send their messages here. */
+    /** The passivated actors of each owned shard that aren't keyed. Other nodes still send their messages here. */
     private final Map<Shard, Map<String, ActorType<?, ?>>> passivated = new HashMap<>();
 
     private final ForwardingTable<ActorType<?, ?>> remembered = new ForwardingTable<>();
@@ -64,7 +63,11 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
         this.handovers = handovers;
         this.strategies = strategies;
         evictions = new ShardEvictions(
-                context.loop(), settings.drainTimeoutNanos(), settings.writeTimeoutNanos(), this::residentsOf);
+                context.loop(),
+                settings.drainTimeoutNanos(),
+                settings.writeTimeoutNanos(),
+                this::residentsOf,
+                residents::sizeOf);
         this.journal = journal;
     }
 
@@ -72,7 +75,7 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
     record Resident(HostedActor cell, EncodedSpec encoded, NamedTarget target, Shard shard) {}
 
     /** Returns the journal that these actors write to. Thread-safe. */
-    public OpenJournal journal() {
+    public StateJournal journal() {
         return journal;
     }
 
@@ -81,7 +84,9 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
         var key = request.key();
         var type = factory.typeOf(encoded);
         var target = targets.target(key, type);
-        remembered.onCreated(shard, key, type);
+        if (!target.isKeyed()) {
+            remembered.onCreated(shard, key, type);
+        }
         specs.put(key, encoded);
         HostedActor cell;
         try {
@@ -136,7 +141,7 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
 
     /** Returns the spec of a local actor, or of its top-level ancestor; null if it does not run here. Thread-safe. */
     public @Nullable EncodedSpec spec(String key) {
-        return specs.get(ReplicatedName.parse(key).root());
+        return specs.get(ReplicatedName.rootOf(key));
     }
 
     /** Returns how many actors are remembered as recently created. */
@@ -171,9 +176,15 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
         var name = ReplicatedName.parse(key);
         var resident = residents.get(key);
         return (resident == null
-                        ? passivatedIn(name.shard()).containsKey(key)
+                        ? passivatedIn(name.shard()).containsKey(key) || isIdleKey(key)
                         : resident.cell().hasPassivated())
                 && strategies.apply(name).isLocal(name.shard());
+    }
+
+    /** A key implies its class, so keyed actors need not be remembered, however many have been passivated. */
+    private boolean isIdleKey(String key) {
+        var target = targets.existingTarget(key);
+        return target == null ? factory.keyedType(key) != null : target.isKeyed() && !target.leadsElsewhere();
     }
 
     @Override
@@ -202,10 +213,10 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
 
     /**
      * Stops an actor and forwards its unprocessed messages. A child is stopped through its top-level ancestor, because
-     * only its parent can recreate it.
+     * only its parent can recreate it. Thread-safe.
      */
     public void retire(String key) {
-        var resident = residents.get(ReplicatedName.parse(key).root());
+        var resident = residents.get(ReplicatedName.rootOf(key));
         if (resident != null) {
             resident.cell().retire(resident.target());
         }
@@ -236,15 +247,22 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
         residents.remove(key);
         specs.remove(key);
         journal.forget(key);
+        if (!resident.target().isKeyed()) {
+            rememberStopped(key, resident);
+        }
+        evictions.onActorStopped(resident.shard());
+    }
+
+    private void rememberStopped(String key, Resident resident) {
+        var cell = resident.cell();
+        var name = ReplicatedName.parse(key);
         // The shard may have been lost since the actor was passivated.
-        if (cell.hasPassivated() && strategies.apply(ReplicatedName.parse(key)).isLocal(resident.shard())) {
+        if (cell.hasPassivated() && strategies.apply(name).isLocal(resident.shard())) {
             passivated.computeIfAbsent(resident.shard(), any -> new HashMap<>()).put(key, cell.actorType());
         }
-        var name = ReplicatedName.parse(key);
         if (strategies.apply(name).isKnownAbsent(name)) {
             tombstonePurged(key);
         }
-        evictions.onActorStopped(resident.shard(), key);
     }
 
     /** Late messages to a deleted actor need no forwarding. */
@@ -260,8 +278,10 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
         var running = residents.valuesOf(shard);
         if (isEvicting(shard)) {
             passivatedIn(shard).forEach((key, type) -> remembered.onHandedOver(shard, key, type));
-            running.forEach(each -> remembered.onHandedOver(
-                    shard, each.cell().path(), each.cell().actorType()));
+            running.stream()
+                    .filter(each -> !each.target().isKeyed())
+                    .forEach(each -> remembered.onHandedOver(
+                            shard, each.cell().path(), each.cell().actorType()));
         }
         passivated.remove(shard);
         running.forEach(each -> each.cell().retire(each.target()));

@@ -5,9 +5,9 @@ import dev.casty.cluster.wire.MalformedException;
 import dev.casty.journal.Entry;
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.inspection.ReservedFields;
-import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -48,12 +48,16 @@ public final class ReplicatedEntry {
     /** Adds the replicated framing to an entry that the actor wrote. */
     public static Entry wrap(Entry.Kind kind, byte[] payload, EncodedSpec encoded) {
         return switch (kind) {
-            case CHANGE ->
-                new Entry(kind, concat(Unpooled.buffer(payload.length + 1).writeByte(CHANGE), payload));
+            case CHANGE -> {
+                var framed = new byte[payload.length + 1];
+                framed[0] = CHANGE;
+                System.arraycopy(payload, 0, framed, 1, payload.length);
+                yield new Entry(kind, framed);
+            }
             case SNAPSHOT -> {
                 var out = Unpooled.buffer(payload.length + encoded.bytes().length + Byte.MAX_VALUE);
                 encoded.write(out.writeByte(STATE));
-                yield new Entry(kind, concat(out, payload));
+                yield new Entry(kind, ByteBufUtil.getBytes(out.writeBytes(payload)));
             }
             case DELETION -> new Entry(kind, payload);
         };
@@ -62,10 +66,6 @@ public final class ReplicatedEntry {
     /** Returns how much of an entry's size limit is left for the payload, given that a snapshot includes the spec. */
     public static int maxPayloadBytes(int maxEntryBytes, @Nullable EncodedSpec spec) {
         return Math.max(0, maxEntryBytes - EncodedSpec.MAX_TYPE_BYTES - (spec == null ? 0 : spec.bytes().length));
-    }
-
-    private static byte[] concat(ByteBuf out, byte[] payload) {
-        return ByteBufUtil.getBytes(out.writeBytes(payload));
     }
 
     /** Returns whether a state begins with a change: it is a child's, or the entry with its spec was lost. */
@@ -91,10 +91,12 @@ public final class ReplicatedEntry {
         if (last.kind() == Entry.Kind.DELETION) {
             return WakeTime.NEVER;
         }
-        var in = Unpooled.wrappedBuffer(last.payload());
-        if (in.readByte() != CHANGE) {
-            EncodedSpec.read(in);
+        var payload = last.payload();
+        if (payload[0] == CHANGE) {
+            return WakeTime.of(ByteBuffer.wrap(payload).slice(1, payload.length - 1));
         }
+        var in = Unpooled.wrappedBuffer(payload).skipBytes(1);
+        EncodedSpec.read(in);
         return WakeTime.of(in.nioBuffer());
     }
 

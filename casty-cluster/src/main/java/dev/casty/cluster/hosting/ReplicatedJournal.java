@@ -3,6 +3,7 @@ package dev.casty.cluster.hosting;
 import dev.casty.cluster.messaging.MessageLimits;
 import dev.casty.cluster.quorum.ReplicatedName;
 import dev.casty.cluster.quorum.ReplicationException;
+import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.routing.EncodedSpec;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.journal.Entry;
@@ -31,14 +32,18 @@ public final class ReplicatedJournal implements StateJournal {
     private final boolean wakesActors;
     private final BooleanSupplier closing;
     private final Consumer<String> onDelete;
-    /** The ownership token under which each state was read. Under any other token the state is outdated. */
-    private final Map<String, Object> ownerships = new ConcurrentHashMap<>();
+    private final DeferredCreations creations;
+    private final Map<String, Ownership> ownerships = new ConcurrentHashMap<>();
+
+    /** The ownership token under which a state was read. Under any other token the state is outdated. */
+    private record Ownership(ReplicationStrategy strategy, Shard shard, Object token) {}
 
     /**
      * Creates the journal of one node.
      *
      * @param wakesActors whether the node's own journal supports wake-ups
      * @param onDelete called with the key of a state that is about to be deleted
+     * @param retire called with the key of an actor whose creation could not be recorded
      */
     public ReplicatedJournal(
             Function<ReplicatedName, ReplicationStrategy> strategies,
@@ -47,7 +52,8 @@ public final class ReplicatedJournal implements StateJournal {
             MessageLimits limits,
             boolean wakesActors,
             BooleanSupplier closing,
-            Consumer<String> onDelete) {
+            Consumer<String> onDelete,
+            Consumer<String> retire) {
         this.strategies = strategies;
         this.specs = specs;
         this.loop = loop;
@@ -55,16 +61,51 @@ public final class ReplicatedJournal implements StateJournal {
         this.wakesActors = wakesActors;
         this.closing = closing;
         this.onDelete = onDelete;
+        creations = new DeferredCreations(this::appendCreation, retire);
+    }
+
+    @Override
+    public void deferCreation(String key, long sequence, Entry creation) {
+        var name = ReplicatedName.parse(key);
+        var token = strategies.apply(name).ownership(key, name.shard());
+        if (token != null) {
+            recordOwnership(key, name, token);
+        }
+        creations.add(key, sequence, creation);
+    }
+
+    private void recordOwnership(String key, ReplicatedName name, Object token) {
+        ownerships.put(key, new Ownership(strategies.apply(name), name.shard(), token));
+    }
+
+    private @Nullable Object tokenOf(String key) {
+        var ownership = ownerships.get(key);
+        return ownership == null ? null : ownership.token();
+    }
+
+    @Override
+    public void flushCreation(String key) {
+        creations.flush(key);
+    }
+
+    private void appendCreation(String key, long sequence, Entry creation, Receipt receipt) {
+        var name = ReplicatedName.parse(key);
+        var change = new ReplicationStrategy.StateChange(key, name, sequence, creation, tokenOf(key), null, receipt);
+        loop.execute(() -> strategies.apply(name).append(change));
     }
 
     @Override
     public CompletableFuture<Stored> readAsync(String key) {
+        return creations.read(key, () -> readStored(key));
+    }
+
+    private CompletableFuture<Stored> readStored(String key) {
         var name = ReplicatedName.parse(key);
         var read = new CompletableFuture<Stored>();
         loop.execute(() -> strategies.apply(name).read(key, name, new ReplicationStrategy.ReadCallback() {
             @Override
             public void onOwned(Object ownership) {
-                ownerships.put(key, ownership);
+                recordOwnership(key, name, ownership);
             }
 
             @Override
@@ -100,27 +141,23 @@ public final class ReplicatedJournal implements StateJournal {
         var name = ReplicatedName.parse(key);
         var strategy = strategies.apply(name);
         var merged = strategy.merging(key);
+        creations.flush(key);
         loop.execute(() -> {
             var spec = specs.apply(key);
-            if (spec == null) {
+            if (spec == null || creations.hasFailed(key)) {
                 receipt.failed(strategy.superseded(key));
             } else {
                 var entry = ReplicatedEntry.wrap(kind, payload, spec);
-                strategy.append(new ReplicationStrategy.StateChange(
-                        key, name, sequence, entry, ownerships.get(key), merged, receipt));
+                strategy.append(
+                        new ReplicationStrategy.StateChange(key, name, sequence, entry, tokenOf(key), merged, receipt));
             }
         });
     }
 
     @Override
     public @Nullable JournalException lost(String key) {
-        var name = ReplicatedName.parse(key);
-        return checkOwnership(key, name, strategies.apply(name));
-    }
-
-    private @Nullable JournalException checkOwnership(String key, ReplicatedName name, ReplicationStrategy strategy) {
-        var ownership = strategy.ownership(key, name);
-        return ownership != null && ownership == ownerships.get(key)
+        var ownership = ownerships.get(key);
+        return ownership != null && ownership.strategy().ownership(key, ownership.shard()) == ownership.token()
                 ? null
                 : unavailable(key, "this node no longer owns its shard");
     }
@@ -131,7 +168,7 @@ public final class ReplicatedJournal implements StateJournal {
         var strategy = strategies.apply(name);
         var epoch = strategy.epoch(name.shard());
         // Checked after reading the epoch: if the ownership is unchanged, the epoch belongs to it.
-        var lost = epoch.isPresent() ? checkOwnership(key, name, strategy) : null;
+        var lost = epoch.isPresent() ? lost(key) : null;
         if (lost != null) {
             throw lost;
         }
@@ -155,6 +192,7 @@ public final class ReplicatedJournal implements StateJournal {
     @Override
     public void forget(String key) {
         ownerships.remove(key);
+        creations.remove(key);
     }
 
     @Override

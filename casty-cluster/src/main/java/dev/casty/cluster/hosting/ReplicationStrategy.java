@@ -40,11 +40,11 @@ public interface ReplicationStrategy {
      * if it does not own the state now. Thread-safe.
      */
     @Nullable
-    Object ownership(String key, ReplicatedName name);
+    Object ownership(String key, Shard shard);
 
     /** Like {@link #ownership}, but also null once the actor is to run on another node. Thread-safe. */
     default @Nullable Object residence(String key, ReplicatedName name) {
-        return ownership(key, name);
+        return ownership(key, name.shard());
     }
 
     /** Returns the ownership epoch: 0 if the shard is not owned, empty if the strategy has no epochs. Thread-safe. */

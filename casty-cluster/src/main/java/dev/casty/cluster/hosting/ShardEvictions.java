@@ -4,13 +4,12 @@ import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.runtime.host.HostedActor;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 
 /**
  * Stops the actors of a shard gracefully before the shard moves to another node. An eviction has three stages:
@@ -33,7 +32,9 @@ final class ShardEvictions {
     private final long workNanos;
     private final long finishNanos;
     private final Function<Shard, List<HostedActor>> actors;
+    private final ToIntFunction<Shard> sizes;
     private final Map<Shard, Eviction> evictions = new HashMap<>();
+    private final EvictionPacer pacer;
     private int interrupted;
 
     private enum Stage {
@@ -46,9 +47,11 @@ final class ShardEvictions {
         private final Shard shard;
         private final Runnable stop;
         private final Runnable evicted;
-        private final Set<String> remaining = new HashSet<>();
+
         private Stage stage = Stage.WORKING;
         private long backoffNanos = MIN_BACKOFF_NANOS;
+        /** Lets the pacer start another shard. */
+        private Runnable endStep = () -> {};
 
         Eviction(Shard shard, Runnable stop, Runnable evicted) {
             this.shard = shard;
@@ -58,6 +61,19 @@ final class ShardEvictions {
 
         private boolean isCurrent() {
             return evictions.get(shard) == this;
+        }
+
+        /** Runs a step when the pacer admits it, unless the eviction has left WORKING by then. */
+        private void paced(Runnable step) {
+            pacer.submit(sizes.applyAsInt(shard), end -> {
+                if (isCurrent() && stage == Stage.WORKING) {
+                    endStep.run();
+                    endStep = end;
+                    step.run();
+                } else {
+                    end.run();
+                }
+            });
         }
 
         /** Advances to the next stage once no actor has unfinished work. */
@@ -85,8 +101,11 @@ final class ShardEvictions {
                 return;
             }
             if (isWorking || stage == Stage.WORKING && interrupted >= MAX_INTERRUPTED) {
+                endStep.run();
                 loop.schedule(backoffNanos, () -> {
-                    if (isCurrent() && stage == polledStage) {
+                    if (polledStage == Stage.WORKING) {
+                        paced(this::poll);
+                    } else if (isCurrent() && stage == polledStage) {
                         poll();
                     }
                 });
@@ -112,13 +131,17 @@ final class ShardEvictions {
         private void stop() {
             if (isCurrent() && stage == Stage.FINISHING) {
                 stage = Stage.STOPPING;
-                actors.apply(shard).forEach(each -> remaining.add(each.path()));
-                if (remaining.isEmpty()) {
-                    evicted.run();
+                if (sizes.applyAsInt(shard) == 0) {
+                    complete();
                 } else {
                     stop.run();
                 }
             }
+        }
+
+        private void complete() {
+            endStep.run();
+            evicted.run();
         }
     }
 
@@ -128,9 +151,17 @@ final class ShardEvictions {
      * @param limitNanos the total time that actors have to finish their work
      * @param finishNanos the part of that time during which new messages may be held
      * @param actors returns the local actors of a shard
+     * @param sizes returns their number
      */
-    ShardEvictions(Loop loop, long limitNanos, long finishNanos, Function<Shard, List<HostedActor>> actors) {
+    ShardEvictions(
+            Loop loop,
+            long limitNanos,
+            long finishNanos,
+            Function<Shard, List<HostedActor>> actors,
+            ToIntFunction<Shard> sizes) {
         this.loop = loop;
+        pacer = new EvictionPacer(loop);
+        this.sizes = sizes;
         this.finishNanos = Math.min(finishNanos, limitNanos / 2);
         workNanos = limitNanos - this.finishNanos;
         this.actors = actors;
@@ -140,8 +171,8 @@ final class ShardEvictions {
     void start(Shard shard, Runnable stop, Runnable evicted) {
         var eviction = new Eviction(shard, stop, evicted);
         evictions.put(shard, eviction);
-        loop.schedule(workNanos, eviction::finish);
-        eviction.poll();
+        loop.schedule(workNanos, () -> eviction.paced(eviction::finish));
+        eviction.paced(eviction::poll);
     }
 
     /** Returns whether the shard's actors must not be activated. */
@@ -150,10 +181,11 @@ final class ShardEvictions {
         return eviction != null && eviction.stage != Stage.WORKING;
     }
 
-    void onActorStopped(Shard shard, String key) {
+    /** Called after an actor has been removed from its shard. No actor can be added while the shard is stopping. */
+    void onActorStopped(Shard shard) {
         var eviction = evictions.get(shard);
-        if (eviction != null && eviction.remaining.remove(key) && eviction.remaining.isEmpty()) {
-            eviction.evicted.run();
+        if (eviction != null && eviction.stage == Stage.STOPPING && sizes.applyAsInt(shard) == 0) {
+            eviction.complete();
         }
     }
 

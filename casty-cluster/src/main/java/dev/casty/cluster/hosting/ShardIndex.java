@@ -48,4 +48,8 @@ final class ShardIndex<V> {
     List<V> valuesOf(Shard shard) {
         return List.copyOf(byShard.getOrDefault(shard, Map.of()).values());
     }
+
+    int sizeOf(Shard shard) {
+        return byShard.getOrDefault(shard, Map.of()).size();
+    }
 }

@@ -5,6 +5,7 @@ import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.quorum.SharedStateStore;
 import dev.casty.journal.Entry;
 import dev.casty.journal.OpenJournal;
+import dev.casty.journal.Stored;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -12,6 +13,17 @@ import org.jspecify.annotations.Nullable;
 
 /** The journal of actors that can move between nodes, which is backed either by replicas or by a shared journal. */
 public interface StateJournal extends OpenJournal {
+    /** Lets an actor start before its first entry is written; see {@link DeferredCreations}. Call it on the loop. */
+    void deferCreation(String key, long sequence, Entry creation);
+
+    /** Starts writing an actor's first entry if that is still deferred. */
+    void flushCreation(String key);
+
+    /** Runs a task on the loop that may start an actor, whose current state need then not be read again. */
+    default void whileCached(String key, Stored state, Runnable task) {
+        task.run();
+    }
+
     /** Drops what is tracked for an actor that has stopped on this node. */
     void forget(String key);
 

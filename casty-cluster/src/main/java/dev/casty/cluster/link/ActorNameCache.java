@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** A cache of recently decoded actor names, which avoids allocating a string per message. Event loop only. */
 public final class ActorNameCache {
     /** Must be a power of two. */
-    private static final int SLOTS = 512;
+    private static final int SLOTS = 4096;
 
     private final ActorAddress.@Nullable Named[] recent = new ActorAddress.Named[SLOTS];
 

@@ -11,6 +11,7 @@ import dev.casty.journal.OpenJournal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,11 +28,14 @@ record LocalScopeLookup(StateJournal replicated, @Nullable OpenJournal journal) 
     CompletableFuture<@Nullable String> findInOtherScope(String path, String type) {
         var name = ActorPaths.withoutScope(path);
         var found = new ArrayList<CompletableFuture<@Nullable String>>();
-        ReplicatedName.allOf(name)
-                .filter(each -> !each.key().equals(path))
-                .forEach(each -> found.add(replicated
-                        .peek(each)
-                        .thenApply(entries -> pathIfType(type, each.key(), replicatedType(entries)))));
+        ReplicatedName.allOf(name).forEach(each -> {
+            var read = replicated.peek(each);
+            boolean isAbsent =
+                    read.state() == Future.State.SUCCESS && read.resultNow().isEmpty();
+            if (!isAbsent && !each.key().equals(path)) {
+                found.add(read.thenApply(entries -> pathIfType(type, each.key(), replicatedType(entries))));
+            }
+        });
         if (journal != null) {
             Stream.of("/" + name, ActorPaths.pathOf(name))
                     .filter(each -> !each.equals(path))

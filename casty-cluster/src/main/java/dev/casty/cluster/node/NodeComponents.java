@@ -30,6 +30,7 @@ import dev.casty.cluster.routing.HandoverOrdering;
 import dev.casty.cluster.routing.NamedTarget;
 import dev.casty.cluster.routing.NamedTargets;
 import dev.casty.cluster.routing.ProgramCompatibility;
+import dev.casty.cluster.routing.RecentTargets;
 import dev.casty.cluster.routing.RefCodec;
 import dev.casty.cluster.routing.RemoteWatches;
 import dev.casty.cluster.routing.TargetContext;
@@ -158,6 +159,7 @@ final class NodeComponents {
                 barriers,
                 watches,
                 this::locate,
+                new RecentTargets(loop, settings.takeoverNanos()),
                 settings.takeoverNanos());
         targets = new NamedTargets(context, mode.sharesJournal());
         match = new ProgramCompatibility(types);

@@ -30,6 +30,7 @@ import dev.casty.cluster.ownership.OwnershipSettings;
 import dev.casty.cluster.ownership.StartupHold;
 import dev.casty.cluster.quorum.ReplicaStore;
 import dev.casty.cluster.quorum.ReplicatedName;
+import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.quorum.SharedStateStore;
 import dev.casty.cluster.routing.ClusteredActorFactory;
 import dev.casty.cluster.routing.EncodedSpec;
@@ -38,6 +39,7 @@ import dev.casty.cluster.routing.NamedTargets;
 import dev.casty.cluster.routing.ScopeCheck;
 import dev.casty.cluster.routing.TargetContext;
 import dev.casty.cluster.sharedjournal.SharedStateJournal;
+import dev.casty.cluster.sharedjournal.StandaloneStateCheck;
 import dev.casty.cluster.storage.GenerationJournal;
 import dev.casty.cluster.storage.PeerStorages;
 import dev.casty.cluster.storage.StaleJournalCheck;
@@ -149,17 +151,26 @@ public final class ReplicationServices {
         if (mode instanceof StorageMode.WithSharedJournal shared) {
             var states =
                     new SharedStateStore(shared.view().journal(), loop, ReplicatedEntry::wakeMillis, waker::expect);
-            actorJournal = new SharedStateJournal(states, this::strategyOf, this::specOf, closing, this::onDeletion);
+            actorJournal = new SharedStateJournal(
+                    states, this::ownershipToken, this::specOf, closing, this::onDeletion, this::retire);
         } else {
             actorJournal = new ReplicatedJournal(
-                    this::strategyOf, this::specOf, loop, limits, storage.wakesActors(), closing, this::onDeletion);
+                    this::strategyOf,
+                    this::specOf,
+                    loop,
+                    limits,
+                    storage.wakesActors(),
+                    closing,
+                    this::onDeletion,
+                    this::retire);
         }
         actors = new ReplicatedActors(context, factory, targets, handovers, this::strategyOf, settings, actorJournal);
         versions = VersionStore.open(journal, loop, waker::onStateChanged);
         scopeCheck =
                 new ScopeConflictCheck(new LocalScopeLookup(actorJournal, privateJournal), links, view, loop, self);
-        // In a shared journal all durable actors have the same scope.
-        ScopeCheck check = mode.sharesJournal() ? (path, spec, done) -> done.accept(null) : scopeCheck;
+        ScopeCheck check = mode instanceof StorageMode.WithSharedJournal shared
+                ? new StandaloneStateCheck(shared.view().journal(), loop)
+                : scopeCheck;
         activator = new ReplicaActivator(actors, check, loop, self.address(), limits.maxMessageBytes());
         var hints = new OwnerHints();
         coordinated = new CoordinatedReplication(
@@ -204,6 +215,15 @@ public final class ReplicationServices {
 
     private @Nullable EncodedSpec specOf(String key) {
         return actors.spec(key);
+    }
+
+    private @Nullable Object ownershipToken(Shard shard) {
+        var owners = coordinated.owners();
+        return owners == null ? null : owners.ownershipToken(shard);
+    }
+
+    private void retire(String key) {
+        actors.retire(key);
     }
 
     /** Runs before the deletion is written, and therefore before the handler's reply is sent. */

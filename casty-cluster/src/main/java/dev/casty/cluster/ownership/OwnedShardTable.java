@@ -3,9 +3,11 @@ package dev.casty.cluster.ownership;
 import dev.casty.cluster.lease.LocalLease;
 import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.quorum.ShardPrimary;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -13,34 +15,43 @@ import org.jspecify.annotations.Nullable;
 /** The table of the shards that this node owns under its lease. Modified on the loop; readable from any thread. */
 final class OwnedShardTable {
     private final LocalLease lease;
+    /** Sorted, so that shards are visited in a reproducible order. */
     private final Map<Shard, OwnedShard> all = new ConcurrentSkipListMap<>();
+    /** The same entries, for the lookup that precedes every message and reply. */
+    private final Map<Shard, OwnedShard> byShard = new ConcurrentHashMap<>();
 
     OwnedShardTable(LocalLease lease) {
         this.lease = lease;
     }
 
     Map<Shard, OwnedShard> all() {
-        return all;
+        return Collections.unmodifiableMap(all);
     }
 
     @Nullable
     OwnedShard get(Shard shard) {
-        return all.get(shard);
+        return byShard.get(shard);
     }
 
     /** Returns the entry of this primary, or null if the shard has a different primary by now, or none. */
     @Nullable
     OwnedShard get(ShardPrimary primary) {
-        var shardEntry = all.get(primary.shard());
+        var shardEntry = byShard.get(primary.shard());
         return shardEntry != null && shardEntry.primary == primary ? shardEntry : null;
     }
 
     boolean contains(OwnedShard shardEntry) {
-        return all.get(shardEntry.primary.shard()) == shardEntry;
+        return byShard.get(shardEntry.primary.shard()) == shardEntry;
     }
 
     void put(OwnedShard shardEntry) {
         all.put(shardEntry.primary.shard(), shardEntry);
+        byShard.put(shardEntry.primary.shard(), shardEntry);
+    }
+
+    void remove(Shard shard) {
+        byShard.remove(shard);
+        all.remove(shard);
     }
 
     void closeAll(String reason) {
@@ -57,20 +68,20 @@ final class OwnedShardTable {
      */
     @Nullable
     Object ownershipToken(Shard shard) {
-        var shardEntry = all.get(shard);
+        var shardEntry = byShard.get(shard);
         return shardEntry != null && lease.isHeld() ? shardEntry.primary.ownershipToken() : null;
     }
 
     /** Returns the epoch in which this node owns a shard, or 0 if it doesn't. */
     long epoch(Shard shard) {
-        var shardEntry = all.get(shard);
+        var shardEntry = byShard.get(shard);
         return shardEntry == null ? 0 : shardEntry.primary.epoch();
     }
 
     /** Returns the primary that serves a shard's reads and writes, or null if this node doesn't own it. */
     @Nullable
     ShardPrimary primary(Shard shard) {
-        var shardEntry = all.get(shard);
+        var shardEntry = byShard.get(shard);
         return shardEntry == null || shardEntry.primary.ownershipToken() == null ? null : shardEntry.primary;
     }
 

@@ -288,7 +288,7 @@ final class ShardLifecycle implements QuorumPrimary.Effects, FencedPrimary.Effec
     private void onClosed(ShardPrimary primary, String reason) {
         var shard = primary.shard();
         if (table.get(primary) != null) {
-            table.all().remove(shard);
+            table.remove(shard);
             actors.lost(shard);
             if (!reason.equals(HANDED_OVER) && !stopped) {
                 log.lost(shard, reason);

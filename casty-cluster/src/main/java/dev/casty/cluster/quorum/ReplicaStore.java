@@ -9,6 +9,7 @@ import dev.casty.journal.WakeTime;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -32,7 +33,7 @@ public final class ReplicaStore {
     private final Loop loop;
     private final ToLongFunction<Entry> wakeTimes;
     private final ObjLongConsumer<String> wakeAt;
-    private final Map<Shard, ShardState> shards = new TreeMap<>();
+    private final Map<Shard, ShardState> shards = new HashMap<>();
 
     private static final class ShardState {
         private long epoch;
@@ -236,10 +237,11 @@ public final class ReplicaStore {
      * Reads a key's state without owning its shard. The result has no entries if there is no state, and fails if the
      * journal can't be read.
      */
-    public CompletableFuture<ReplicaState> find(String key) {
-        return head(ReplicatedName.parse(key).shard(), key).equals(ReplicaHead.NONE)
+    public CompletableFuture<ReplicaState> find(ReplicatedName name) {
+        var shard = name.shard();
+        return size(shard) == 0 || head(shard, name.key()).equals(ReplicaHead.NONE)
                 ? CompletableFuture.completedFuture(ReplicaState.EMPTY)
-                : journal.readAsync(STATE_PREFIX + key).thenApply(ReplicaRecord::replay);
+                : journal.readAsync(STATE_PREFIX + name.key()).thenApply(ReplicaRecord::replay);
     }
 
     void append(Shard shard, String key, ReplicaHead head, Entry entry, WriteCallback written) {

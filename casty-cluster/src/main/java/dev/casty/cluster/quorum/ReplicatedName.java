@@ -2,8 +2,7 @@ package dev.casty.cluster.quorum;
 
 import dev.casty.cluster.Consistency;
 import dev.casty.cluster.wire.MalformedException;
-import java.util.Locale;
-import java.util.stream.IntStream;
+import java.util.ArrayList;
 import java.util.stream.Stream;
 
 /**
@@ -45,7 +44,7 @@ public record ReplicatedName(Consistency consistency, int replicas, String name)
         if (dash > 0 && colon == dash + 2) {
             int replicas = key.charAt(dash + 1) - '0';
             for (var each : Consistency.values()) {
-                if (prefixOf(each).equals(key.substring(0, dash)) && isCount(replicas)) {
+                if (prefixOf(each).length() == dash && key.startsWith(prefixOf(each)) && isCount(replicas)) {
                     return new ReplicatedName(each, replicas, key.substring(colon + SEPARATOR.length()));
                 }
             }
@@ -68,7 +67,11 @@ public record ReplicatedName(Consistency consistency, int replicas, String name)
     }
 
     private static String prefixOf(Consistency consistency) {
-        return consistency.name().toLowerCase(Locale.ROOT);
+        return switch (consistency) {
+            case ONE -> "one";
+            case QUORUM -> "quorum";
+            case ALL -> "all";
+        };
     }
 
     /** Returns whether the actor's state is in a shared journal. */
@@ -100,12 +103,14 @@ public record ReplicatedName(Consistency consistency, int replicas, String name)
 
     /** Returns the identities that a user's name has in all replicated scopes. */
     public static Stream<ReplicatedName> allOf(String userName) {
-        return Stream.of(Consistency.values())
-                .flatMap(consistency -> IntStream.rangeClosed(Shard.MIN_REPLICAS, Shard.MAX_REPLICAS)
-                        .boxed()
-                        .flatMap(replicas -> Stream.of(
-                                new ReplicatedName(consistency, replicas, userName),
-                                ofSingleton(consistency, replicas, userName))));
+        var all = new ArrayList<ReplicatedName>();
+        for (var consistency : Consistency.values()) {
+            for (int replicas = Shard.MIN_REPLICAS; replicas <= Shard.MAX_REPLICAS; replicas++) {
+                all.add(new ReplicatedName(consistency, replicas, userName));
+                all.add(ofSingleton(consistency, replicas, userName));
+            }
+        }
+        return all.stream();
     }
 
     /** Returns whether the actor is a child, which only its parent can start. */
@@ -117,5 +122,11 @@ public record ReplicatedName(Consistency consistency, int replicas, String name)
     public String root() {
         int slash = name.indexOf('/');
         return slash < 0 ? key() : new ReplicatedName(consistency, replicas, name.substring(0, slash)).key();
+    }
+
+    /** Returns the {@link #root} of a key without parsing it. */
+    public static String rootOf(String key) {
+        int slash = key.indexOf('/', key.indexOf('/') + 1);
+        return slash < 0 ? key : key.substring(0, slash);
     }
 }

@@ -8,6 +8,7 @@ import io.netty.buffer.ByteBuf;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A group of replicated actors that has one owner and one set of replicas. Each consistency level has its own shards,
@@ -140,6 +141,17 @@ public record Shard(Consistency consistency, int replicas, int number) implement
         return replicas == other.replicas
                 ? Integer.compare(number, other.number)
                 : Integer.compare(replicas, other.replicas);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        // A record's own methods use method handles, which are slow until they are fully compiled.
+        return other instanceof Shard that && compareTo(that) == 0;
+    }
+
+    @Override
+    public int hashCode() {
+        return number + 2 * COUNT * replicas;
     }
 
     /** Returns a name such as {@code quorum-3/417} or {@code shared/17}. */

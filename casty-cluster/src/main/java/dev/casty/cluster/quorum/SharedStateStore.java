@@ -10,6 +10,7 @@ import dev.casty.journal.QueryableState;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
 import dev.casty.journal.WakeTime;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -76,11 +77,17 @@ public final class SharedStateStore {
 
     /** Reads a state and reports it on the loop, or null if the journal doesn't respond. */
     void read(String key, Consumer<@Nullable Stored> reader) {
-        completeOnLoop(readNow(key), stored -> {
-            cached = stored == null ? null : new CachedRead(key, stored);
-            reader.accept(stored);
+        completeOnLoop(readNow(key), stored -> whileCached(key, stored, () -> reader.accept(stored)));
+    }
+
+    /** Runs a task on the loop, during which {@link #find} returns this current state, if there is one. */
+    public void whileCached(String key, @Nullable Stored stored, Runnable task) {
+        cached = stored == null ? null : new CachedRead(key, stored);
+        try {
+            task.run();
+        } finally {
             cached = null;
-        });
+        }
     }
 
     /** Reads the state of an actor that is starting or being inspected. */
@@ -92,12 +99,11 @@ public final class SharedStateStore {
     }
 
     private CompletableFuture<Stored> readNow(String key) {
-        return journal.readAsync(key)
-                .thenApply(stored -> new Stored(
-                        stored.sequence(),
-                        stored.entries().stream()
-                                .map(SharedStateStore::withoutTime)
-                                .toList()));
+        return journal.readAsync(key).thenApply(stored -> {
+            var entries = new ArrayList<>(stored.entries());
+            entries.replaceAll(SharedStateStore::withoutTime);
+            return new Stored(stored.sequence(), entries);
+        });
     }
 
     /** Strips the wake-up time from an entry. */

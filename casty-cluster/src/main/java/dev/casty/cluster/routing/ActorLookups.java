@@ -12,10 +12,11 @@ import dev.casty.spi.Addresses;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -40,7 +41,8 @@ public final class ActorLookups<T> implements ActorLocator {
     private final MessageLimits limits;
     private final long timeoutNanos;
     private final Strategy strategy;
-    private final Map<Long, PendingLookup<T>> requests = new TreeMap<>();
+    /** Oldest first. All have the same timeout, so one timer serves them all. */
+    private final SequencedMap<Long, Request<T>> requests = new LinkedHashMap<>();
     /** The start time of each lookup. Concurrent, because any thread may check whether it is empty. */
     private final Map<NamedTarget, Long> startTimes = new ConcurrentHashMap<>();
 
@@ -48,6 +50,7 @@ public final class ActorLookups<T> implements ActorLocator {
     private final Set<NamedTarget> onlyExisting = new HashSet<>();
 
     private long lastRequest;
+    private boolean isExpiryScheduled;
 
     /** The strategy for locating an actor. */
     @FunctionalInterface
@@ -63,6 +66,8 @@ public final class ActorLookups<T> implements ActorLocator {
 
     /** A pending request to another node for the location of a target. */
     public record PendingLookup<T>(NamedTarget target, T asked) {}
+
+    private record Request<T>(PendingLookup<T> lookup, long deadline, Runnable unanswered) {}
 
     public ActorLookups(Loop loop, Addresses addresses, MessageLimits limits, long timeoutNanos, Strategy strategy) {
         this.loop = loop;
@@ -132,30 +137,55 @@ public final class ActorLookups<T> implements ActorLocator {
      */
     public void ask(NamedTarget target, T asked, PeerLink link, int kind, Consumer<ByteBuf> rest, Runnable unanswered) {
         long number = ++lastRequest;
-        requests.put(number, new PendingLookup<>(target, asked));
+
         boolean sent = link.send(out -> {
             Primitives.writeVarint(out.writeByte(kind), number);
             Primitives.writeString(out, target.name());
             Primitives.writeString(out, target.type().stableName());
             rest.accept(out);
         });
-        loop.schedule(sent ? RESPONSE_TIMEOUT_NANOS : 0, () -> {
-            if (requests.remove(number) != null) {
-                unanswered.run();
-            }
-        });
+        if (sent) {
+            long deadline = loop.nanoTime() + RESPONSE_TIMEOUT_NANOS;
+            requests.put(number, new Request<>(new PendingLookup<>(target, asked), deadline, unanswered));
+            scheduleExpiry();
+        } else {
+            loop.execute(unanswered);
+        }
+    }
+
+    private void scheduleExpiry() {
+        if (!isExpiryScheduled && !requests.isEmpty()) {
+            isExpiryScheduled = true;
+            loop.schedule(Math.max(0, nanosUntilExpiry()), this::expire);
+        }
+    }
+
+    private long nanosUntilExpiry() {
+        return requests.sequencedValues().getFirst().deadline() - loop.nanoTime();
+    }
+
+    private void expire() {
+        isExpiryScheduled = false;
+        while (!requests.isEmpty() && nanosUntilExpiry() <= 0) {
+            requests.sequencedValues().removeFirst().unanswered().run();
+        }
+        scheduleExpiry();
     }
 
     /** Removes and returns the request with this number, or returns null unless it was sent to the given node. */
     public @Nullable PendingLookup<T> answered(long number, T by) {
         var request = requests.get(number);
-        return request != null && request.asked().equals(by) ? requests.remove(number) : null;
+        if (request == null || !request.lookup().asked().equals(by)) {
+            return null;
+        }
+        requests.remove(number);
+        return request.lookup();
     }
 
     /** Removes and returns the requests to a node that has failed, oldest first. */
     public List<PendingLookup<T>> failed(T asked) {
         var failed = new ArrayList<PendingLookup<T>>();
-        requests.values().removeIf(each -> each.asked().equals(asked) && failed.add(each));
+        requests.values().removeIf(each -> each.lookup().asked().equals(asked) && failed.add(each.lookup()));
         return failed;
     }
 }

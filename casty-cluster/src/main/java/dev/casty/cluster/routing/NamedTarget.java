@@ -64,6 +64,9 @@ public final class NamedTarget implements Target, ActorEndpoint, Watchable, Forw
     private volatile boolean spawnedHere;
     private volatile boolean pinned;
 
+    /** The last period in which {@link RecentTargets} retained this target. */
+    volatile int retainedIn;
+
     NamedTarget(TargetContext context, String name, ActorType<?, ?> type) {
         this.context = context;
         this.name = name;
@@ -164,12 +167,16 @@ public final class NamedTarget implements Target, ActorEndpoint, Watchable, Forw
 
     /** Sends an element to the actor's node. Returns false if that node has been declared dead. */
     boolean send(PeerLink link, Object element) {
-        return switch (element) {
-            case ActorCommand command -> command.sendRemote(link, address);
-            case Barrier barrier -> context.barriers().send(link, address, barrier);
-            case PendingAsk ask -> context.outbound().ask(link, address, table, ask);
-            default -> context.outbound().tell(link, address, table, element);
-        };
+        if (element instanceof PendingAsk ask) {
+            context.recent().retain(this, true);
+            return context.outbound().ask(link, address, table, ask);
+        } else if (element instanceof ActorCommand command) {
+            return command.sendRemote(link, address);
+        } else if (element instanceof Barrier barrier) {
+            return context.barriers().send(link, address, barrier);
+        }
+        context.recent().retain(this, false);
+        return context.outbound().tell(link, address, table, element);
     }
 
     @Override
@@ -232,6 +239,11 @@ public final class NamedTarget implements Target, ActorEndpoint, Watchable, Forw
         var given = spec;
         var pending = given == null ? unreportedSpec : given;
         return pending == null && keyed && route.isWaiting(NamedTarget::startsKeyedActor) ? keyedSpec() : pending;
+    }
+
+    /** Returns whether the {@linkplain #pendingSpec pending spec} comes from a spawn, rather than from the key. */
+    public boolean isSpawnPending() {
+        return spec != null || unreportedSpec != null;
     }
 
     private ActorSpec<?> keyedSpec() {
@@ -331,6 +343,11 @@ public final class NamedTarget implements Target, ActorEndpoint, Watchable, Forw
     /** Discards the cached location if it is the given one. */
     public void invalidate(Object location) {
         route.invalidate(location);
+    }
+
+    /** Returns whether messages from this node go to another node, or may still be on their way there. */
+    public boolean leadsElsewhere() {
+        return route.leadsElsewhere();
     }
 
     /** Returns whether older messages are still being forwarded to the cell. */

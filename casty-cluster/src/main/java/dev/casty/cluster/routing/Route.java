@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,12 +42,12 @@ final class Route {
     /** The actor's cell, if it was last found on this node. */
     private volatile @Nullable HostedActor cell;
     /** Messages left over from the actor's previous mailbox, which are older than the waiting ones. */
-    private final Deque<Object> leftover = new ArrayDeque<>();
+    private final Deque<Object> leftover = new ArrayDeque<>(1);
     /** Messages that bounce during a flush because the actor is being passivated; null outside a flush. */
     private @Nullable Deque<Object> bounced;
 
     /** Newer messages, either plain or wrapped in {@link Forwarded}. */
-    private final Deque<Object> waiting = new ArrayDeque<>();
+    private final Deque<Object> waiting = new ArrayDeque<>(1);
     /** The number of outstanding barriers. */
     private int barriers;
     /** The number of those barriers that were sent to local cells. */
@@ -303,15 +302,29 @@ final class Route {
         boolean isOpen =
                 current != null && flush(leftover, current) && barriers == 0 && !confirming && flush(waiting, current);
         destination = isOpen ? current : null;
-        if (location == null && !(leftover.isEmpty() && waiting.isEmpty())) {
+        if (location == null) {
+            flushWithoutLocation();
+        }
+    }
+
+    /**
+     * Starts a lookup if a message needs one. A barrier that follows no message is reached here. Otherwise every cached
+     * route to a node that leaves would activate its actor on the next owner.
+     */
+    private void flushWithoutLocation() {
+        if (!leftover.isEmpty() || isWaiting(element -> !(element instanceof Barrier))) {
             locate();
+            return;
+        }
+        while (barriers == 0 && !waiting.isEmpty()) {
+            ((Barrier) contentOf(waiting.remove())).reach();
         }
     }
 
     /** Returns false if messages remain, for example because the actor's node is dead or its mailbox is full. */
     private boolean flush(Deque<Object> pending, Object current) {
         for (var first = pending.peek(); first != null; first = pending.peek()) {
-            var returnedNow = new ArrayDeque<>();
+            var returnedNow = new ArrayDeque<>(1);
             bounced = returnedNow;
             boolean isSent = isCompletedAsk(first) || flush(contentOf(first), current);
             bounced = null;
@@ -377,6 +390,10 @@ final class Route {
         return destination != current && (!target.isReplicated() || localBarriers > 0 || !leftover.isEmpty());
     }
 
+    synchronized boolean leadsElsewhere() {
+        return location instanceof PeerLink || barriers > localBarriers;
+    }
+
     /** Discards the cached location if it is the given one. */
     synchronized void invalidate(Object stale) {
         if (stale.equals(location)) {
@@ -403,8 +420,15 @@ final class Route {
 
     /** Returns whether a buffered element matches. */
     synchronized boolean isWaiting(Predicate<Object> test) {
-        return Stream.concat(leftover.stream(), waiting.stream())
-                .map(Route::contentOf)
-                .anyMatch(test);
+        return contains(leftover, test) || contains(waiting, test);
+    }
+
+    private static boolean contains(Deque<Object> pending, Predicate<Object> test) {
+        for (var each : pending) {
+            if (test.test(contentOf(each))) {
+                return true;
+            }
+        }
+        return false;
     }
 }

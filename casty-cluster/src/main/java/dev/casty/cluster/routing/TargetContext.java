@@ -22,6 +22,7 @@ import dev.casty.runtime.host.HostedSystem;
  * @param barriers sends the barriers that preserve order when an actor moves
  * @param watches implements death watch across nodes
  * @param locator locates clustered actors
+ * @param recent retains the targets that are in use
  * @param handoverNanos a time that is sufficient for another node to take over an actor
  */
 public record TargetContext(
@@ -35,4 +36,5 @@ public record TargetContext(
         RemoteBarriers barriers,
         RemoteWatches watches,
         ActorLocator locator,
+        RecentTargets recent,
         long handoverNanos) {}

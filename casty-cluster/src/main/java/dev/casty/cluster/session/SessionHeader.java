@@ -16,9 +16,18 @@ import java.util.Optional;
  */
 record SessionHeader(long to, long session, long number, long acknowledgedSession, long acknowledged) {
     private static final int BYTES = 5 * Long.BYTES;
+    /** Copying a chunk of up to this size is cheaper than composing two buffers. */
+    private static final int MAX_COPIED_BYTES = 2048;
 
     /** Prepends this header to a chunk, taking ownership of the chunk. */
     ByteBuf prependTo(ByteBuf chunk) {
+        if (chunk.readableBytes() <= MAX_COPIED_BYTES) {
+            var frame = chunk.alloc().buffer(BYTES + chunk.readableBytes());
+            write(frame);
+            frame.writeBytes(chunk);
+            chunk.release();
+            return frame;
+        }
         var header = chunk.alloc().buffer(BYTES, BYTES);
         write(header);
         // Slice it, because the wrapper would include the bytes before the reader index.

@@ -1,8 +1,8 @@
 package dev.casty.cluster.sharedjournal;
 
+import dev.casty.cluster.hosting.DeferredCreations;
 import dev.casty.cluster.hosting.ReplicatedEntry;
 import dev.casty.cluster.hosting.ReplicatedJournal;
-import dev.casty.cluster.hosting.ReplicationStrategy;
 import dev.casty.cluster.hosting.StateJournal;
 import dev.casty.cluster.quorum.FencedPrimary;
 import dev.casty.cluster.quorum.ReplicatedName;
@@ -33,10 +33,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SharedStateJournal implements StateJournal {
     private final SharedStateStore states;
-    private final Function<ReplicatedName, ReplicationStrategy> strategies;
+    private final Function<Shard, @Nullable Object> ownerships;
     private final Function<String, @Nullable EncodedSpec> specs;
     private final BooleanSupplier closing;
     private final Consumer<String> onDelete;
+    private final DeferredCreations creations;
     private final Map<String, ReadStamp> stamps = new ConcurrentHashMap<>();
     /**
      * The top-level actors that found no entries and have written none since. Their first entry, which records the
@@ -45,50 +46,84 @@ public final class SharedStateJournal implements StateJournal {
     private final Set<String> withoutSpec = ConcurrentHashMap.newKeySet();
 
     /** The owner and journal generation under which a state was read. Under any other owner the state is outdated. */
-    private record ReadStamp(ReplicatedName name, FencedPrimary owner, long generation) {}
+    private record ReadStamp(FencedPrimary owner, long generation) {}
 
     public SharedStateJournal(
             SharedStateStore states,
-            Function<ReplicatedName, ReplicationStrategy> strategies,
+            Function<Shard, @Nullable Object> ownerships,
             Function<String, @Nullable EncodedSpec> specs,
             BooleanSupplier closing,
-            Consumer<String> onDelete) {
+            Consumer<String> onDelete,
+            Consumer<String> retire) {
         this.states = states;
-        this.strategies = strategies;
+        this.ownerships = ownerships;
         this.specs = specs;
         this.closing = closing;
         this.onDelete = onDelete;
+        creations = new DeferredCreations(this::appendCreation, retire);
     }
 
-    private @Nullable Object ownership(String key, ReplicatedName name) {
-        return strategies.apply(name).ownership(key, name);
+    /** Records the current owner of a state, or returns false if that is not this node. */
+    private boolean stamp(String key) {
+        if (ownerships.apply(ReplicatedName.parse(key).shard()) instanceof FencedPrimary owner) {
+            stamps.put(key, new ReadStamp(owner, states.generation()));
+            return true;
+        }
+        return false;
+    }
+
+    @Override
+    public void deferCreation(String key, long sequence, Entry creation) {
+        if (stamp(key)) {
+            creations.add(key, sequence, creation);
+        }
+    }
+
+    @Override
+    public void flushCreation(String key) {
+        creations.flush(key);
+    }
+
+    private void appendCreation(String key, long sequence, Entry creation, Receipt receipt) {
+        var owner = owner(key, specs.apply(key), receipt);
+        if (owner != null) {
+            owner.append(key, sequence, creation, receipt);
+        }
+    }
+
+    @Override
+    public void whileCached(String key, Stored state, Runnable task) {
+        states.whileCached(key, state, task);
     }
 
     @Override
     public CompletableFuture<Stored> readAsync(String key) {
-        var name = ReplicatedName.parse(key);
-        if (!(ownership(key, name) instanceof FencedPrimary owner)) {
+        return creations.read(key, () -> readStored(key));
+    }
+
+    private CompletableFuture<Stored> readStored(String key) {
+        if (!stamp(key)) {
             return CompletableFuture.failedFuture(ownershipLost(key));
         }
-        stamps.put(key, new ReadStamp(name, owner, states.generation()));
+        boolean isChild = !ReplicatedName.rootOf(key).equals(key);
         return states.find(key)
                 .thenApply(stored -> {
-                    if (stored.entries().isEmpty() && name.root().equals(key)) {
+                    if (stored.entries().isEmpty() && !isChild) {
                         withoutSpec.add(key);
                     } else {
                         withoutSpec.remove(key);
                     }
                     return new Stored(stored.sequence(), ReplicatedEntry.unwrap(stored.entries()));
                 })
-                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(readFailure(key, name, failure)));
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(readFailure(key, isChild, failure)));
     }
 
     /**
      * A top-level actor that can't read its state is retired, and its next message activates it again. Only its parent
      * can create a child, so a child fails instead, and is restarted until the journal responds.
      */
-    private static JournalException readFailure(String key, ReplicatedName name, Throwable failure) {
-        return !name.root().equals(key) && failure.getCause() instanceof JournalUnavailableException unavailable
+    private static JournalException readFailure(String key, boolean isChild, Throwable failure) {
+        return isChild && failure.getCause() instanceof JournalUnavailableException unavailable
                 ? unavailable
                 : ReplicatedJournal.unavailable(key, "the journal did not respond: " + failure.getMessage());
     }
@@ -102,6 +137,7 @@ public final class SharedStateJournal implements StateJournal {
         if (kind == Entry.Kind.DELETION) {
             onDelete.accept(key);
         }
+        creations.flush(key);
         var spec = specs.apply(key);
         var owner = owner(key, spec, receipt);
         if (owner != null && spec != null) {
@@ -118,6 +154,7 @@ public final class SharedStateJournal implements StateJournal {
             append(key, sequence, Entry.Kind.CHANGE, change.finish(), change);
             return;
         }
+        creations.flush(key);
         var spec = specs.apply(key);
         var owner = owner(key, spec, change);
         if (owner != null && spec != null) {
@@ -130,7 +167,7 @@ public final class SharedStateJournal implements StateJournal {
         var stamp = stamps.get(key);
         if (closing.getAsBoolean()) {
             receipt.failed(ReplicatedJournal.unavailable(key, "its node is closing, and nothing was written"));
-        } else if (spec == null || stamp == null || lost(key) != null) {
+        } else if (spec == null || stamp == null || !isCurrent(stamp) || creations.hasFailed(key)) {
             receipt.failed(
                     ReplicatedJournal.unavailable(key, "this node no longer owns its shard, and nothing was written"));
         } else {
@@ -173,7 +210,11 @@ public final class SharedStateJournal implements StateJournal {
     @Override
     public @Nullable JournalException lost(String key) {
         var stamp = stamps.get(key);
-        return stamp != null && ownership(key, stamp.name()) == stamp.owner() ? null : ownershipLost(key);
+        return stamp != null && isCurrent(stamp) ? null : ownershipLost(key);
+    }
+
+    private boolean isCurrent(ReadStamp stamp) {
+        return ownerships.apply(stamp.owner().shard()) == stamp.owner();
     }
 
     @Override
@@ -247,6 +288,7 @@ public final class SharedStateJournal implements StateJournal {
     @Override
     public void forget(String key) {
         stamps.remove(key);
+        creations.remove(key);
         withoutSpec.remove(key);
     }
 

@@ -106,7 +106,7 @@ public final class PendingWakeUps {
 
         WakeUp(String key) {
             this.key = key;
-            root = ReplicatedName.parse(ReplicatedName.parse(key).root());
+            root = ReplicatedName.parse(ReplicatedName.rootOf(key));
         }
 
         boolean shouldRetry() {
@@ -118,7 +118,7 @@ public final class PendingWakeUps {
 
         void attempt() {
             inProgress = true;
-            strategies.apply(root).activate(root, new ActivationRequest(root.key(), null, null, null), this::onOutcome);
+            strategies.apply(root).activate(root, ActivationRequest.existing(root.key(), null), this::onOutcome);
         }
 
         private void onOutcome(Outcome outcome) {

@@ -22,14 +22,14 @@ class CoordinatedReplicationTest {
     @Test
     void anActorCannotBeActivatedOnANodeWithoutFounders() {
         var outcomes = new ArrayList<Outcome>();
-        replicas.activate(NAME, new ActivationRequest(KEY, null, null, null), outcomes::add);
+        replicas.activate(NAME, ActivationRequest.existing(KEY, null), outcomes::add);
 
         assertThat(outcomes).containsExactly(new Outcome.RetryLater("node:1 was started without founders"));
     }
 
     @Test
     void aNodeWithoutFoundersOwnsNothing() {
-        assertThat(replicas.ownership(KEY, NAME)).isNull();
+        assertThat(replicas.ownership(KEY, NAME.shard())).isNull();
         assertThat(replicas.epoch(NAME.shard())).hasValue(0);
         assertThat(replicas.isLocal(NAME.shard())).isFalse();
     }

@@ -33,6 +33,7 @@ class ReplicatedJournalTest {
             new MessageLimits(100),
             true,
             () -> closing,
+            key -> {},
             key -> {});
 
     /** A strategy whose ownership token the test can replace. */
@@ -52,7 +53,7 @@ class ReplicatedJournalTest {
         }
 
         @Override
-        public Object ownership(String key, ReplicatedName name) {
+        public Object ownership(String key, Shard shard) {
             return ownership;
         }
 

@@ -6,6 +6,8 @@ import dev.casty.cluster.simulated.LinkedNode;
 import dev.casty.cluster.simulated.VirtualScheduler;
 import dev.casty.runtime.host.Barrier;
 import dev.casty.runtime.host.HostedActor;
+import java.lang.ref.Reference;
+import java.lang.ref.WeakReference;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,10 +30,16 @@ class RouteTest {
             null,
             null,
             null,
-            any -> {},
+            this::locate,
+            null,
             HANDOVER);
     private final NamedTarget target = new NamedTarget(context, "cart", new NoActorType());
     private final List<Object> handled = new ArrayList<>();
+    private int lookups;
+
+    private void locate(NamedTarget located) {
+        lookups++;
+    }
 
     /** Returns an actor that is passivated after the given number of messages, and bounces the rest. */
     private HostedActor leavingAfter(int messages) {
@@ -70,6 +78,7 @@ class RouteTest {
                 (proxy, method, arguments) -> switch (method.getName()) {
                     case "isTerminating" -> false;
                     case "enqueueBarrier" -> null;
+                    case "deliverOrWait" -> true;
                     case "equals" -> proxy == arguments[0];
                     default -> throw new UnsupportedOperationException(method.getName());
                 });
@@ -78,7 +87,7 @@ class RouteTest {
     @Test
     void aCycleOfBarriersIsBrokenAtItsDeadlineAlthoughAnEarlierTimerIsRunning() {
         var place = withoutProgress();
-        target.forwardInbound(new Barrier(() -> {}));
+        target.forwardInbound("starts the timer");
         target.found(place);
         agenda.runUntil(SECOND);
         target.invalidate(place);
@@ -100,5 +109,44 @@ class RouteTest {
             agenda.runUntil((run + 1) * SECOND);
         }
         assertThat(handled).isEqualTo(sent);
+    }
+
+    @Test
+    void aBarrierThatFollowsNoMessageDoesNotActivateTheActor() {
+        target.forwardInbound(new Barrier(() -> handled.add("reached")));
+        agenda.runUntil(SECOND);
+
+        assertThat(handled).containsExactly("reached");
+        assertThat(lookups).isZero();
+    }
+
+    @Test
+    void aBarrierWaitsForTheMessageThatItFollows() {
+        target.forwardInbound("message");
+        target.forwardInbound(new Barrier(() -> handled.add("reached")));
+        agenda.runUntil(SECOND);
+        assertThat(handled).isEmpty();
+
+        target.found(leavingAfter(2));
+
+        assertThat(handled).containsExactly("message", "reached");
+    }
+
+    @Test
+    void aTargetThatHasSentOutlivesItsRefsForAtMostTwoPeriods() {
+        var recent = new RecentTargets(context.loop(), HANDOVER);
+        var sender = new NamedTarget(context, "other", new NoActorType());
+        var weak = new WeakReference<>(sender);
+        recent.retain(sender, false);
+        sender = null;
+
+        agenda.runUntil(HANDOVER + SECOND);
+        System.gc();
+        assertThat(weak.refersTo(null)).isFalse();
+
+        agenda.runUntil(2 * HANDOVER + SECOND);
+        System.gc();
+        assertThat(weak.refersTo(null)).isTrue();
+        Reference.reachabilityFence(recent);
     }
 }

@@ -88,7 +88,7 @@ class PendingWakeUpsTest {
         }
 
         @Override
-        public Object ownership(String key, ReplicatedName name) {
+        public Object ownership(String key, Shard shard) {
             throw new UnsupportedOperationException();
         }
 

@@ -7,10 +7,11 @@ import dev.casty.depth.Seeds;
 import dev.casty.testkit.ClusterSimulation;
 import java.time.Duration;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Keyed actors that aren't durable move to another node with their next message. */
+/** Keyed actors move to another node with their next message. */
 class KeyedFailoverTest {
 
     private static final int KEYS = 6;
@@ -38,6 +39,24 @@ class KeyedFailoverTest {
                     }
 
                     assertThat(tallies).allMatch(each -> each.ask(new Tally.Next()) > 1);
+                }));
+    }
+
+    @Test
+    void aMoveDoesNotActivateTheActorsThatOtherNodesHaveRoutesTo() {
+        Seeds.forEach(
+                2,
+                seed -> ClusterSimulation.runWithSharedJournal(seed, 2, cluster -> {
+                    var starts = new Starts();
+                    cluster.provide(0, Starts.class, starts).provide(1, Starts.class, starts);
+                    var keys =
+                            IntStream.range(0, 20).mapToObj(each -> "k" + each).toList();
+                    keys.forEach(key -> WalletRef.of(cluster.node(0), key).ask(new Wallet.Add(1)));
+
+                    cluster.leave(1);
+                    cluster.advance(Duration.ofSeconds(1));
+
+                    assertThat(keys).allMatch(key -> starts.of(key) == 1);
                 }));
     }
 }

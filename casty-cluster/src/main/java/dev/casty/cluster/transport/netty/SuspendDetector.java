@@ -1,7 +1,8 @@
 package dev.casty.cluster.transport.netty;
 
+import java.io.FileInputStream;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /**
@@ -16,6 +17,7 @@ final class SuspendDetector {
     /** The uptime file counts hundredths of a second. */
     private static final long RESOLUTION_NANOS = 10_000_000;
 
+    private static final int MAX_LINE_BYTES = 64;
     private static final double NANOS = 1e9;
     private static final long UNKNOWN = Long.MIN_VALUE / 2;
 
@@ -46,8 +48,9 @@ final class SuspendDetector {
     }
 
     private long read() {
-        try {
-            var text = Files.readString(uptime);
+        try (var in = new FileInputStream(uptime.toFile())) {
+            var bytes = new byte[MAX_LINE_BYTES];
+            var text = new String(bytes, 0, in.read(bytes), StandardCharsets.ISO_8859_1);
             return (long) (Double.parseDouble(text.substring(0, text.indexOf(' '))) * NANOS);
         } catch (IOException | RuntimeException e) {
             return UNKNOWN;

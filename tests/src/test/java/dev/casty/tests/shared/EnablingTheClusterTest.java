@@ -1,0 +1,50 @@
+package dev.casty.tests.shared;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.casty.ActorSystem;
+import dev.casty.cluster.ClusterScope;
+import dev.casty.cluster.ClusterSystem;
+import dev.casty.testkit.SharedMemoryJournal;
+import dev.casty.tests.patience.PatientCluster;
+import java.time.Duration;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A cluster and a standalone system store the same actor under different keys. */
+class EnablingTheClusterTest {
+    private final SharedMemoryJournal journal = new SharedMemoryJournal();
+
+    private ActorSystem start(boolean isClustered) {
+        return isClustered
+                ? ClusterSystem.start(PatientCluster.config().journal(journal).build())
+                : ActorSystem.builder()
+                        .journal(journal)
+                        .askTimeout(Duration.ofMinutes(1))
+                        .build();
+    }
+
+    private static LedgerRef ledger(ActorSystem system, String name) {
+        var spec = LedgerRef.spec();
+        return system.actor(name, system instanceof ClusterSystem ? spec.scope(ClusterScope.cluster()) : spec);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anActorDoesNotStartEmptyWhenTheClusterIsSwitchedOnOrOff(boolean wasClustered) {
+        try (var system = start(wasClustered)) {
+            ledger(system, "ada").ask(new Ledger.Book(1));
+        }
+
+        try (var system = start(!wasClustered)) {
+            assertThatThrownBy(() -> ledger(system, "ada").ask(new Ledger.Book(2)))
+                    .hasStackTraceContaining("a cluster stored it as");
+            assertThat(ledger(system, "new").ask(new Ledger.All())).isEmpty();
+        }
+
+        try (var system = start(wasClustered)) {
+            assertThat(ledger(system, "ada").ask(new Ledger.All())).containsExactly(1L);
+        }
+    }
+}
