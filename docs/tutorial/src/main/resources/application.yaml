@@ -2,3 +2,7 @@ casty:
   postgres:
     enabled: true
     url: jdbc:postgresql://localhost:5432/wallets?user=wallets&password=secret
+spring:
+  mvc:
+    problemdetails:
+      enabled: true # puts the reason for a bad request into the response

@@ -31,7 +31,7 @@ final class Main {
             CartRef adaAgain = system.actor("ada", CartRef.spec());
 
             System.out.println("the same actor: " + ada.equals(adaAgain) + ", " + ada.equals(bob));
-            System.out.println("where it lives: " + ada.path());
+            System.out.println("path: " + ada.path());
             // endregion names
         }
     }

@@ -25,7 +25,7 @@ final class Cart {
 
     record Remove(String article) implements Message {}
 
-    record Look() implements Message {}
+    record GetItems() implements Message {}
 
     record Pay() implements Message {}
 
@@ -60,7 +60,7 @@ final class Cart {
     }
 
     @On
-    List<Item> look(Look query) {
+    List<Item> items(GetItems query) {
         return List.copyOf(items);
     }
 

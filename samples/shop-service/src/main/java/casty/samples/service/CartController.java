@@ -29,8 +29,8 @@ class CartController {
     }
 
     @GetMapping("/carts/{customer}")
-    List<Item> look(@PathVariable("customer") String customer) {
-        return cart(customer).ask(new Cart.Look());
+    List<Item> items(@PathVariable("customer") String customer) {
+        return cart(customer).ask(new Cart.GetItems());
     }
 
     @PostMapping("/carts/{customer}/items/{article}")
