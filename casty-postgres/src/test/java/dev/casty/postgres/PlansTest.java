@@ -1,7 +1,9 @@
 package dev.casty.postgres;
 
+import static dev.casty.postgres.Ledger.append;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.journal.Entry.Kind;
 import dev.casty.postgres.database.DataSources;
 import dev.casty.postgres.database.Database;
 import dev.casty.postgres.database.Tables;
@@ -12,6 +14,35 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the query plans of statements on the journal's connections. */
 class PlansTest {
+    @Test
+    void aPlanThatWasMadeForTinyTablesStillLooksUpEachKey() {
+        var sql = new Sql();
+        try (var open = sql.journal().timeout(Eventually.LIMIT).open()) {
+            append(open, "/a", 1, Kind.SNAPSHOT, "whole").join();
+            sql.run("ANALYZE $.casty_actor, $.casty_entry");
+            sql.run("""
+                CREATE TABLE $.scanned (tuples bigint);
+                CREATE FUNCTION $.count_tuples() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN
+                    INSERT INTO $.scanned SELECT pg_stat_get_xact_tuples_returned(name::regclass)
+                    FROM unnest(ARRAY [''$.casty_actor_pkey'', ''$.casty_entry_pkey'']) AS name;
+                    RETURN NULL; END';
+                CREATE TRIGGER count_tuples AFTER UPDATE ON $.casty_actor EXECUTE FUNCTION $.count_tuples()
+                """);
+            for (int i = 2; i < 10; i++) {
+                append(open, "/a", i, Kind.SNAPSHOT, "whole").join();
+            }
+            sql.run("""
+                INSERT INTO $.casty_actor (key, sequence, changed_at) SELECT '/' || n, 1, now() FROM generate_series(1, 1000) n;
+                INSERT INTO $.casty_entry SELECT '/' || n, 1, 0, 1, true, 1, '' FROM generate_series(1, 1000) n
+                """);
+
+            append(open, "/a", 10, Kind.SNAPSHOT, "whole").join();
+
+            assertThat(Long.parseLong(sql.value("SELECT max(tuples) FROM $.scanned")))
+                    .isBetween(1L, 999L);
+        }
+    }
+
     @Test
     void aStatementThatReadsAllOfASmallTableIsNotCompiledToMachineCode() throws SQLException {
         var tables = new Tables(TestDatabase.schema(), "casty_");

@@ -1,8 +1,8 @@
 package dev.casty.postgres.journal.batch;
 
 /**
- * The general statement that writes a batch, and the parts that it shares with {@link ChangeStatement}. Parts that a
- * batch doesn't need are left out, because for a small batch they would take as long as the rest.
+ * The general statement that writes a batch, or reports the runs that prevent it. It shares the part that writes the
+ * entries with {@link OptimisticWrite}.
  */
 public final class BatchStatement {
     /** The runs, with the parameters of {@link RunColumns}. */
@@ -22,23 +22,25 @@ public final class BatchStatement {
         )\
         """.formatted(RUNS);
 
-    /** The ranges whose tokens match. They stay locked until the commit, and are locked in order to avoid deadlocks. */
+    /** The claims whose tokens match. Their ranges are locked until the commit, in order, to avoid deadlocks. */
     private static final String FENCE = """
         , claim AS MATERIALIZED (
-            SELECT * FROM unnest(?::integer[], ?::bigint[]) AS c (range, token)
+            SELECT * FROM unnest(?::integer[], ?::bigint[]) WITH ORDINALITY AS c (range, token, place)
         ), fence AS MATERIALIZED (
-            SELECT f.range FROM {fence} f JOIN claim c ON f.range = c.range AND f.token = c.token
+            SELECT c.place FROM {fence} f JOIN claim c ON f.range = c.range AND f.token = c.token
             ORDER BY f.range FOR SHARE OF f
         )\
         """;
 
     private static final String ACTOR = """
             RETURNING 1
+        ), accepted AS MATERIALIZED (
+            SELECT g.* FROM batch, given g
         ), actor AS (
             INSERT INTO {actor} AS a (key, range, sequence, changed_at, deleted_at, wake_at)
             SELECT g.key, nullif(g.range, -1), g.sequence, now(), CASE WHEN g.entries = 0 THEN now() END,
                 timestamptz 'epoch' + nullif(g.wake, 0) * interval '1 millisecond'
-            FROM batch, given g
+            FROM accepted g
             ON CONFLICT (key) DO UPDATE SET sequence = excluded.sequence, changed_at = excluded.changed_at,
                 deleted_at = excluded.deleted_at, wake_at = excluded.wake_at
         )\
@@ -46,8 +48,9 @@ public final class BatchStatement {
 
     private static final String CLEARED = """
         , cleared AS (
-            DELETE FROM {entry} e USING batch, given g
-            WHERE g.clears AND e.key = g.key AND (e.key, e.sequence) NOT IN (SELECT key, sequence FROM merged)
+            DELETE FROM {entry} e USING accepted g
+            WHERE g.clears AND e.key = ANY (ARRAY [g.key])
+                AND (e.key, e.sequence) NOT IN (SELECT key, sequence FROM merged)
             RETURNING 1
         )\
         """;
@@ -67,8 +70,8 @@ public final class BatchStatement {
                 payload = CASE WHEN g.clears THEN g.payload ELSE
                     CASE WHEN e.entries = 1 THEN int4send(length(e.payload)) ELSE '' END || e.payload
                     || CASE WHEN g.entries = 1 THEN int4send(length(g.payload)) ELSE '' END || g.payload END
-            FROM batch, given g
-            WHERE g.entries > 0 AND g.expected > 0 AND e.ctid = (
+            FROM accepted g
+            WHERE g.entries > 0 AND e.ctid = (
                     SELECT l.ctid FROM {entry} l WHERE l.key = g.key ORDER BY l.sequence DESC, l.piece DESC LIMIT 1)
                 AND e.pieces = 1 AND e.sequence < g.sequence
                 AND CASE WHEN g.clears THEN 0 ELSE length(e.payload) END + length(g.payload) <= %d
@@ -80,12 +83,12 @@ public final class BatchStatement {
         , inserted AS (
             INSERT INTO {entry} (key, sequence, piece, pieces, snapshot, entries, payload)
             SELECT g.key, g.sequence, 0, g.pieces, g.snapshot, g.entries, g.payload
-            FROM batch, given g %s WHERE g.entries > 0 AND g.key NOT IN (SELECT key FROM merged)
+            FROM accepted g WHERE g.entries > 0 AND g.key NOT IN (SELECT key FROM merged) %s
         )\
         """;
 
     /** A deleted row may have the same sequence number as the new one, so the deletion must run first. */
-    private static final String AFTER_CLEARED = ", (SELECT count(*) FROM cleared) AS first";
+    private static final String AFTER_CLEARED = "AND (SELECT count(*) FROM cleared) >= 0";
 
     private static final String ENTRIES = MERGED + INSERTED.formatted("");
     private static final String CLEARING_ENTRIES = MERGED + CLEARED + INSERTED.formatted(AFTER_CLEARED);
@@ -95,7 +98,7 @@ public final class BatchStatement {
 
     private BatchStatement() {}
 
-    /** Returns the common table expressions that write the entries of {@code given} if {@code batch} has a row. */
+    /** Returns the common table expressions that write the entries of the runs in {@code accepted}. */
     static String entries(boolean clears) {
         return clears ? CLEARING_ENTRIES : ENTRIES;
     }
@@ -118,6 +121,6 @@ public final class BatchStatement {
                 entries(clears),
                 states.sql(),
                 RESULT,
-                claims ? ", ARRAY (SELECT range FROM fence)" : ", '{}'::integer[]");
+                claims ? ", ARRAY (SELECT place::integer FROM fence)" : ", '{}'::integer[]");
     }
 }

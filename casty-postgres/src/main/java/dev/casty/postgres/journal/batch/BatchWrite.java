@@ -1,12 +1,10 @@
 package dev.casty.postgres.journal.batch;
 
-import dev.casty.journal.Claim;
 import dev.casty.postgres.database.DatabaseConnection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * Writes runs in one transaction: all of them, or none if one doesn't follow the last entry of its key. The same
@@ -19,7 +17,7 @@ public final class BatchWrite {
     private final DatabaseConnection connection;
     private final List<EntryRun> runs;
     private final RunColumns columns;
-    private final List<Claim> claims;
+    private final ClaimColumns claims;
     private final boolean clears;
     private final StateRows states;
     private final List<Object> counter;
@@ -46,31 +44,11 @@ public final class BatchWrite {
         this.counter = counter;
         columns = new RunColumns(runs);
         clears = runs.stream().anyMatch(EntryRun::clears);
-        claims = runs.stream()
-                .map(EntryRun::claim)
-                .filter(Objects::nonNull)
-                .distinct()
-                .toList();
+        claims = new ClaimColumns(runs);
     }
 
     public Outcome execute() throws SQLException {
-        if (!columns.areSmall()) {
-            return connection.inTransaction(this::writeInPieces);
-        }
-        boolean allExist = runs.stream().allMatch(each -> each.expected() > 0);
-        return allExist && claims.isEmpty() && writeChanges() ? Outcome.WRITTEN : write();
-    }
-
-    private boolean writeChanges() throws SQLException {
-        try {
-            connection.queryLong(ChangeStatement.of(clears, states), parameters());
-            return true;
-        } catch (SQLException e) {
-            if (ChangeStatement.OUT_OF_SEQUENCE.equals(e.getSQLState())) {
-                return false;
-            }
-            throw e;
-        }
+        return runs.stream().allMatch(EntryRun::fitsInOneRow) ? write() : connection.inTransaction(this::writeInPieces);
     }
 
     private Outcome writeInPieces() throws SQLException {
@@ -89,10 +67,7 @@ public final class BatchWrite {
 
     private Object[] parameters() {
         var parameters = new ArrayList<>(columns.parameters());
-        if (!claims.isEmpty()) {
-            parameters.add(claims.stream().mapToInt(Claim::range).toArray());
-            parameters.add(claims.stream().mapToLong(Claim::token).toArray());
-        }
+        parameters.addAll(claims.parameters());
         parameters.addAll(counter);
         states.addParameters(runs, parameters);
         return parameters.toArray();
@@ -102,12 +77,12 @@ public final class BatchWrite {
         if (row.getBoolean(1)) {
             return Outcome.WRITTEN;
         }
-        var owned = numbers(row, 3);
+        var owned = numbers(row, 3).stream().map(claims::at).toList();
         return new Outcome(
                 false,
                 numbers(row, 2).stream().map(each -> runs.get(each - 1)).toList(),
                 runs.stream()
-                        .filter(each -> each.claim() != null && !owned.contains(each.range()))
+                        .filter(each -> each.claim() != null && !owned.contains(each.claim()))
                         .toList());
     }
 

@@ -198,6 +198,11 @@ public final class EntryRun {
         return key.length() + payloadBytes;
     }
 
+    /** Returns whether the joined payloads, with a length before each, need no {@link PayloadChunks}. */
+    boolean fitsInOneRow() {
+        return payloadBytes + (long) Integer.BYTES * payloads.size() <= PayloadChunks.BYTES;
+    }
+
     /** Returns the joined payloads. */
     byte[] payload() {
         return Payloads.join(payloads);

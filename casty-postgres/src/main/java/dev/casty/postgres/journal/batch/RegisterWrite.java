@@ -25,7 +25,7 @@ public final class RegisterWrite {
             RETURNING a.key
         ), cleared AS (
             DELETE FROM {entry} e USING actor a, given g
-            WHERE g.key = a.key AND g.clears AND e.key = g.key RETURNING 1
+            WHERE g.key = a.key AND g.clears AND e.key = ANY (ARRAY [g.key]) RETURNING 1
         ), entry AS (
             INSERT INTO {entry} (key, sequence, piece, pieces, snapshot, entries, payload)
             SELECT g.key, g.sequence, 0, 1, g.snapshot, g.entries, g.payload

@@ -14,7 +14,7 @@ public final class StateRows {
         , shown AS MATERIALIZED (
             SELECT * FROM unnest(?::text[], ?::text[], ?::text[], ?::text[]%1$s) AS s (key, type, behavior, state%2$s)
         ), hidden AS (
-            DELETE FROM {state} o USING batch, shown s WHERE s.type IS NULL AND o.key = s.key
+            DELETE FROM {state} o USING batch, shown s WHERE s.type IS NULL AND o.key = ANY (ARRAY [s.key])
         ), state AS (
             INSERT INTO {state} (key, type, behavior, changed_at, state%2$s)
             SELECT s.key, s.type, s.behavior, now(), s.state::jsonb%3$s FROM batch, shown s WHERE s.type IS NOT NULL

@@ -5,7 +5,7 @@ import dev.casty.postgres.database.ConnectionHolder;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.journal.batch.BatchWrite;
 import dev.casty.postgres.journal.batch.EntryRun;
-import dev.casty.postgres.journal.batch.SingleWrite;
+import dev.casty.postgres.journal.batch.OptimisticWrite;
 import dev.casty.postgres.journal.batch.StateTable;
 import java.sql.SQLException;
 import java.util.List;
@@ -24,12 +24,14 @@ public final class WriterSession implements ConnectionHolder {
     private final long initialBatches;
     private final long generation;
     private final StateTable states = new StateTable();
+    private final OptimisticWrite fastPath;
 
     WriterSession(DatabaseConnection connection, WriterLease lease, long initialBatches, long generation) {
         this.connection = connection;
         this.lease = lease;
         this.initialBatches = initialBatches;
         this.generation = generation;
+        fastPath = new OptimisticWrite(connection);
     }
 
     public DatabaseConnection connection() {
@@ -53,9 +55,7 @@ public final class WriterSession implements ConnectionHolder {
     /** Writes the next batch: all of these runs, or none. */
     public BatchWrite.Outcome write(List<EntryRun> runs, QueryableStates queryable) throws SQLException {
         var rows = states.rowsFor(runs, queryable, connection);
-        if (runs.size() == 1
-                && SingleWrite.canWrite(runs.getFirst())
-                && SingleWrite.execute(connection, runs.getFirst(), rows, lease.nextBatch())) {
+        if (fastPath.execute(runs, rows, lease.nextBatch())) {
             return BatchWrite.Outcome.WRITTEN;
         }
         return new BatchWrite(connection, runs, rows, lease.nextBatch()).execute();

@@ -23,12 +23,14 @@ public final class BatchStateRead {
     /** A larger state is read on its own, to bound the memory of a batch. */
     private static final int SMALL_BYTES = 64 << 10;
 
+    /** The offset makes the planner look up each actor's entries, even if the table was small when it made the plan. */
     private static final String READ = """
-        SELECT key, sequence, NULL::integer, NULL::boolean, NULL::integer, NULL::bytea FROM {actor} WHERE key = ANY (?)
-        UNION ALL
-        SELECT key, sequence, pieces, snapshot, entries, CASE WHEN octet_length(payload) <= ? THEN payload END
-        FROM {entry} WHERE key = ANY (?) AND piece = 0
+        SELECT a.key, a.sequence, e.* FROM {actor} a LEFT JOIN LATERAL (
+            SELECT sequence, pieces, snapshot, entries, CASE WHEN octet_length(payload) <= ? THEN payload END
+            FROM {entry} WHERE key = a.key AND piece = 0 OFFSET 0) e ON true
+        WHERE a.key = ANY (?::text[])
         """;
+
     private static final String READ_PIECES =
             "SELECT payload FROM {entry} WHERE key = ? AND sequence = ? AND piece BETWEEN ? AND ? ORDER BY piece";
 
@@ -49,7 +51,7 @@ public final class BatchStateRead {
     /** Returns the states in the order of the keys. */
     public List<Stored> execute() throws SQLException {
         var names = keys.toArray(String[]::new);
-        connection.query(READ, this::collectRow, names, keys.size() == 1 ? Integer.MAX_VALUE : SMALL_BYTES, names);
+        connection.query(READ, this::collectRow, keys.size() == 1 ? Integer.MAX_VALUE : SMALL_BYTES, names);
         var states = new ArrayList<Stored>(keys.size());
         for (var key : keys) {
             states.add(
@@ -64,15 +66,14 @@ public final class BatchStateRead {
 
     private String collectRow(ResultSet found) throws SQLException {
         var key = found.getString(1);
-        long sequence = found.getLong(2);
-        int entries = found.getInt(5);
-        var payload = found.getBytes(6);
-        if (entries == 0) {
-            sequences.put(key, sequence);
-        } else if (payload == null) {
+        sequences.put(key, found.getLong(2));
+        long sequence = found.getLong(3);
+        int entries = found.getInt(6);
+        var payload = found.getBytes(7);
+        if (entries > 0 && payload == null) {
             large.add(key);
-        } else {
-            var row = new Row(key, sequence, found.getInt(3), found.getBoolean(4), entries, payload);
+        } else if (entries > 0) {
+            var row = new Row(key, sequence, found.getInt(4), found.getBoolean(5), entries, payload);
             rows.computeIfAbsent(key, unused -> new TreeMap<>()).put(sequence, row);
         }
         return key;

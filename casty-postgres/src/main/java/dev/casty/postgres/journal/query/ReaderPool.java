@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 public final class ReaderPool implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ReaderPool.class);
 
-    private static final int MAX_BATCH_QUERIES = 64;
+    private static final int MAX_BATCH_QUERIES = 256;
     private static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /** A shorter wait isn't worth a new connection. */

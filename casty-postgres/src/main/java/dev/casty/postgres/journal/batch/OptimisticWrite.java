@@ -1,0 +1,128 @@
+package dev.casty.postgres.journal.batch;
+
+import dev.casty.postgres.database.DatabaseConnection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The fast path for a batch. It checks each sequence number by writing the actor's row, instead of looking it up first.
+ * If anything doesn't match, nothing is committed, and {@link BatchWrite} finds out why. Not thread-safe.
+ *
+ * <p>PostgreSQL initializes every node of a plan on each execution, which takes as long as writing a dozen changes. The
+ * statement therefore has only the parts that the batch needs.
+ */
+public final class OptimisticWrite {
+    /** The SQLSTATE with which {@link #ALL_CHANGED} aborts the transaction. */
+    private static final String DIVISION_BY_ZERO = "22012";
+
+    /** The SQLSTATE with which {@link #CREATED} fails if an actor has a row, even that of a deleted state. */
+    private static final String UNIQUE_VIOLATION = "23505";
+
+    /** The ranges stay locked until the commit, and are locked in order to avoid deadlocks. */
+    private static final String TOKENS_MATCH = """
+        AND ARRAY (SELECT token FROM {fence} WHERE range = ANY (?::integer[]) ORDER BY range FOR SHARE) = ?::bigint[]
+        """;
+
+    private static final String CREATED = """
+        , created AS MATERIALIZED (
+            SELECT %s FROM batch
+        ), created_actor AS (
+            INSERT INTO {actor} (key, range, sequence, changed_at, deleted_at, wake_at)
+            SELECT key, nullif(range, -1), sequence, now(), CASE WHEN entries = 0 THEN now() END,
+                timestamptz 'epoch' + nullif(wake, 0) * interval '1 millisecond'
+            FROM created
+        ), created_entry AS (
+            INSERT INTO {entry} (key, sequence, piece, pieces, snapshot, entries, payload)
+            SELECT key, sequence, 0, 1, snapshot, entries, payload FROM created WHERE entries > 0
+        )
+        """.formatted(RunColumns.SELECT_LIST);
+
+    /**
+     * With a plain equality, a plan that was made for a table of a few rows may scan the whole index, and would go on
+     * doing so as the table grows. {@code ANY} leaves the planner no choice but to look up each key.
+     */
+    private static final String CHANGED = """
+        , accepted AS (
+            UPDATE {actor} a SET sequence = g.sequence, changed_at = now(),
+                deleted_at = CASE WHEN g.entries = 0 THEN now() END,
+                wake_at = timestamptz 'epoch' + nullif(g.wake, 0) * interval '1 millisecond'
+            FROM (SELECT %s FROM batch) g WHERE a.key = ANY (ARRAY [g.key]) AND a.sequence = g.expected
+            RETURNING g.key, g.sequence, g.clears, g.snapshot, g.entries, g.pieces, g.payload
+        )
+        """.formatted(RunColumns.SELECT_LIST);
+
+    private static final String ALL_CHANGED = "1 / ((SELECT count(*) FROM accepted) = ?)::integer";
+
+    private final DatabaseConnection connection;
+    private final Map<Shape, String> statements = new HashMap<>();
+
+    /** The parts that a batch needs. Its statement returns a row if the lease, the counter and the tokens match. */
+    private record Shape(boolean claims, boolean creates, boolean changes, boolean clears, String states) {
+        String sql() {
+            return String.join(
+                    "\n",
+                    "WITH " + BatchCounter.ADVANCE,
+                    claims ? TOKENS_MATCH : "",
+                    "RETURNING 1)",
+                    creates ? CREATED : "",
+                    changes ? CHANGED + BatchStatement.entries(clears) : "",
+                    states,
+                    "SELECT " + (changes ? ALL_CHANGED : "1") + " FROM batch");
+        }
+    }
+
+    public OptimisticWrite(DatabaseConnection connection) {
+        this.connection = connection;
+    }
+
+    /**
+     * Writes all runs or none, and returns whether they were written.
+     *
+     * @param counter the parameters of {@link BatchCounter#ADVANCE}
+     */
+    public boolean execute(List<EntryRun> runs, StateRows states, List<Object> counter) throws SQLException {
+        var created = new ArrayList<EntryRun>();
+        var changed = new ArrayList<EntryRun>(runs.size());
+        boolean clears = false;
+        for (var run : runs) {
+            if (!run.fitsInOneRow()) {
+                return false;
+            } else if (run.expected() == 0) {
+                created.add(run);
+            } else {
+                changed.add(run);
+                clears |= run.clears();
+            }
+        }
+        var claims = new ClaimColumns(runs);
+        var shape = new Shape(!claims.isEmpty(), !created.isEmpty(), !changed.isEmpty(), clears, states.sql());
+
+        var parameters = new ArrayList<>(counter);
+        parameters.addAll(claims.parameters());
+        if (shape.creates()) {
+            parameters.addAll(new RunColumns(created).parameters());
+        }
+        if (shape.changes()) {
+            parameters.addAll(new RunColumns(changed).parameters());
+        }
+        states.addParameters(runs, parameters);
+        if (shape.changes()) {
+            parameters.add(changed.size());
+        }
+        return send(statements.computeIfAbsent(shape, Shape::sql), parameters);
+    }
+
+    private boolean send(String sql, List<Object> parameters) throws SQLException {
+        try {
+            return !connection.query(sql, row -> true, parameters.toArray()).isEmpty();
+        } catch (SQLException e) {
+            if (DIVISION_BY_ZERO.equals(e.getSQLState()) || UNIQUE_VIOLATION.equals(e.getSQLState())) {
+                return false;
+            }
+            throw e;
+        }
+    }
+}

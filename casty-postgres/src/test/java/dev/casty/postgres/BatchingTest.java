@@ -1,0 +1,80 @@
+package dev.casty.postgres;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.casty.journal.Claim;
+import dev.casty.journal.Entry.Kind;
+import dev.casty.journal.OpenSharedJournal;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** How the entries of one batch affect each other. */
+class BatchingTest {
+    private static final Claim CLAIM = new Claim(1, 5);
+
+    private final Sql sql = new Sql();
+    private final OpenSharedJournal node =
+            sql.journal().timeout(Eventually.LIMIT).openShared();
+
+    @BeforeEach
+    void createTwoActors() {
+        node.fence(CLAIM.range(), CLAIM.token()).join();
+        change(CLAIM, "/blocked", 1).join();
+        change(CLAIM, "/old", 1).join();
+    }
+
+    @AfterEach
+    void close() {
+        node.close();
+    }
+
+    private CompletableFuture<Void> change(Claim claim, String key, long sequence) {
+        return FutureReceipt.of(receipt -> node.append(claim, key, sequence, Kind.CHANGE, new byte[1], receipt));
+    }
+
+    /** Blocks the writer until the returned transaction ends, so that the next entries share a batch. */
+    private Connection blockWriter() throws SQLException {
+        var lock = sql.hold("SELECT FROM $.casty_actor WHERE key = '/blocked' FOR UPDATE");
+        var unused = change(CLAIM, "/blocked", 2);
+        var waiting = "SELECT pid FROM pg_locks WHERE locktype = 'tuple' AND relation = '$.casty_actor'::regclass";
+        Eventually.holds(() -> assertThat(sql.run(waiting)).isNotEmpty());
+        return lock;
+    }
+
+    @Test
+    void aSecondFirstEntryIsRefusedAlone() throws SQLException {
+        assertRefusedAlone(CLAIM, 1, "does not follow the last one");
+    }
+
+    @Test
+    void anEntryAfterAGapIsRefusedAlone() throws SQLException {
+        assertRefusedAlone(CLAIM, 3, "does not follow the last one");
+    }
+
+    @Test
+    void anEntryWithAnEarlierTokenOfTheSameRangeIsRefusedAlone() throws SQLException {
+        assertRefusedAlone(new Claim(CLAIM.range(), CLAIM.token() - 1), 2, "another node owns the actor");
+    }
+
+    private void assertRefusedAlone(Claim claim, long sequence, String reason) throws SQLException {
+        try (var lock = blockWriter()) {
+            var others = List.of(change(CLAIM, "/new", 1), change(CLAIM, "/blocked", 3));
+            var refused = change(claim, "/old", sequence);
+            lock.rollback();
+
+            assertThat(refused)
+                    .failsWithin(Eventually.LIMIT)
+                    .withThrowableThat()
+                    .withMessageContaining(reason);
+            others.forEach(CompletableFuture::join);
+            assertThat(List.of("/new", "/blocked", "/old"))
+                    .map(key -> node.read(key).entries().size())
+                    .containsExactly(1, 3, 1);
+        }
+    }
+}
