@@ -7,8 +7,11 @@ import static org.awaitility.Awaitility.await;
 import dev.casty.ActorSystem;
 import dev.casty.AskException;
 import dev.casty.depth.Slow;
+import dev.casty.telemetry.ActorInfo;
+import dev.casty.telemetry.SystemListener;
 import dev.casty.testkit.postgres.PostgresServer;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +32,31 @@ class ActorsTest {
                     .mapToLong(each -> each.ask(new Account.Balance()))
                     .sum();
             assertThat(sum).isEqualTo(99 * 100 / 2);
+        }
+    }
+
+    @Test
+    void passivationWritesNothing() {
+        var sql = new Sql();
+        var passivations = new AtomicInteger();
+        try (var system = ActorSystem.builder()
+                .journal(sql.journal())
+                .askTimeout(Eventually.LIMIT)
+                .build()) {
+            system.listen(new SystemListener() {
+                @Override
+                public void actorStopped(ActorInfo actor, boolean passivated) {
+                    passivations.incrementAndGet();
+                }
+            });
+            AccountRef account = system.actor("ada", AccountRef.spec().passivateAfter(Duration.ofMillis(20)));
+            account.ask(new Account.Pay(1));
+            int earlier = passivations.get();
+            account.ask(new Account.Pay(1));
+            Eventually.holds(() -> assertThat(passivations).hasValueGreaterThan(earlier));
+
+            assertThat(sql.value("SELECT sequence FROM $.casty_actor WHERE key = '/ada'"))
+                    .isEqualTo("2");
         }
     }
 

@@ -71,7 +71,7 @@ public interface OpenJournal extends AutoCloseable {
     /**
      * Returns how many bytes of changes an actor may accumulate before it writes a snapshot, if its state is smaller
      * than that. A journal in which each entry has a large overhead, such as a row in a table, returns less than the
-     * default.
+     * default. Actors then write no additional snapshot when they are passivated.
      */
     default int snapshotThresholdBytes() {
         return 4096;

@@ -126,9 +126,15 @@ final class SnapshotWriter {
         }
     }
 
-    /** Whether the state is small but spread over several entries. */
+    /**
+     * Whether the state is small but spread over several entries. A journal with a low threshold keeps small states
+     * compact anyway, and an extra snapshot would double the writes of an actor that is activated for one change.
+     */
     boolean isFragmented() {
-        return inProgress == null && changeBytes > 0 && bytes + changeBytes <= MAX_SMALL_STATE_BYTES;
+        return inProgress == null
+                && changeBytes > 0
+                && bytes + changeBytes <= MAX_SMALL_STATE_BYTES
+                && journal.snapshotThresholdBytes() >= MAX_SMALL_STATE_BYTES;
     }
 
     boolean isDue() {
