@@ -25,6 +25,9 @@ final class CoalescedEntry implements Draft {
     /** The state after the last change. */
     private volatile @Nullable QueryableState queryableState;
 
+    /** The name of the last change's message, for the entry's stamp. */
+    private String message;
+
     private List<DeferredEffect> effects;
     private int size = 1;
 
@@ -38,11 +41,13 @@ final class CoalescedEntry implements Draft {
             JournalAppender appender,
             long sequence,
             @Nullable ChangeEntry changes,
+            String message,
             @Nullable QueryableState queryableState,
             List<DeferredEffect> effects) {
         this.appender = appender;
         this.sequence = sequence;
         this.changes = changes;
+        this.message = message;
         this.queryableState = queryableState;
         this.effects = effects;
     }
@@ -55,11 +60,12 @@ final class CoalescedEntry implements Draft {
 
     /** Replaces the changes with a superset. Returns false if the entry is full or is already being written. */
     synchronized boolean coalesce(
-            ChangeEntry merged, @Nullable QueryableState newState, List<DeferredEffect> newEffects) {
+            ChangeEntry merged, String newMessage, @Nullable QueryableState newState, List<DeferredEffect> newEffects) {
         if (changes == null || size == MAX_CHANGES || !merged.isSmall()) {
             return false;
         }
         changes = merged;
+        message = newMessage;
         queryableState = newState;
         if (size == 1) {
             effects = new ArrayList<>(effects);
@@ -78,7 +84,7 @@ final class CoalescedEntry implements Draft {
     public synchronized byte[] finish() {
         var all = Objects.requireNonNull(changes, "changes");
         changes = null;
-        return appender.stamp(all.payload(), all.message());
+        return appender.stamp(all.payload(), message);
     }
 
     @Override

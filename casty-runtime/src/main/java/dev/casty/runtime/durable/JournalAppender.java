@@ -93,7 +93,7 @@ final class JournalAppender {
             append(path, Entry.Kind.CHANGE, changes.payload(), state, effects);
             return;
         }
-        var entry = newEntry(changes.causedBy(messageName()), state, effects);
+        var entry = newEntry(changes, state, effects);
         latest = entry;
         journal.append(path, lastAppended, entry);
         lastChange = lastAppended;
@@ -111,7 +111,7 @@ final class JournalAppender {
     private CoalescedEntry newEntry(
             @Nullable ChangeEntry changes, @Nullable QueryableState state, List<DeferredEffect> effects) {
         outstandingReceipts.incrementAndGet();
-        return new CoalescedEntry(this, ++lastAppended, changes, state, effects);
+        return new CoalescedEntry(this, ++lastAppended, changes, messageName(), state, effects);
     }
 
     /** Computes the state on the actor's thread, rather than on the journal's, which all actors share. */
@@ -134,7 +134,7 @@ final class JournalAppender {
     boolean coalesce(ChangeEntry merged, List<DeferredEffect> effects) {
         return latest != null
                 && latest.changes() != null
-                && latest.coalesce(merged.causedBy(messageName()), queryableState(merged.queryable()), effects);
+                && latest.coalesce(merged, messageName(), queryableState(merged.queryable()), effects);
     }
 
     // ---- receipts, on any thread

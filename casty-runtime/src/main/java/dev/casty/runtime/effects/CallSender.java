@@ -204,6 +204,9 @@ final class CallSender {
         /** The content of the call's last attempt, whose trace the result continues. */
         private @Nullable Object content;
 
+        /** Known once the receiver has answered, which saves decoding its address for the result. */
+        private @Nullable ActorType<?, ?> receiverType;
+
         OpenCall(String id, long millisLeft) {
             this.id = id;
             deadlineNanos = activation.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millisLeft);
@@ -255,6 +258,7 @@ final class CallSender {
                 return;
             }
             content = sent;
+            receiverType = receiver;
             if (!(reply instanceof RequestStatus status)) {
                 resolve(encode(reply, receiver));
             } else if (status.kind() == RequestStatus.Kind.PENDING) {
@@ -364,21 +368,19 @@ final class CallSender {
         }
 
         private Object decodeResult() {
-            var call = decode();
+            var type = receiverType == null ? decode().type() : receiverType;
+            var sent = stored().message().decode(type, activation.host.surroundings());
             var outcome = stored().reply();
-            int number = call.type().messages().indexOf(call.message().getClass());
+            int number = type.messages().indexOf(sent.getClass());
             Result<?> result = switch (outcome.state()) {
                 case DONE ->
                     new Result.Done<@Nullable Object>(
-                            outcome.reply(call.type().codecs(), number, activation.host.surroundings()));
+                            outcome.reply(type.codecs(), number, activation.host.surroundings()));
                 case REFUSED -> new Result.Refused<>(outcome.reason());
                 case PENDING, NO_REPLY -> new Result.Unknown<>();
             };
             var message = new CallResult(
-                    call.type().standsFor().actorClass(),
-                    call.type().messages().classOf(number),
-                    call.message(),
-                    result);
+                    type.standsFor().actorClass(), type.messages().classOf(number), sent, result);
             return content == null
                     ? activation.host.observe(MessageInfo.Kind.MESSAGE, message)
                     : ObservedMessage.followUp(

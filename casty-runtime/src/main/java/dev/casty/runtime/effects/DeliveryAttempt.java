@@ -1,9 +1,11 @@
 package dev.casty.runtime.effects;
 
 import dev.casty.runtime.ask.DeliveredMessage;
+import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.runtime.host.DeliveryPosition;
 import dev.casty.runtime.host.HostedActor;
+import dev.casty.runtime.host.HostedPath;
 import dev.casty.runtime.telemetry.ObservedMessage;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -52,11 +54,17 @@ final class DeliveryAttempt implements DeferredEffect, DeliveredMessage.Sender, 
                 entry.number(),
                 destination.channel.predecessorOf(delivery),
                 activation.generation);
-        var receiver = destination.receiver;
+        var receiver = resolve(destination.receiver);
         var own = ObservedMessage.followUp(content, receiver, ObservedMessage.unwrap(content));
         message = new DeliveredMessage(own, receiver, number, activation.system.events(), this)
                 .withTag(sender.tagOf(delivery));
         return this;
+    }
+
+    /** Addresses a keyed actor directly if it is in memory. Only an activation by key needs the sender's turn. */
+    private static ActorEndpoint resolve(ActorEndpoint receiver) {
+        var actor = receiver instanceof HostedPath path && path.isKeyed() ? path.resolve() : null;
+        return actor == null ? receiver : actor;
     }
 
     void send() {
@@ -81,7 +89,7 @@ final class DeliveryAttempt implements DeferredEffect, DeliveredMessage.Sender, 
     /** A delivery never waits for mailbox capacity, so any thread may send it to a local actor. */
     @Override
     public boolean mayReleaseOnAnyThread() {
-        return destination.receiver instanceof HostedActor;
+        return message != null && message.asked() instanceof HostedActor;
     }
 
     @Override

@@ -9,29 +9,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param own the changes of the last handler
  * @param merged the same changes, merged with those of a pending entry if the two were coalesced
- * @param payload the encoded form of {@code all}
+ * @param payload the encoded form of {@code merged}
  * @param queryable supplies the resulting state for SQL queries, and is valid until the next handler starts; null if
  *     the actor's class is not queryable
- * @param message the name of the last handler's message, for the entry's {@link EntryStamp}
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record ChangeEntry(
         StateDelta own,
         StateDelta merged,
         byte[] payload,
-        @Nullable Supplier<QueryableState> queryable,
-        String message) {
+        @Nullable Supplier<QueryableState> queryable) {
     /** Coalescing re-encodes the pending changes, which only pays off up to this size. */
     static final int MAX_COALESCED_BYTES = 512;
-
-    public ChangeEntry(
-            StateDelta own, StateDelta merged, byte[] payload, @Nullable Supplier<QueryableState> queryable) {
-        this(own, merged, payload, queryable, "");
-    }
-
-    public ChangeEntry causedBy(String name) {
-        return new ChangeEntry(own, merged, payload, queryable, name);
-    }
 
     /** Whether later changes may be coalesced with this entry. */
     public boolean isSmall() {

@@ -14,6 +14,9 @@ public final class OutboxEntry {
     /** The encoded type and signature, shared by consecutive entries of one type; null until first written. */
     private byte @Nullable [] header;
 
+    /** Built on first use, because only calls are looked up by their id. */
+    private @Nullable String id;
+
     private boolean isRolledBack;
     private long addedMillis;
 
@@ -40,7 +43,10 @@ public final class OutboxEntry {
 
     /** Returns the delivery id. */
     public String id() {
-        return DeliveryPosition.id(sequence.id(), firstNumber);
+        if (id == null) {
+            id = DeliveryPosition.id(sequence.id(), firstNumber);
+        }
+        return id;
     }
 
     public StoredMessage message() {
