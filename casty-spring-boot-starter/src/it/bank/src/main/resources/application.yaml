@@ -9,6 +9,9 @@ casty:
     outbox: true
   dashboard:
     enabled: true
+  repair:
+    enabled: true
+    users: grace
 server:
   address: 127.0.0.1
 spring:
@@ -21,6 +24,10 @@ spring:
     hibernate:
       ddl-auto: validate
 management:
+  endpoints:
+    web:
+      exposure:
+        include: health,castyrepair
   endpoint:
     health:
       show-components: always
@@ -30,3 +37,4 @@ logging:
   level:
     root: warn
     dev.casty.spring: info
+    dev.casty.audit: info

@@ -1,14 +1,21 @@
 package bank;
 
 import static bank.Fixtures.call;
+import static bank.Fixtures.postJson;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.casty.ActorSystem;
+import java.net.URI;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
@@ -70,6 +77,30 @@ class BankTest {
     void springSecurityProtectsTheDashboard() throws Exception {
         assertThat(call("GET", port, "/casty/", false).statusCode()).isEqualTo(401);
         assertThat(call("GET", port, "/casty/", true).body()).contains("<title>Casty</title>");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/casty/api/repair, status, failing", "/actuator/castyrepair, filter, status=failing"})
+    @ExtendWith(OutputCaptureExtension.class)
+    void onlyAnOperatorOnTheSameSiteMayRepair(String path, String field, String value, CapturedOutput log)
+            throws Exception {
+        var site = "http://127.0.0.1:" + port;
+        var address = URI.create(site + path);
+        var body = "{\"action\": \"retry\", \"confirm\": true, \"%s\": \"%s\"}".formatted(field, value);
+
+        assertThat(call("POST", port, path, false).statusCode()).isEqualTo(401);
+        assertThat(postJson(address, body, "teller", site).body()).contains("require an operator's credentials");
+        assertThat(postJson(address, body, "grace", "https://example.com").statusCode())
+                .isEqualTo(403);
+        assertThat(log).contains("\"teller\"").doesNotContain("requested by");
+
+        assertThat(postJson(address, body, "grace", site).statusCode()).isIn(200, 202);
+        assertThat(log).contains("requested by \"grace\"");
+    }
+
+    @Test
+    void otherPathsStillRequireACsrfToken() throws Exception {
+        assertThat(call("POST", port, "/casty/", true).statusCode()).isEqualTo(403);
     }
 
     @Test

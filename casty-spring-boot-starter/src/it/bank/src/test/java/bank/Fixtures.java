@@ -15,8 +15,6 @@ import org.springframework.boot.SpringApplication;
 /** The database and the HTTP client that the tests share. */
 final class Fixtures {
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
-    private static final String CREDENTIALS =
-            "Basic " + Base64.getEncoder().encodeToString("teller:test".getBytes(StandardCharsets.UTF_8));
 
     private static PostgresServer cached;
 
@@ -37,9 +35,21 @@ final class Fixtures {
         var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
                 .method(method, HttpRequest.BodyPublishers.noBody());
         if (authenticated) {
-            request.header("Authorization", CREDENTIALS);
+            request.header("Authorization", credentials("teller"));
         }
         return CLIENT.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    }
+
+    static HttpResponse<String> postJson(URI address, String body, String user, String origin)
+            throws IOException, InterruptedException {
+        var request = HttpRequest.newBuilder(address)
+                .headers("Content-Type", "application/json", "Authorization", credentials(user), "Origin", origin)
+                .POST(HttpRequest.BodyPublishers.ofString(body));
+        return CLIENT.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    }
+
+    private static String credentials(String user) {
+        return "Basic " + Base64.getEncoder().encodeToString((user + ":test").getBytes(StandardCharsets.UTF_8));
     }
 
     static long queryNumber(PostgresServer database, String sql) throws SQLException {
