@@ -37,6 +37,7 @@ public final class FounderReplacer {
     private final Loop loop;
     private final long intervalNanos;
     private final FounderAbsences absences;
+    private final SpareVoteMonitor spareVotes = new SpareVoteMonitor();
     private volatile int liveCount;
     /** The number of founders requested by a replacement in progress, or 0 to keep the current number. */
     private int requestedSeats;
@@ -87,6 +88,13 @@ public final class FounderReplacer {
         var reconfiguration = authority.reconfiguration();
         absences.update(voters, loop.nanoTime());
         liveCount = voters.voters().size() - absences.count();
+        if (spareVotes.shouldWarn(voters, liveCount, loop.nanoTime()) && isFirst(voters)) {
+            LOG.warn(
+                    "Only {} of the founders {} are running, which is a bare majority. If one more stops, QUORUM and"
+                            + " ALL actors become unavailable. Start another node with a journal",
+                    liveCount,
+                    names(voters));
+        }
         if (!hasMajority(voters)) {
             authority.compareVoters();
         }
