@@ -1,6 +1,7 @@
 package dev.casty.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -20,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -63,6 +65,18 @@ class OrderTest {
         assertThat(List.copyOf(editedMap.keySet())).containsExactly(BigDecimal.ONE, STORED);
         assertThat(editedSet.contains(SAME_VALUE)).isTrue();
         assertThat(List.copyOf(editedSet)).containsExactly(BigDecimal.ONE, STORED);
+    }
+
+    @Test
+    void editsAreNotFoldedIntoACollectionThatWouldLoseItsOrdering() {
+        IntStream.range(1, 65_535).forEach(each -> prices.add(BigDecimal.valueOf(-each)));
+        var largest = bytes(out -> PRICES.write(out, prices));
+        var others = TrackedCollection.ofSet(new TreeSet<BigDecimal>(), Codecs.BIG_DECIMAL);
+        others.add(BigDecimal.TEN);
+        var edits = bytes(((TrackedCollection) others)::writeEdits);
+
+        assertThat(read(PRICES, RawEdits.apply(largest, edits))).hasSize(65_536);
+        assertThatThrownBy(() -> RawEdits.applyKeepingOrder(largest, edits)).hasMessageContaining("its ordering");
     }
 
     @Test

@@ -43,10 +43,28 @@ public final class RawEdits {
         return withMarkOf(base, result);
     }
 
+    /**
+     * Like {@link #apply}, for a result that will be stored.
+     *
+     * @throws CodecException also if a sorted collection has grown too large to record its ordering. Its base and its edits
+     *     must then be stored separately
+     */
+    public static byte[] applyKeepingOrder(byte[] base, byte[] edits) {
+        var result = apply(base, edits);
+        if (isMarked(base) && !isMarked(result)) {
+            throw new CodecException("a collection with more than 65,535 entries can't record its ordering");
+        }
+        return result;
+    }
+
+    private static boolean isMarked(byte[] collection) {
+        var in = reader(collection);
+        return unpackCount(in) <= MAX_SHORT_COUNT && in.offset() == LONG_HEADER;
+    }
+
     /** Carries over the oversized header that marks a sorted collection; see {@code dev.casty.codec.Order}. */
     private static byte[] withMarkOf(byte[] original, byte[] result) {
-        var before = reader(original);
-        if (unpackCount(before) > MAX_SHORT_COUNT || before.offset() != LONG_HEADER) {
+        if (!isMarked(original)) {
             return result;
         }
         var after = reader(result);

@@ -34,7 +34,7 @@ final class SnapshotBuilder {
         var value = base;
         if (pendingEdits.length > 0) {
             try {
-                value = RawEdits.apply(base, pendingEdits);
+                value = RawEdits.applyKeepingOrder(base, pendingEdits);
             } catch (CodecException e) {
                 packer(edits, name).buffer().writeBytes(RawEdits.concat(pendingEdits));
                 editCount++;
