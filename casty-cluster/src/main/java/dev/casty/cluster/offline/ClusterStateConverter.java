@@ -32,6 +32,7 @@ final class ClusterStateConverter implements StateConverter {
     private final TargetJournalKind destination;
     private final List<StoredStates> journals;
     private final NewestStateSelector selector;
+    private final NameCollisions collisions;
     private final List<OfflineBindings> bindings;
     private final OfflineBindings newBindings = new OfflineBindings();
 
@@ -51,12 +52,17 @@ final class ClusterStateConverter implements StateConverter {
         this.journals = journals;
         this.destination = destination;
         selector = new NewestStateSelector(journals);
+        collisions = new NameCollisions(journals);
         bindings =
                 journals.stream().map(each -> new OfflineBindings(each::read)).toList();
     }
 
     @Override
     public @Nullable ConvertedState convert(int journal, String key, Stored stored) {
+        return collisions.unlessTaken(key, convertOrDefer(journal, key, stored));
+    }
+
+    private @Nullable ConvertedState convertOrDefer(int journal, String key, Stored stored) {
         if (selector.isInEarlierJournal(journal, key)) {
             return null;
         }
@@ -201,11 +207,12 @@ final class ClusterStateConverter implements StateConverter {
     @Override
     public void finish(Consumer<ConvertedState> sink) {
         for (var child : children) {
-            var converted = ClusterStateForm.parse(() -> convertChild(child));
+            var converted = collisions.unlessTaken(child.key(), ClusterStateForm.parse(() -> convertChild(child)));
             if (converted != null) {
                 sink.accept(converted);
             }
         }
+        collisions.requireNone();
         newBindings.write(
                 (key, entry) -> sink.accept(new ConvertedState(key, ConvertedState.NO_RANGE, List.of(entry))));
     }

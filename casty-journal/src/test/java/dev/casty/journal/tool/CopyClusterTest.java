@@ -115,7 +115,7 @@ class CopyClusterTest {
 
         var copied = run("copy", nodes.get(0), nodes.get(1), nodes.get(2), url);
         assertThat(copied.err()).isEmpty();
-        assertThat(copied.out()).startsWith("copied 5 actors with 4 reminders and 4 deliveries to come, ");
+        assertThat(copied.out()).startsWith("copied 5 actors with 4 reminders and 4 pending deliveries, ");
         assertThat(run("list", url).out()).contains("shared:/of-all", "shared:/of-cluster", "shared:/warehouse");
 
         try (var system = start(TestServer.journal(url))) {
@@ -150,6 +150,27 @@ class CopyClusterTest {
             assertThat(parcel.ask(new Parcel.Look())).containsExactly("of-all", "more");
             CopyTest.awaitTaken(warehouse, "of-all", "of-two", "of-one", "of-cluster", "more");
         }
+    }
+
+    @Test
+    void twoActorsThatWouldGetTheSamePathAreReported() {
+        try (var system = ActorSystem.builder()
+                .askTimeout(Duration.ofMinutes(1))
+                .journal(FileJournal.at(directory.resolve("old")))
+                .build()) {
+            system.actor("north", WarehouseRef.spec()).ask(new Warehouse.Take("cup"));
+        }
+        run("copy", path("old"), url, "--cluster");
+        run("export", path("old"), "/north", path("north.txt"));
+        run("import", url, path("north.txt"));
+
+        assertThat(run("copy", url, TestServer.url(), "--cluster", "--dry-run").err())
+                .contains("/north and shared:/north would both become shared:/north");
+        assertThat(run("copy", url, path("alone"), "--alone", "--yes").err())
+                .contains("nothing was copied", "would both become /north");
+
+        run("delete", url, "/north", "--yes", "--purge");
+        assertThat(run("copy", url, path("alone"), "--alone").out()).startsWith("copied 1 actor");
     }
 
     @Test

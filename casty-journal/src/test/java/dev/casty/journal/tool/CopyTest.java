@@ -86,9 +86,9 @@ class CopyTest {
         fill();
         var old = folder("old").toString();
         assertThat(done("copy", old, url, "--dry-run"))
-                .startsWith("would copy 1 actor with 1 reminder and 2 deliveries to come, ");
+                .startsWith("would copy 1 actor with 1 reminder and 2 pending deliveries, ");
         assertThat(done("copy", old, url))
-                .startsWith("copied 1 actor with 1 reminder and 2 deliveries to come, ")
+                .startsWith("copied 1 actor with 1 reminder and 2 pending deliveries, ")
                 .contains("from DIR/old to URL");
 
         try (var system = ActorSystem.builder()

@@ -202,7 +202,7 @@ class DamageTest {
         Files.write(first, bytes);
 
         assertThat(run("explain").out())
-                .contains("0000000000000000001.segment is of another version\n")
+                .contains("0000000000000000001.segment was written by another version\n")
                 .doesNotContain("damaged", "Restore");
         assertRefusedByAll();
     }

@@ -93,7 +93,7 @@ class RescueCommandTest {
         var named = founders.stream().map(NodeAddress::toString).collect(Collectors.joining(","));
         var left = disks.resolve("disk-2").toString();
         assertThat(run("rescue", named, left)).contains("Nothing was changed yet");
-        assertThat(run("rescue", named, left, "--yes")).contains("decides now");
+        assertThat(run("rescue", named, left, "--yes")).contains("is now the only founder");
 
         start(founders, 2, "disk-2");
         start(founders, 0, "new-0");

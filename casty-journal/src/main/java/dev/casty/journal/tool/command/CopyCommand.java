@@ -67,7 +67,7 @@ public record CopyCommand(List<JournalLocation> from, JournalLocation to, Set<St
                 throw e;
             }
             out.println("Nothing was copied: " + Text.printable(e.getMessage()));
-            out.println("`casty-journal explain " + location + "` says more");
+            out.println("`casty-journal explain " + location + "` has the details");
             return true;
         }
     }

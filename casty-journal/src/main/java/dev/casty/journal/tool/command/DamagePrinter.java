@@ -26,7 +26,7 @@ final class DamagePrinter {
     void print() {
         out.println(segment.file()
                 + (damage.rule() == Rule.VERSION
-                        ? " is of another version"
+                        ? " was written by another version"
                         : " is damaged at offset " + Text.number(damage.offset())));
         out.println("  rule: " + rule());
         var found = damage.found();
@@ -35,9 +35,9 @@ final class DamagePrinter {
         }
         printHoles();
         printEntries("last entries before", damage.before());
-        printEntries("first entries behind", damage.after());
+        printEntries("first entries after", damage.after());
         if (damage.recordsAfter() > 0) {
-            out.println("  " + Text.count(damage.recordsAfter(), "record is", "records are") + " readable behind it");
+            out.println("  " + Text.count(damage.recordsAfter(), "record is", "records are") + " readable after it");
         }
         var suspect = damage.suspect();
         if (suspect != null) {
@@ -49,23 +49,19 @@ final class DamagePrinter {
         return switch (damage.rule()) {
             case SIZE -> "a segment has 24 to 16,777,216 bytes; this file has " + Text.number(segment.size());
             case BEGINNING ->
-                "a segment begins with the journal's sign, its number (" + segment.number()
+                "a segment begins with a magic number, its number (" + segment.number()
                         + ", as in the file's name) and a CRC; these bytes don't";
             case VERSION ->
-                "this segment begins as one does, and in a format that this version does not know: another version has"
-                        + " written it. Use that one";
+                "this segment has a valid header, but an unknown format. Use the version of Casty that wrote it";
             case NOT_LAST ->
-                "another segment follows, so this one was sealed when that was begun: its records go on to a seal, and"
-                        + " here they don't";
+                "another segment follows, so this one was sealed and must end with a seal record, but it doesn't";
             case MARKED ->
-                "the mark says that all up to offset " + Text.number(damage.proof())
-                        + " was on disk; a crash tears only what comes behind";
+                "the sync mark shows that everything up to offset " + Text.number(damage.proof())
+                        + " was on disk; a crash can tear only later writes";
             case PROVEN ->
                 "a batch is written when the one before is on disk: the valid record at offset "
                         + Text.number(damage.proof()) + " proves that this one was; a crash tears only the last batch";
-            case KIND ->
-                "this record is valid, and of a kind that this version does not know: perhaps a newer version has"
-                        + " written it. Use that one";
+            case KIND -> "this record is valid, but of an unknown kind. Use the version of Casty that wrote it";
         };
     }
 
@@ -75,16 +71,16 @@ final class DamagePrinter {
             return;
         }
         out.println("  expected: a record of 1 to " + Text.number(segment.size() - damage.offset() - 16)
-                + " bytes behind its header, with their CRC, and " + hex(damage.expectedBefore())
-                + " as the CRC before");
-        out.println("  found: length " + Text.number(found.length()) + ", CRC " + hex(found.crc()) + ", CRC before "
-                + hex(found.before()) + ", begin of the batch " + Text.number(found.batch()));
-        out.println("  so: " + conclusion(found));
+                + " bytes after its header, with their CRC, and " + hex(damage.expectedBefore())
+                + " as the previous CRC");
+        out.println("  found: length " + Text.number(found.length()) + ", CRC " + hex(found.crc()) + ", previous CRC "
+                + hex(found.before()) + ", batch start " + Text.number(found.batch()));
+        out.println("  conclusion: " + conclusion(found));
     }
 
     private String conclusion(Header found) {
         if (!found.fits()) {
-            return "the length is none that fits: the header is damaged, or the record was cut";
+            return "the length is out of range: the header is damaged, or the record was truncated";
         } else if (found.crc() != found.computed()) {
             return "these bytes have the CRC " + hex(found.computed()) + ": "
                     + (found.before() == damage.expectedBefore()
@@ -93,8 +89,7 @@ final class DamagePrinter {
         }
         return found.before() == damage.expectedBefore()
                 ? "the record is as it was written"
-                : "the record is as it was written, but follows another one than stands before it: the one before is"
-                        + " from another copy of the file";
+                : "the record is as it was written, but its predecessor comes from another copy of the file";
     }
 
     private void printHoles() {

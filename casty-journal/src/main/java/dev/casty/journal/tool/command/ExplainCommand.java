@@ -30,7 +30,7 @@ public record ExplainCommand(DirectoryLocation directory) implements Command {
                 explainIntact(view, out);
                 return ExitStatus.OK;
             }
-            out.println("A system that opens this journal is told:");
+            out.println("Opening this journal fails with:");
             out.println("  " + Text.printable(report.recoveryError()));
             explainMissing(report, out);
             for (var segment : report.segments()) {
@@ -61,12 +61,12 @@ public record ExplainCommand(DirectoryLocation directory) implements Command {
         for (var actor : new StoredActors(view, directory).all()) {
             var result = ReplayResult.replay(view, actor, new ActorState());
             if (!result.isComplete()) {
-                out.println(Text.printable(actor.path()) + " can't be made again: entry "
+                out.println(Text.printable(actor.path()) + " can't be recovered: entry "
                         + Text.number(result.failedSequence())
                         + ": " + result.reason()
-                        + ". Its records are as they were written, so something else than Casty, or a newer version,"
-                        + " has written them. Others are not concerned. `casty-journal delete " + directory + " "
-                        + Text.printable(actor.path()) + " --yes` lets it begin anew; its state is lost then.");
+                        + ". Its checksums are valid, so another program or a newer version wrote it."
+                        + " Other actors are not affected. `casty-journal delete " + directory + " "
+                        + Text.printable(actor.path()) + " --yes` discards its state.");
             }
         }
     }
@@ -75,8 +75,8 @@ public record ExplainCommand(DirectoryLocation directory) implements Command {
         for (long number : report.missing()) {
             out.println();
             out.println("segment " + number + " is missing");
-            out.println("  rule: segments disappear from the beginning only, after a record says that they may, and not"
-                    + " before the one that the mark names. This one was not dropped by the journal.");
+            out.println("  rule: the journal deletes only its oldest segments, after recording that they are obsolete."
+                    + " It did not delete this one.");
         }
     }
 
@@ -95,8 +95,8 @@ public record ExplainCommand(DirectoryLocation directory) implements Command {
         out.println();
         out.println("actors");
         if (incomplete.isEmpty()) {
-            out.println("  no number is missing among the entries that can be read: what is lost, if anything is, are"
-                    + " actors' last entries, or entries that later ones stand for");
+            out.println("  the readable entries have no gaps, so any lost entries are either an actor's latest ones"
+                    + " or were superseded by a snapshot");
         }
         for (var each : first(incomplete)) {
             out.println("  " + Text.printable(each.key()) + " lacks entry " + Text.number(each.missing()) + " of "
@@ -108,7 +108,7 @@ public record ExplainCommand(DirectoryLocation directory) implements Command {
         int complete = report.keys().size() - incomplete.size();
         if (complete > 0) {
             out.println("  " + Text.count(complete, "actor has", "actors have")
-                    + " all entries up to the last one that can be read; `show` shows them");
+                    + " all entries up to the last readable one; `show` prints them");
         }
     }
 
@@ -123,14 +123,14 @@ public record ExplainCommand(DirectoryLocation directory) implements Command {
         out.println();
         out.println("what can be done");
         out.println("  1. Copy " + directory + " as it is, before anything else. Casty has changed nothing in it.");
-        out.println("  2. Restore the whole directory from a backup: what was acknowledged since is lost. A single file"
-                + " of it helps only if the journal has not written to that file since it was copied.");
-        out.println("  3. Without a backup: give the system an empty directory. All actors begin anew then; `show DIR"
-                + " PATH` reads what is left of each here, but for what is damaged"
+        out.println("  2. Restore the whole directory from a backup: later changes are lost."
+                + " Restoring a single file works only if it hasn't been written since the backup.");
+        out.println("  3. Without a backup: give the system an empty directory. All actors then start empty;"
+                + " `show DIR PATH` prints the undamaged part of each old state"
                 + (incomplete > 0 ? " (" + Text.count(incomplete, "actor is", "actors are") + " incomplete)" : "")
                 + ".");
-        out.println("  `delete` is of no use: it removes the state of one actor from a journal that opens.");
-        out.println("  And look for the cause: a disk, a copy made while a system was writing, a program that writes"
-                + " here.");
+        out.println("  `delete` doesn't help, because it requires a journal that can be opened.");
+        out.println("  Also find the cause: a faulty disk, a copy taken while the system was running,"
+                + " or another program writing here.");
     }
 }

@@ -31,7 +31,7 @@ public record ExportCommand(JournalLocation location, String path, Path file) im
             write(text(actor, state));
             out.println("wrote the state of " + Text.printable(actor.path()) + ", as of entry "
                     + Text.number(actor.key().sequence()) + ", to " + Text.printable(file.toString())
-                    + ". If a system runs, what it changes from now on is not in there");
+                    + ". Later changes by a running system are not included");
             var children = actors.below(actor);
             if (!children.isEmpty()) {
                 out.println("The file doesn't include the actor's "

@@ -50,8 +50,8 @@ public record ListCommand(JournalLocation location) implements Command {
             }
             if (actors.metadataKeyCount() > 0) {
                 out.println();
-                out.println("Under " + Text.count(actors.metadataKeyCount(), "more key", "more keys")
-                        + " the nodes of a cluster remember what they have agreed on, and where actors are.");
+                out.println(Text.count(actors.metadataKeyCount(), "cluster metadata key", "cluster metadata keys")
+                        + " omitted");
             }
             return view.reportDamage(out);
         }

@@ -53,10 +53,11 @@ public record RescueCommand(
             open.forEach(OpenJournal::close);
         }
         unresponsive.forEach(
-                each -> out.println(Text.printable(each) + " does not answer. It may live behind a cut network"));
+                each -> out.println(Text.printable(each) + " does not answer. It may only be partitioned"));
         out.println(
                 confirmed
-                        ? "The node of " + directories.getFirst() + " decides now. Start it first, then the others with"
+                        ? "The node of " + directories.getFirst()
+                                + " is now the only founder. Start it first, then the others with"
                                 + " their journals, or with empty ones"
                         : "Nothing was changed yet. Copy these directories, make sure that no founder comes back, and"
                                 + " add --yes");

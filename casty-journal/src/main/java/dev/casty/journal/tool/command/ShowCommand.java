@@ -56,7 +56,7 @@ public record ShowCommand(JournalLocation location, String path, boolean entries
         printFields(state, out);
         if (!result.isComplete()) {
             out.println("entry " + Text.number(result.failedSequence())
-                    + " is not in the form that Casty writes, so this is what the ones before it made: "
+                    + " is not in the form that Casty writes, so this is the state before it: "
                     + result.reason());
         }
     }

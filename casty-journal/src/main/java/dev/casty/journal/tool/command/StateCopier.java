@@ -56,7 +56,7 @@ final class StateCopier {
             converter.finish(sink);
         }
         return Text.count(actors, "actor", "actors") + " with " + Text.count(reminders, "reminder", "reminders")
-                + " and " + Text.count(deliveries, "delivery", "deliveries") + " to come, "
+                + " and " + Text.count(deliveries, "pending delivery", "pending deliveries") + ", "
                 + Text.count(entries, "entry", "entries") + ", " + Text.bytes(bytes);
     }
 

@@ -57,9 +57,9 @@ public record VerifyDatabaseCommand(DatabaseLocation location, boolean explains)
     }
 
     private String remedy() {
-        return "These states were changed by something else than Casty, or by a newer version of it, or the database"
-            + " was restored in part. Other actors are not concerned. Restore the database from a backup, or the rows"
-            + " of these actors in all its tables. `casty-journal delete " + location
-                + " PATH --yes` lets an actor begin anew; its state is lost then.";
+        return "These states were changed by another program or by a newer version of Casty, or the database was"
+                + " restored in part. Other actors are not affected. Restore the database from a backup, or the rows of"
+                + " these actors in all its tables. `casty-journal delete " + location
+                + " PATH --yes` discards an actor's state.";
     }
 }

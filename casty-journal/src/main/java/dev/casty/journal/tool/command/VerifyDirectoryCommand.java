@@ -24,7 +24,7 @@ public record VerifyDirectoryCommand(DirectoryLocation directory) implements Com
                 return ExitStatus.OK;
             }
             out.println("DAMAGED: " + Text.printable(report.recoveryError()));
-            out.println("`casty-journal explain " + directory + "` says more");
+            out.println("`casty-journal explain " + directory + "` has the details");
             return ExitStatus.DAMAGED;
         }
     }
@@ -52,7 +52,7 @@ public record VerifyDirectoryCommand(DirectoryLocation directory) implements Com
 
     private static String end(SegmentReport segment) {
         var end = segment.end().toString().toLowerCase(Locale.ROOT);
-        return segment.superseded() ? end + ", not needed any more" : end;
+        return segment.superseded() ? end + ", obsolete" : end;
     }
 
     private static void printTotals(JournalReport report, PrintStream out) {

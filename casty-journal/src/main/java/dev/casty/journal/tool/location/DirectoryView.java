@@ -38,7 +38,7 @@ public record DirectoryView(JournalInspection inspection, DirectoryLocation dire
             return ExitStatus.OK;
         }
         out.println();
-        out.println("This journal is damaged, and no system opens it. What is shown is what can still be read; see"
+        out.println("This journal is damaged, and can't be opened. Only its readable part is shown; see"
                 + " `casty-journal explain " + directory + "`.");
         return ExitStatus.DAMAGED;
     }
@@ -51,7 +51,7 @@ public record DirectoryView(JournalInspection inspection, DirectoryLocation dire
                         + Text.bytes(each.trailingBytes())
                         + ". They were being written when the process was killed or the"
                         + " machine stopped, or a system is writing them now. Nothing that was acknowledged is among"
-                        + " them; the next start cuts them.");
+                        + " them; the next start truncates them.");
             }
         }
     }

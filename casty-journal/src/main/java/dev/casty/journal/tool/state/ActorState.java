@@ -139,7 +139,7 @@ public final class ActorState {
 
     private static void print(byte[] base, byte[] edits, PrintStream out, PrintLimits limits) {
         if (base.length == 0) {
-            out.println("unknown, for only edits of it are left");
+            out.println("unknown, because only its edits remain");
             return;
         }
         var value = base;
