@@ -22,12 +22,16 @@ final class NodeOperations {
     /** How long a view waits for background work before it shows what it has. */
     private static final long WAIT_MILLIS = 600;
 
+    /** The wait while an earlier view's refresh is still running, since the next one is then unlikely to be in time. */
+    private static final long SHORT_WAIT_MILLIS = 100;
+
     private final ActorAccess actors;
     private final NodeStates states;
     private final AsyncSteps steps;
     private final EffectIndex index;
     private final NodeSearch search;
     private final long startNanos;
+    private volatile CompletableFuture<?> overdueRefresh = CompletableFuture.completedFuture(true);
 
     NodeOperations(ActorAccess actors, EffectIndex index, long startNanos) {
         this.actors = actors;
@@ -90,10 +94,14 @@ final class NodeOperations {
         var scan = index.includeNewShards();
         CompletableFuture<?> refresh =
                 query.continuesRepair() ? scan : CompletableFuture.allOf(scan, index.includeChanges());
-        return steps.within(WAIT_MILLIS, "the index", refresh.copy()).handle((any, failure) -> {
+        long waitMillis = overdueRefresh.isDone() ? WAIT_MILLIS : SHORT_WAIT_MILLIS;
+        return steps.within(waitMillis, "the index", refresh.copy()).handle((any, failure) -> {
             if (refresh.isCompletedExceptionally()) {
                 matches.gaps.add("its stored actors can't be indexed: " + AsyncSteps.reason(refresh.exceptionNow()));
             } else if (!refresh.isDone()) {
+                if (waitMillis == WAIT_MILLIS) {
+                    overdueRefresh = refresh;
+                }
                 matches.isIndexing = !scan.isDone();
                 matches.gaps.add(
                         matches.isIndexing
