@@ -55,6 +55,7 @@ class ClusterTest {
                         .start(cluster.node(1))) {
             var cart = cluster.node(1).actor("cart", CartRef.spec().scope(ClusterScope.replicas(3)));
             cart.ask(new Cart.Add("pen", 1, BigDecimal.ONE));
+            assertThat(get(one, "history?path=/cart")).contains("quorum-3:/cart");
             // Enough actors for the nodes with a dashboard to own some.
             for (int i = 0; i < 20; i++) {
                 cluster.node(1)

@@ -165,6 +165,8 @@ class RepairTest {
                 .startsWith("403");
         assertNothingWasRepaired();
         assertThat(auditLines()).hasSize(4).allMatch(each -> each.startsWith("Refused") && !each.contains("token of"));
+        assertThat(auditLines().get(2)).doesNotContain("the token that was sent");
+        assertThat(auditLines().get(3)).contains("the token that was sent");
     }
 
     @Test

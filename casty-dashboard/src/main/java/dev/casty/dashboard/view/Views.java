@@ -75,7 +75,16 @@ public final class Views implements AutoCloseable {
                 .orElseGet(() -> Response.notFound(
                         request.path().equals("/api/cluster")
                                 ? "this system is not part of a cluster"
-                                : "nothing was found for " + request.text("path")));
+                                : nothingFound(request.text("path"))));
+    }
+
+    private String nothingFound(String path) {
+        var text = "nothing was found for " + path;
+        var name = path.replaceFirst("^/", "");
+        return proxy.isEmpty() || path.contains(":/")
+                ? text
+                : text + ". The path of a clustered actor includes its scope, as in shared:/" + name + " or quorum-3:/"
+                        + name + "; search for its name to see it";
     }
 
     private Object actors(Request request) {

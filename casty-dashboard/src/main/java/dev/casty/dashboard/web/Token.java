@@ -28,6 +28,13 @@ public final class Token {
         return MessageDigest.isEqual(other.secret, secret);
     }
 
+    /** Basic credentials, and any that identify a user, may be meant for the application instead. */
+    static boolean isOfferedBy(HttpCall call) {
+        return !call.header(HEADER).isEmpty()
+                || call.user().isEmpty()
+                        && call.header("Authorization").toLowerCase(Locale.ROOT).startsWith("bearer ");
+    }
+
     boolean isCarriedBy(HttpCall call) {
         return matches(call.header(HEADER)) || matches(credentials(call.header("Authorization")));
     }

@@ -78,8 +78,12 @@ public final class WriteAccess {
             throw new StatusException(Response.FORBIDDEN, "repairs are not accepted from another origin");
         }
         var operator = operator(call)
-                .orElseThrow(
-                        () -> new StatusException(Response.FORBIDDEN, "repairs require an operator's credentials"));
+                .orElseThrow(() -> new StatusException(
+                        Response.FORBIDDEN,
+                        "repairs require an operator's credentials"
+                                + (Token.isOfferedBy(call)
+                                        ? ", and the token that was sent is not an operator's"
+                                        : "")));
         if (!call.header("Content-Type").toLowerCase(Locale.ROOT).matches("application/json\\s*(;.*)?")) {
             throw new StatusException(Response.UNSUPPORTED_MEDIA_TYPE, "Content-Type must be application/json");
         }

@@ -200,6 +200,22 @@ final class EffectContext {
     DeferredEffect deadLetter(String receiver, Object message, String reason) {
         var event = new SystemEvent.DeadLetter(receiver, message, reason);
         var actorClass = type().actorClass();
-        return DeferredEffect.of(() -> system.events().publishDeadEffect(event, actorClass));
+        return new DeferredEffect() {
+            @Override
+            public void release() {
+                system.events().publishDeadEffect(event, actorClass);
+            }
+
+            // The write may have succeeded nonetheless, and no later activation would report the dead letter.
+            @Override
+            public void refuse(String why, Throwable cause) {
+                system.events()
+                        .warn(
+                                actorClass,
+                                Descriptions.name(message) + " for " + receiver + " may have been dead-lettered: "
+                                        + reason + ". That is unconfirmed, because " + why + ". Check the effects of "
+                                        + path);
+            }
+        };
     }
 }

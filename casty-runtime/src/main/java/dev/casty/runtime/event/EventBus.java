@@ -3,6 +3,7 @@ package dev.casty.runtime.event;
 import dev.casty.Cancellable;
 import dev.casty.Events;
 import dev.casty.SystemEvent;
+import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.telemetry.EffectCounters.Count;
 import dev.casty.runtime.telemetry.SystemListeners;
 import dev.casty.runtime.time.Clock;
@@ -62,9 +63,10 @@ public final class EventBus implements Events {
         count(actor, Count.DEAD_LETTERS, 1);
         warn(
                 actor,
-                event.message().getClass().getSimpleName() + " for " + event.path() + " was dead-lettered: "
+                Descriptions.name(event.message()) + " for " + event.path() + " was dead-lettered: "
                         + event.reason()
-                        + ". It is not retried automatically. Fix the cause, then resend or drop it if it was kept");
+                        + ". It is not retried automatically. Fix the cause, then resend or drop the stored dead"
+                        + " letters");
         notify(event, actor);
     }
 

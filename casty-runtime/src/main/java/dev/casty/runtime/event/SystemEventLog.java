@@ -1,6 +1,7 @@
 package dev.casty.runtime.event;
 
 import dev.casty.SystemEvent;
+import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.time.Clock;
 import dev.casty.runtime.time.RateLimit;
 import java.time.Duration;
@@ -123,7 +124,7 @@ final class SystemEventLog {
 
     /** The runtime substitutes a string for a message that it can't decode, so that class would be misleading. */
     private static String nameOf(Object message) {
-        return message instanceof String ? "a message" : message.getClass().getName();
+        return message instanceof String ? "a message" : Descriptions.name(message);
     }
 
     /** Keeps a name or an error from forging another log line. */

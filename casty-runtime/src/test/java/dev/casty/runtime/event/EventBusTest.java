@@ -231,7 +231,7 @@ class EventBusTest {
         assertThat(messages().skip(SystemEventLog.PER_SECOND))
                 .containsExactly(
                         "16 more DeadLetter events were not logged",
-                        "system: java.lang.Integer was not delivered to /a: because");
+                        "system: Integer was not delivered to /a: because");
     }
 
     @Test

@@ -128,6 +128,23 @@ class StuckEffectsTest {
     }
 
     @Test
+    void aDeadLetterIsLoggedEvenIfItsWriteIsNotConfirmed() {
+        Deployment.onOneNode((simulation, app) -> {
+            app.script.failing.add("bad");
+
+            var warnings = warningsDuring(() -> {
+                deliver(app.teller("full-shop"), app.teller("ledger"), "bad");
+                simulation.fillDisk(true);
+                app.advance(ofSeconds(10));
+                simulation.fillDisk(false);
+            });
+
+            assertThat(warnings)
+                    .anyMatch(line -> line.contains(": Teller.Note for /ledger may have been dead-lettered"));
+        });
+    }
+
+    @Test
     void actorsOfARemovedClassDoNotFloodTheLog() {
         var before = new MemoryJournal();
         Simulation.run(1, before, simulation -> {
