@@ -52,7 +52,7 @@ class GuaranteesTest {
 
     @Test
     void aKeyedActorWhoseReminderDeletesItOnAFullDiskDoesNotRestartForever() {
-        var features = EnumSet.complementOf(EnumSet.of(Feature.OUTBOX));
+        var features = EnumSet.complementOf(EnumSet.of(Feature.OUTBOX, Feature.REPAIR));
         check(new Checker(new Selection(features, Selection.ALL.faults(), Selection.ALL.kinds())), Storage.FILE, 3852);
     }
 

@@ -27,7 +27,7 @@ final class EventRecorder implements SystemListener {
     @Override
     public void event(SystemEvent event, @Nullable Class<?> actor) {
         var name = name(event.path());
-        if (event instanceof SystemEvent.DeadLetter letter) {
+        if (event instanceof SystemEvent.DeadLetter letter && !isDrop(letter)) {
             if (letter.message() instanceof Tracked message) {
                 recorder.add(new DeadLetter(recorder.now(), name, message.effect()));
             } else if (letter.message() instanceof String type
@@ -38,5 +38,10 @@ final class EventRecorder implements SystemListener {
             boolean inEffect = gaveUp.cause() instanceof InjectedFailure failure && failure.inEffect();
             recorder.add(new GaveUp(recorder.now(), name, inEffect));
         }
+    }
+
+    /** The {@link Operator} records which effect it drops. The event would excuse the loss of any other one too. */
+    private static boolean isDrop(SystemEvent.DeadLetter letter) {
+        return letter.reason().startsWith("an operator");
     }
 }

@@ -19,6 +19,7 @@ final class Timeline {
     private final Deployment deployment;
     private final Application application;
     private final World world;
+    private final Operator operator;
     private final List<Active> active = new ArrayList<>();
     private final List<EventReader> readers = new ArrayList<>();
 
@@ -29,6 +30,7 @@ final class Timeline {
         this.deployment = deployment;
         this.application = application;
         this.world = world;
+        operator = new Operator(world);
     }
 
     /** Returns when all actions have run and all faults have ended. */
@@ -37,6 +39,7 @@ final class Timeline {
         while (!active.isEmpty()) {
             endNext();
         }
+        operator.finish(deployment);
         repetitions.forEach(Runnable::run);
         readers.forEach(each -> each.endUnlessOn(deployment.nodes()));
     }
@@ -58,6 +61,7 @@ final class Timeline {
             }
             case Action.Query query -> application.query(application.node(query.node()));
             case Action.Follow follow -> readers.add(follow(follow));
+            case Action.Repair repair -> operator.start(application.node(repair.node()), repair);
             case Action.Wait wait -> advanceTo(now() + wait.millis());
             case Action.Inject inject -> inject(inject);
             case Action.Transact transact -> transact(transact);

@@ -2,6 +2,7 @@ package dev.casty.tests.guarantees.oracle;
 
 import dev.casty.tests.guarantees.program.Fault;
 import dev.casty.tests.guarantees.program.Program;
+import dev.casty.tests.guarantees.program.Remedy;
 import dev.casty.tests.guarantees.trace.Observation.Attempt;
 import dev.casty.tests.guarantees.trace.Observation.Called;
 import dev.casty.tests.guarantees.trace.Observation.Effect;
@@ -28,8 +29,12 @@ final class Channels {
         history.effects().stream()
                 .filter(each -> (each.isDelivery() || each.isCall()) && !history.isVoidedByImport(each))
                 .forEach(check::checkHandledOnce);
-        for (var channel : history.channels()) {
-            if (channel.getFirst().isDelivery()) {
+        for (var all : history.channels()) {
+            // A resent message goes to the end of its channel.
+            var channel = all.stream()
+                    .filter(each -> !history.mayBeRepaired(each, Remedy.RESEND))
+                    .toList();
+            if (all.getFirst().isDelivery()) {
                 history.orderedParts(channel).forEach(check::checkOrder);
             } else if (history.all(Rewound.class).isEmpty()) {
                 check.checkCallOrder(channel);

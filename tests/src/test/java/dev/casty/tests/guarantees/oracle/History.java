@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.toList;
 import dev.casty.tests.guarantees.program.Command;
 import dev.casty.tests.guarantees.program.Fault;
 import dev.casty.tests.guarantees.program.Program;
+import dev.casty.tests.guarantees.program.Remedy;
 import dev.casty.tests.guarantees.program.Storage;
 import dev.casty.tests.guarantees.trace.Moment;
 import dev.casty.tests.guarantees.trace.Observation;
@@ -17,6 +18,7 @@ import dev.casty.tests.guarantees.trace.Observation.GaveUp;
 import dev.casty.tests.guarantees.trace.Observation.Injected;
 import dev.casty.tests.guarantees.trace.Observation.Inspected;
 import dev.casty.tests.guarantees.trace.Observation.Parked;
+import dev.casty.tests.guarantees.trace.Observation.RepairRequested;
 import dev.casty.tests.guarantees.trace.Observation.Result;
 import dev.casty.tests.guarantees.trace.Observation.Rewound;
 import dev.casty.tests.guarantees.trace.Trace;
@@ -88,13 +90,14 @@ final class History {
         return effects.values();
     }
 
-    /** Returns the committed deliveries and calls, in the order of their creation. */
+    /** Returns the committed deliveries and calls that no operator tried to drop, in the order of their creation. */
     List<Effect> promised() {
         return effects.values().stream()
                 .filter(each -> !each.isReminder()
                         && !each.isInvocation()
                         && commits.isCommitted(each.origin())
-                        && !isVoidedByImport(each))
+                        && !isVoidedByImport(each)
+                        && !mayBeRepaired(each, Remedy.DROP))
                 .toList();
     }
 
@@ -204,6 +207,26 @@ final class History {
 
     Optional<Inspected> inspection(String actor) {
         return Optional.ofNullable(inspections.get(actor));
+    }
+
+    /** Whether an operator requested one of these remedies for the effect. */
+    boolean mayBeRepaired(Effect effect, Remedy... remedies) {
+        return all(RepairRequested.class).stream()
+                .anyMatch(each -> List.of(remedies).contains(each.remedy()) && targets(each, effect));
+    }
+
+    /** A request for a reminder may hit any of that name. */
+    boolean targets(RepairRequested request, Effect effect) {
+        return effect.command() instanceof Command.Remind remind
+                ? request.actor().equals(effect.receiver()) && request.target().equals(remind.name())
+                : deliveryIds(effect).contains(request.target());
+    }
+
+    /** Whether an operator requested a restart of the actor or its parent. */
+    boolean mayBeRestarted(String actor) {
+        return all(RepairRequested.class).stream()
+                .anyMatch(each -> each.remedy() == Remedy.RESTART
+                        && List.of(actor, Program.topLevel(actor)).contains(each.actor()));
     }
 
     /** Whether any message for the actor has a matching command, whether or not it ran. */

@@ -26,6 +26,10 @@ public enum Kind {
     CANCELED_REMINDER_FIRED(2),
     REMINDER_FIRED_TWICE(2),
     ACTOR_UNRESPONSIVE(2),
+    /** A resend was acknowledged, but the message was neither attempted nor dead-lettered again. */
+    RESEND_LOST(2),
+    /** A drop was acknowledged, but the message is still kept as a dead letter. */
+    DROP_IGNORED(2),
     /** A reader whose stream is still open never got a committed event. */
     READER_STALLED(2),
     /** A stream completed before the last event of a deleted actor, or failed although its position was valid. */

@@ -54,6 +54,7 @@ public final class Oracle {
         violations.addAll(Channels.check(history));
         violations.addAll(Calls.check(history));
         violations.addAll(Retries.check(history));
+        violations.addAll(new Repairs(history).check());
         violations.addAll(new Streams(history).check());
         violations.addAll(Lifecycle.check(history));
         history.commits()

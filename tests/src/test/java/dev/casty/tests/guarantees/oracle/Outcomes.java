@@ -39,6 +39,7 @@ final class Outcomes {
             return open;
         }
         open.addAll(Calls.open(history));
+        open.addAll(new Repairs(history).open());
         // Only the first open effect of a channel is reported, because it holds up the others.
         for (var channel : history.channels()) {
             channel.stream()

@@ -3,6 +3,7 @@ package dev.casty.tests.guarantees.oracle;
 import dev.casty.tests.guarantees.program.Command;
 import dev.casty.tests.guarantees.program.Fault;
 import dev.casty.tests.guarantees.program.Program;
+import dev.casty.tests.guarantees.program.Remedy;
 import dev.casty.tests.guarantees.trace.Moment;
 import dev.casty.tests.guarantees.trace.Observation.Attempt;
 import dev.casty.tests.guarantees.trace.Observation.Effect;
@@ -65,9 +66,11 @@ final class ReminderTable {
         }
     }
 
-    /** Returns the reminders that are set after the last attempt. */
+    /** Returns the reminders that are set after the last attempt, unless an operator may have canceled them. */
     Collection<Entry> pending() {
-        return entries.values();
+        return entries.values().stream()
+                .filter(each -> !history.mayBeRepaired(each.effect(), Remedy.CANCEL))
+                .toList();
     }
 
     List<Violation> violations() {
@@ -100,7 +103,7 @@ final class ReminderTable {
         if (!isSet && !wasStashed) {
             violations.add(Violation.of(whyNotSet(effect, attempt), "%s fired in %s", effect, attempt));
             return;
-        } else if (!wasStashed) {
+        } else if (!wasStashed && !history.mayBeRepaired(effect, Remedy.FIRE, Remedy.CANCEL)) {
             checkTime(entry, attempt);
         }
         if (attempt.result() == Result.STASHED) {

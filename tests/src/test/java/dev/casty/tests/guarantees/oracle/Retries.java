@@ -2,6 +2,7 @@ package dev.casty.tests.guarantees.oracle;
 
 import dev.casty.tests.guarantees.program.Command;
 import dev.casty.tests.guarantees.program.Program;
+import dev.casty.tests.guarantees.program.Remedy;
 import dev.casty.tests.guarantees.program.Setup;
 import dev.casty.tests.guarantees.trace.Observation.Effect;
 import dev.casty.tests.guarantees.trace.Observation.GaveUp;
@@ -32,8 +33,11 @@ final class Retries {
         history.all(GaveUp.class).forEach(check::checkRestartLimit);
         // Any fault may lose an attempt count or a log line together with the process.
         if (history.isHealthyUntil(Integer.MAX_VALUE)) {
-            history.promised().forEach(check::checkAttempts);
-            history.promised().stream().filter(Effect::isCall).forEach(check::checkReplyRetry);
+            var sentOnce = history.promised().stream()
+                    .filter(each -> !history.mayBeRepaired(each, Remedy.RESEND))
+                    .toList();
+            sentOnce.forEach(check::checkAttempts);
+            sentOnce.stream().filter(Effect::isCall).forEach(check::checkReplyRetry);
             check.checkLogged(
                     Kind.FAILING_CALL_NOT_LOGGED,
                     history.promised().stream().filter(check::failsLong).toList());
@@ -79,10 +83,11 @@ final class Retries {
                         Violation.of(Kind.CALL_REPEATED_FOR_REPLY, "%s followed %s", call, failures.getFirst())));
     }
 
-    /** A parent that fails ends the activation of its child, and with it a reply that was not yet committed. */
+    /** A parent that restarts ends the activation of its child, and with it a reply that was not yet committed. */
     private boolean hasFailingParent(String actor) {
         var top = Program.topLevel(actor);
-        return !top.equals(actor) && history.mayRun(top, Command.Throw.class::isInstance);
+        return !top.equals(actor)
+                && (history.mayRun(top, Command.Throw.class::isInstance) || history.mayBeRestarted(top));
     }
 
     private boolean failsLong(Effect effect) {

@@ -19,6 +19,9 @@ public sealed interface Action {
     /** Spawns an actor, and reads its events from the start for the rest of the run. */
     record Follow(int node, String actor) implements Action {}
 
+    /** Applies a remedy to an actor, or to each of its effects that it suits, while the following actions run. */
+    record Repair(int node, String actor, Remedy remedy) implements Action {}
+
     /** Advances virtual time. With zero, a single node runs only some of its pending work. */
     record Wait(int millis) implements Action {}
 

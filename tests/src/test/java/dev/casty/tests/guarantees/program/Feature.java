@@ -38,8 +38,10 @@ public enum Feature {
     /** Requests with an id, which the application repeats. */
     ONCE,
     /** Deliveries from database transactions. */
-    OUTBOX;
+    OUTBOX,
+    /** An operator's repairs. */
+    REPAIR;
 
     /** The features that have random numbers of their own, so that they leave the rest of a seed's program unchanged. */
-    public static final Set<Feature> ADDED = Set.of(KEYS, INVOKE, ONCE, EVENTS, OUTBOX);
+    public static final Set<Feature> ADDED = Set.of(KEYS, INVOKE, ONCE, EVENTS, OUTBOX, REPAIR);
 }

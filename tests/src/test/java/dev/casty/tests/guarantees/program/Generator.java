@@ -49,7 +49,12 @@ public final class Generator {
         if (generator.added.contains(Feature.OUTBOX)) {
             program = new OutboxGenerator(seed, generator.features, generator.names).addTo(program);
         }
-        return generator.added.contains(Feature.EVENTS) ? EventGenerator.addTo(program) : program;
+        if (generator.added.contains(Feature.EVENTS)) {
+            program = EventGenerator.addTo(program);
+        }
+        return generator.added.contains(Feature.REPAIR)
+                ? new RepairGenerator(seed, generator.names).addTo(program)
+                : program;
     }
 
     /** Every fourth seed combines all of {@link Feature#ADDED}, and the others select a random subset. */

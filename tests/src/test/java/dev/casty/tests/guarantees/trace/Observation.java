@@ -2,6 +2,7 @@ package dev.casty.tests.guarantees.trace;
 
 import dev.casty.tests.guarantees.program.Command;
 import dev.casty.tests.guarantees.program.Fault;
+import dev.casty.tests.guarantees.program.Remedy;
 import java.util.List;
 import java.util.Set;
 
@@ -117,6 +118,16 @@ public sealed interface Observation {
     record Transaction(Moment at, boolean staysOpen) implements Observation {}
 
     record TransactionCommitted(Moment at, int transaction) implements Observation {}
+
+    /**
+     * An operator requested a repair. This does not mean that it took effect.
+     *
+     * @param target a delivery id, the name of a reminder, or an empty string for the actor itself
+     */
+    record RepairRequested(Moment at, Remedy remedy, String actor, String target) implements Observation {}
+
+    /** A repair was acknowledged. */
+    record Repaired(Moment at, RepairRequested request) implements Observation {}
 
     /** Supervision stopped an actor. */
     record GaveUp(Moment at, String actor, boolean becauseOfEffect) implements Observation {}
