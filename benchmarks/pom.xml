@@ -17,7 +17,7 @@
     <!-- Not published. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- Everything: mvn -q -Pbenchmarks -pl benchmarks -am compile exec:exec (see Harness for a quick run)
+    <!-- The results page: mvn -q -Pbenchmarks -pl benchmarks -am compile exec:exec (see Harness for options)
          JMH: the same with "-Dexec.args=-cp %classpath org.openjdk.jmh.Main -prof gc" -->
     <exec.skip>false</exec.skip>
     <exec.mainClass>dev.casty.benchmarks.harness.Harness</exec.mainClass>
@@ -29,6 +29,9 @@
     <vertx.version>5.2.3</vertx.version>
     <rocksdb.version>9.8.4</rocksdb.version>
     <dbos.version>1.1.0-m6</dbos.version>
+    <hikari.version>7.1.0</hikari.version>
+    <spring-boot.version>4.2.0</spring-boot.version>
+    <hdrhistogram.version>2.2.2</hdrhistogram.version>
   </properties>
 
   <dependencies>
@@ -80,6 +83,47 @@
       <version>${pekko.version}</version>
     </dependency>
     <dependency>
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-cluster-typed_2.13</artifactId>
+      <version>${pekko.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-cluster-sharding-typed_2.13</artifactId>
+      <version>${pekko.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-persistence-typed_2.13</artifactId>
+      <version>${pekko.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-persistence-jdbc_2.13</artifactId>
+      <version>${pekko-jdbc.version}</version>
+    </dependency>
+    <!-- Pekko rejects mixed module versions, and the JDBC plugin would pull in an older one. -->
+    <dependency>
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-persistence-query_2.13</artifactId>
+      <version>${pekko.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.zaxxer</groupId>
+      <artifactId>HikariCP</artifactId>
+      <version>${hikari.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-webmvc</artifactId>
+      <version>${spring-boot.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.hdrhistogram</groupId>
+      <artifactId>HdrHistogram</artifactId>
+      <version>${hdrhistogram.version}</version>
+    </dependency>
+    <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-core</artifactId>
       <version>${vertx.version}</version>
@@ -114,26 +158,6 @@
     <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-persistence-testkit_2.13</artifactId>
-      <version>${pekko.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-cluster-typed_2.13</artifactId>
-      <version>${pekko.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <!-- For PostgresChanges. Pekko rejects mixed module versions, and the JDBC plugin pulls in an older
-         pekko-persistence-query, so that is declared too. -->
-    <dependency>
-      <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-persistence-jdbc_2.13</artifactId>
-      <version>${pekko-jdbc.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-persistence-query_2.13</artifactId>
       <version>${pekko.version}</version>
       <scope>test</scope>
     </dependency>

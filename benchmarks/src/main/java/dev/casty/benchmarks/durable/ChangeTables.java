@@ -23,11 +23,10 @@ final class ChangeTables {
     @Override
     public String toString() {
         return """
-            ### A change
+            ### State changes
 
-            An `int` changes, and a record of %d bytes is written for it. The aims are ratios to *appending*: a `FileChannel` writes the
-            record at the end of a file that grows, and syncs with `force(false)`. *Overwriting* a file whose zeros are on disk already,
-            as Casty's journal does, is less work for the disk.
+            Each change of an `int` writes a record of %d bytes. Targets are relative to *appending* the record to a file and
+            syncing it with `force(false)`. *Overwriting* a preallocated file, as Casty's journal does, is cheaper.
 
             %s
             %s
@@ -38,7 +37,11 @@ final class ChangeTables {
     private Table one() {
         var table = new Table(
                 List.of("one in flight", "at most", "ratio to appending", "ratio to overwriting", "microseconds"));
-        addOne(table, "Casty: a plain thread asks", NumberFormats.ratio(MAX_LATENCY_RATIO), DurableSubject.CASTY_ONE);
+        addOne(
+                table,
+                "Casty: asks from a platform thread",
+                NumberFormats.ratio(MAX_LATENCY_RATIO),
+                DurableSubject.CASTY_ONE);
         addOne(table, "raw: overwriting", "", DurableSubject.RAW_ONE);
         addOne(table, "raw: appending", "", DurableSubject.APPENDED_ONE);
         addOne(table, "RocksDB: put with sync", "", DurableSubject.ROCKSDB_ONE);
@@ -58,24 +61,24 @@ final class ChangeTables {
         var table = new Table(List.of(
                 DurableSubject.IN_FLIGHT + " in flight",
                 "at least",
-                "changes a second",
+                "changes per second",
                 "ratio to appending",
                 "ratio to overwriting"));
         int each = DurableSubject.IN_FLIGHT / DurableSubject.ASKERS;
         addMany(
                 table,
-                "Casty: asks of " + DurableSubject.ASKERS + " virtual threads, " + each + " of each",
+                "Casty: asks from " + DurableSubject.ASKERS + " virtual threads, " + each + " each",
                 target(),
                 DurableSubject.CASTY_MANY);
-        addMany(table, "Casty: asks of one plain thread", "", DurableSubject.CASTY_MANY_OF_ONE);
+        addMany(table, "Casty: asks from one platform thread", "", DurableSubject.CASTY_MANY_OF_ONE);
         addMany(
                 table,
-                "Casty: asks of " + DurableSubject.IN_FLIGHT + " virtual threads, one of each",
+                "Casty: asks from " + DurableSubject.IN_FLIGHT + " virtual threads, one each",
                 "",
                 DurableSubject.CASTY_MANY_WAITING);
-        addMany(table, "raw: overwriting, one write and one sync for all", "", DurableSubject.RAW_MANY);
-        addMany(table, "raw: appending, one write and one sync for all", "", DurableSubject.APPENDED_MANY);
-        addMany(table, "RocksDB: one batch with sync for all", "", DurableSubject.ROCKSDB_MANY);
+        addMany(table, "raw: overwriting, one synced write per batch", "", DurableSubject.RAW_MANY);
+        addMany(table, "raw: appending, one synced write per batch", "", DurableSubject.APPENDED_MANY);
+        addMany(table, "RocksDB: one synced batch", "", DurableSubject.ROCKSDB_MANY);
         return table;
     }
 

@@ -21,12 +21,12 @@ final class CodecTable {
         var table = new Table(List.of(
                 "three fields", "at most", "write, ratio", "read, ratio", "write, nanoseconds", "read, nanoseconds"));
         add(table, "Casty's codec", NumberFormats.ratio(MAX_RATIO), DurableSubject.CODEC_BY_CASTY);
-        add(table, "by hand, for this record alone", "", DurableSubject.CODEC_BY_HAND);
+        add(table, "hand-written for this record", "", DurableSubject.CODEC_BY_HAND);
         add(table, "msgpack-core", "", DurableSubject.CODEC_BY_REFERENCE);
         return """
-            ### A record
+            ### Serialization
 
-            A record of an `int`, a `long` and a string of ten characters, in the same bytes of MessagePack; measured by JMH.
+            A record of an `int`, a `long` and a string of ten characters, encoded as identical MessagePack bytes and measured with JMH.
 
             %s\
             """.formatted(table);

@@ -22,15 +22,14 @@ final class DiskUsageTable {
 
     @Override
     public String toString() {
-        var table = new Table(
-                List.of("actors", "live state, MB", "below, MB", "at the end, MB", "most during the run, MB"));
-        add(table, "with a text of " + DurableSubject.SMALL + " characters", DurableSubject.SPACE_SMALL);
-        add(table, "with a text of " + DurableSubject.LARGE + " characters", DurableSubject.SPACE_LARGE);
+        var table = new Table(List.of("actors", "live state, MB", "target, MB", "at the end, MB", "peak, MB"));
+        add(table, "with a string of " + DurableSubject.SMALL + " characters", DurableSubject.SPACE_SMALL);
+        add(table, "with a string of " + DurableSubject.LARGE + " characters", DurableSubject.SPACE_LARGE);
         return """
-            ### Disk
+            ### Disk usage
 
             Size of the journal's files after %,d changes of an `int` over %d actors. A segment counts with its full 16 MiB. The live state is
-            the newest encoded snapshot of every actor. The aim is less than %d times the live state and two segments.
+            the newest encoded snapshot of every actor. The target is less than %d times the live state plus two segments.
 
             %s\
             """.formatted(changes, DiskUsage.ACTORS, MAX_AMPLIFICATION, table);

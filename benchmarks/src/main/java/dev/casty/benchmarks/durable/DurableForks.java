@@ -2,10 +2,7 @@ package dev.casty.benchmarks.durable;
 
 import dev.casty.benchmarks.fork.Folders;
 import dev.casty.benchmarks.fork.ForkedJvm;
-import dev.casty.benchmarks.fork.Outcome;
 import dev.casty.benchmarks.fork.Plan;
-import dev.casty.benchmarks.fork.Reading;
-import dev.casty.benchmarks.page.NumberFormats;
 import dev.casty.benchmarks.page.Results;
 import dev.casty.benchmarks.page.Section;
 import java.io.IOException;
@@ -13,13 +10,13 @@ import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
- * Runs the durability and delivery benchmarks, interleaving their subjects over several forks. Each fork gets its own
+ * Runs the durability and delivery benchmarks, alternating between their subjects. Each fork gets its own
  * folder, which is deleted afterwards. The journal for the recovery benchmark is written once in advance.
  */
 public final class DurableForks {
@@ -49,14 +46,12 @@ public final class DurableForks {
         try {
             var baskets = Files.createDirectory(folder.resolve("baskets"));
             if (subjects.stream().anyMatch(DurableSubject::readsBaskets)) {
-                report(jvm("baskets", Baskets.class, folder, baskets.toString()));
+                System.out.println("baskets: "
+                        + jvm("baskets", Baskets.class, folder, baskets.toString())
+                                .run());
             }
             for (int fork = 1; fork <= plan.forks(); fork++) {
-                for (var subject : DurableSubject.values()) {
-                    if (subjects.contains(subject) && fork <= subject.maxForks()) {
-                        run(subject, fork, folder, baskets);
-                    }
-                }
+                alternate(subjects, fork, Files.createDirectory(folder.resolve("forks")), baskets);
             }
             return new Section(markdown.apply(Files.getFileStore(folder)), results.failures());
         } finally {
@@ -64,13 +59,19 @@ public final class DurableForks {
         }
     }
 
-    private void run(DurableSubject subject, int number, Path folder, Path baskets)
+    private void alternate(Set<DurableSubject> subjects, int number, Path folder, Path baskets)
             throws IOException, InterruptedException {
-        var own = Files.createDirectory(folder.resolve(subject.id()));
-        var measured = subject.readsBaskets() ? baskets : Files.createDirectory(own.resolve("journal"));
-        var jvm = jvm(subject.id() + "-" + number, DurableMeasurement.class, own, subject.name(), measured.toString());
-        results.add(subject, report(jvm));
-        Folders.delete(own);
+        var forks = new EnumMap<DurableSubject, ForkedJvm>(DurableSubject.class);
+        for (var subject : subjects) {
+            if (number <= subject.maxForks()) {
+                var own = Files.createDirectory(folder.resolve(subject.id()));
+                var journal = subject.readsBaskets() ? baskets : Files.createDirectory(own.resolve("journal"));
+                var name = subject.id() + "-" + number;
+                forks.put(subject, jvm(name, DurableMeasurement.class, own, subject.name(), journal.toString()));
+            }
+        }
+        results.alternate(forks);
+        Folders.delete(folder);
     }
 
     /** Describes a fork whose temporary files, such as native libraries and locks, are deleted with its folder. */
@@ -81,28 +82,12 @@ public final class DurableForks {
         return new ForkedJvm("durable-" + name, options, program, all, plan.timeout());
     }
 
-    private static Outcome report(ForkedJvm jvm) throws IOException, InterruptedException {
-        var outcome = jvm.run();
-        System.out.println(jvm.name() + ": "
-                + switch (outcome) {
-                    case Outcome.Measured measured -> describe(measured.readings());
-                    case Outcome.Failed failed -> failed.reason();
-                });
-        return outcome;
-    }
-
-    private static String describe(List<Reading> readings) {
-        return readings.stream()
-                .map(reading -> reading.name() + " " + NumberFormats.digits(reading.value()))
-                .collect(Collectors.joining(", "));
-    }
-
     private String markdown(FileStore store) {
         return """
             ## Durable actors
 
-            On the file system %s of %s: median (least to most) of the forks; ratios are of medians. After each measurement the
-            journal, file or database is opened again and must hold everything that was acknowledged.
+            Medians and ranges on %s (%s). After each measurement, the store is reopened and must contain every
+            acknowledged change.
 
             %s
             %s

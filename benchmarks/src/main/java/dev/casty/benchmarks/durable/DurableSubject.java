@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** The durability benchmarks, one per fork. Subjects that are compared run back to back. */
+/** The durability benchmarks, one per fork. */
 enum DurableSubject {
     RAW_ONE,
     APPENDED_ONE,
@@ -59,7 +59,7 @@ enum DurableSubject {
     /** Actors warm up slowly: while they wait for the disk, the JIT compiler sees few calls, across many classes. */
     private static final int ACTOR_WARM_UP_FACTOR = 10;
     /** Deliveries, and the asks they are compared with, keep the JIT compiler busy for 20 seconds on two slow cores. */
-    private static final int DELIVERY_WARM_UP_FACTOR = 40;
+    private static final int DELIVERY_WARM_UP_FACTOR = 20;
 
     /**
      * Measures this subject and verifies the result.

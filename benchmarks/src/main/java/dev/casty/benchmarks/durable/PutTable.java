@@ -22,9 +22,9 @@ final class PutTable {
         add(table, DurableSubject.FEW, "", DurableSubject.PUT_FEW);
         add(table, DurableSubject.MANY, NumberFormats.ratio(MAX_RATIO), DurableSubject.PUT_MANY);
         return """
-            ### A put
+            ### Map updates
 
-            Into a non-final `Map<Integer, Integer>` of a durable actor, under keys that the map has already; %,d asks in flight.
+            Each ask replaces a value in a non-final `Map<Integer, Integer>` of a durable actor, with %,d asks in flight.
 
             %s\
             """.formatted(MapPuts.IN_FLIGHT, table);

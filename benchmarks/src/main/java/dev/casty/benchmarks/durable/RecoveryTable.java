@@ -38,7 +38,7 @@ final class RecoveryTable {
             ### Recovery
 
             %s actors with a state of %s kB each, in %s MB of segments. Opening the journal reads all segments, here from the page cache,
-            because they were just written. An actor reads its own state when it is first used. "MB" are those of the segments.
+            because they were just written. An actor reads its own state when it is first used. Throughput refers to the size of the segments.
 
             %s\
             """.formatted(

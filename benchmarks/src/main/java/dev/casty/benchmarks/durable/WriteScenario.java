@@ -5,6 +5,7 @@ import dev.casty.benchmarks.fork.ThroughputMeter;
 import dev.casty.benchmarks.fork.Timing;
 import dev.casty.benchmarks.workload.Scenario;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A scenario of durable writes. Afterwards, the reopened store must contain every acknowledged write. */
 abstract class WriteScenario implements Scenario {
@@ -32,13 +33,15 @@ abstract class WriteScenario implements Scenario {
 
     /** Measures throughput in multiples of {@code step}, then closes the scenario and checks for lost writes. */
     static List<Reading> measure(WriteScenario changes, int step, Timing timing) throws Exception {
-        double rate = new ThroughputMeter(new BatchedWork(step), changes).measure(timing);
+        var rates = new ThroughputMeter(new BatchedWork(step), changes).measure(timing);
         changes.close();
         long recovered = changes.countRecovered();
         if (recovered != changes.acknowledged) {
             throw new IllegalStateException(
-                    "%,d changes were acknowledged, and %,d are there".formatted(changes.acknowledged, recovered));
+                    "%,d changes were acknowledged, but %,d are stored".formatted(changes.acknowledged, recovered));
         }
-        return List.of(new Reading(RATE, rate), new Reading(MICROS, MICROS_PER_SECOND / rate));
+        return rates.stream()
+                .flatMap(rate -> Stream.of(new Reading(RATE, rate), new Reading(MICROS, MICROS_PER_SECOND / rate)))
+                .toList();
     }
 }

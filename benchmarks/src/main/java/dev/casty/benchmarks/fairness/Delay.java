@@ -42,7 +42,7 @@ enum Delay {
         }
     },
     /** From a timer's due time until its message is handled. */
-    TIMER("a timer, beyond the time that was asked for", true) {
+    TIMER("a timer, after its due time", true) {
         @Override
         CompletableFuture<Long> startSample(ProberRef prober, SplittableRandom random) {
             var delay = new CompletableFuture<Long>();
@@ -51,7 +51,7 @@ enum Delay {
         }
     },
     /** From the start of an application's virtual thread until it runs. */
-    VIRTUAL_START("a virtual thread of the user, from `start` until it runs", false) {
+    VIRTUAL_START("an application's virtual thread, from `start` until it runs", false) {
         @Override
         CompletableFuture<Long> startSample(ProberRef prober, SplittableRandom random) {
             var delay = new CompletableFuture<Long>();
@@ -61,7 +61,7 @@ enum Delay {
         }
     },
     /** From the yield of an application's virtual thread until it resumes. */
-    VIRTUAL_YIELD("a virtual thread of the user in `Thread.yield`", false) {
+    VIRTUAL_YIELD("an application's virtual thread in `Thread.yield`", false) {
         @Override
         @SuppressWarnings("ThreadPriorityCheck") // the yield is being measured
         CompletableFuture<Long> startSample(ProberRef prober, SplittableRandom random) {
@@ -83,7 +83,7 @@ enum Delay {
         }
     },
     /** From a platform thread's ask of an idle actor until the thread has the reply. */
-    ASK("an ask of an idle actor, until the asking platform thread has the answer", false) {
+    ASK("an ask from a platform thread to an idle actor", false) {
         @Override
         CompletableFuture<Long> startSample(ProberRef prober, SplittableRandom random) {
             long startNanos = System.nanoTime();

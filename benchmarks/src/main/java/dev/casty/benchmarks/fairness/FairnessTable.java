@@ -30,7 +30,7 @@ final class FairnessTable {
         return """
             ## Fairness
 
-            How late other work is while actors keep every worker busy: median (least to most) of the forks. A delay of %d ms or
+            Scheduling delays while actors keep every worker busy, as medians and ranges over the forks. A delay of %d ms or
             more counts as starvation.
 
             %s

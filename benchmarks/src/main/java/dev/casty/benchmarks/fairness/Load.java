@@ -6,7 +6,7 @@ import java.util.Locale;
 /** The kinds of load that keep all workers busy. */
 enum Load {
     /** More actors than cores, each of which always has a message. */
-    CHATTER("actors that tell themselves and each other for ever") {
+    CHATTER("actors that continuously send to themselves and each other") {
         @Override
         Saturation start(ActorSystem system) {
             return Chatter.start(system);
@@ -20,7 +20,7 @@ enum Load {
         }
     },
     /** More handlers than cores, each of which computes for seconds. */
-    COMPUTATION("four handlers for each core, which compute for 10 s") {
+    COMPUTATION("four handlers per core that compute for 10 s") {
         @Override
         Saturation start(ActorSystem system) {
             return Computation.start(system);

@@ -10,20 +10,20 @@ import java.util.Locale;
 
 /** The benchmarks of send cost from a platform thread, in series that each start with the smallest configuration. */
 enum FlatCost implements Work {
-    ACTORS_10("10 live actors, told by turns"),
-    ACTORS_1000("1,000 live actors, told by turns", ACTORS_10),
-    ACTORS_100000("100,000 live actors, told by turns", ACTORS_10),
-    BUSY_OF_1000("1,000 live actors, 10 of them told", ACTORS_10),
-    BUSY_OF_100000("100,000 live actors, 10 of them told", ACTORS_10),
+    ACTORS_10("10 live actors, round-robin"),
+    ACTORS_1000("1,000 live actors, round-robin", ACTORS_10),
+    ACTORS_100000("100,000 live actors, round-robin", ACTORS_10),
+    BUSY_OF_1000("1,000 live actors, 10 of them receiving", ACTORS_10),
+    BUSY_OF_100000("100,000 live actors, 10 of them receiving", ACTORS_10),
     /** Shows the CPU cache effects of many actors, independent of the framework. */
-    LIMIT_10("for comparison: 10 actors of `limit`, told by turns"),
-    LIMIT_100000("for comparison: 100,000 actors of `limit`, told by turns", LIMIT_10),
+    LIMIT_10("for comparison: 10 hand-written actors, round-robin"),
+    LIMIT_100000("for comparison: 100,000 hand-written actors, round-robin", LIMIT_10),
     KINDS_1("a protocol of 1 message"),
-    KINDS_10("a protocol of 10 messages, told by turns", KINDS_1),
-    KINDS_100("a protocol of 100 messages, told by turns", KINDS_1),
-    BEHAVIORS_0("an actor without a behaviour on the stack"),
-    BEHAVIORS_1("an actor with 1 behaviour on the stack", BEHAVIORS_0),
-    BEHAVIORS_10("an actor with 10 behaviours on the stack", BEHAVIORS_0);
+    KINDS_10("a protocol of 10 messages, round-robin", KINDS_1),
+    KINDS_100("a protocol of 100 messages, round-robin", KINDS_1),
+    BEHAVIORS_0("an actor without a behavior on the stack"),
+    BEHAVIORS_1("an actor with 1 behavior on the stack", BEHAVIORS_0),
+    BEHAVIORS_10("an actor with 10 behaviors on the stack", BEHAVIORS_0);
 
     /** The sizes of the protocols that must be compiled in advance. */
     static final int[] PROTOCOLS = {1, 10, 100};

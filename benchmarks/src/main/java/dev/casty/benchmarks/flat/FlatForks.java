@@ -58,13 +58,13 @@ public final class FlatForks {
         forks.add(outcome);
         System.out.println("flat " + cost.id() + " fork " + number + ": "
                 + switch (outcome) {
-                    case Outcome.Measured measured -> NumberFormats.rate(measured.value()) + " tells";
+                    case Outcome.Measured measured -> NumberFormats.rate(measured.value()) + " messages/s";
                     case Outcome.Failed failed -> failed.reason();
                 });
     }
 
     private String markdown() {
-        var table = new Table(List.of("one thread tells", "ratio to the first of its kind", "tells a second"));
+        var table = new Table(List.of("receivers", "ratio to the smallest case", "messages per second"));
         results.forEach((cost, forks) -> {
             var rates = forks.of(FlatMeasurement.RATE);
             table.row(List.of(
@@ -75,7 +75,7 @@ public final class FlatForks {
         return """
             ## Flat cost
 
-            One plain thread tells messages that exist already: median (least to most) of the forks.
+            One platform thread sends preallocated messages. The figures are medians and ranges.
 
             %s\
             """.formatted(table);

@@ -15,8 +15,8 @@ final class FlatMeasurement {
     public static void main(String[] args) {
         try {
             var cost = FlatCost.valueOf(args[0]);
-            double rate = new ThroughputMeter(cost, cost.open(Path.of(args[1]))).measure(Timing.parseTrailing(args));
-            new Reading(RATE, rate).print();
+            var rates = new ThroughputMeter(cost, cost.open(Path.of(args[1]))).measure(Timing.parseTrailing(args));
+            rates.forEach(rate -> new Reading(RATE, rate).print());
         } catch (Throwable e) {
             e.printStackTrace();
             Runtime.getRuntime().halt(1);

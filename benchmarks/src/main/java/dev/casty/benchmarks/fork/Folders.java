@@ -5,9 +5,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 
-/** Deletes the folders that forks have written to. */
+/** Manages the folders that forks write to. */
 public final class Folders {
     private Folders() {}
+
+    /** Returns the folder for logs, thread dumps and the results of each part, creating it if necessary. */
+    public static Path output() throws IOException {
+        return Files.createDirectories(Path.of("target", "results")).toAbsolutePath();
+    }
 
     /** Deletes a folder recursively. */
     public static void delete(Path folder) throws IOException {

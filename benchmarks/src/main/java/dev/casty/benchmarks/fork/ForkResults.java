@@ -11,13 +11,17 @@ public final class ForkResults {
     /** Records the outcome of a fork. */
     public void add(Outcome outcome) {
         switch (outcome) {
-            case Outcome.Measured measured -> measured.readings().forEach(this::add);
+            case Outcome.Measured measured -> measured.readings().forEach(each -> add(each, measured.settled()));
             case Outcome.Failed failure -> failed++;
         }
     }
 
-    private void add(Reading reading) {
-        spreads.computeIfAbsent(reading.name(), name -> new Spread()).add(reading.value());
+    private void add(Reading reading, boolean settled) {
+        var spread = spreads.computeIfAbsent(reading.name(), name -> new Spread());
+        spread.add(reading.value());
+        if (!settled) {
+            spread.markUnsettled();
+        }
     }
 
     /** Returns the values of a reading, which are empty if no fork reported it. */

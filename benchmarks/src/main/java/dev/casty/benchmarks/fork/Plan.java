@@ -5,7 +5,7 @@ import java.time.Duration;
 /**
  * The sizes and durations of a benchmark run.
  *
- * @param forks the number of JVMs per benchmark; with fewer than 5, the spread is meaningless
+ * @param forks the number of JVMs per benchmark
  * @param timing the timing of a workload benchmark
  * @param flat the timing of a flat-cost benchmark, whose iterations have a fixed size
  * @param samples the number of samples per kind of delay; p99 needs at least a few hundred
@@ -36,11 +36,11 @@ public record Plan(
     /** The plan for reliable results. */
     public static final Plan FULL = new Plan(
             5,
-            new Timing(Duration.ofSeconds(2), 5, Duration.ofMillis(300)),
-            new Timing(Duration.ofSeconds(3), 15, Duration.ofMillis(100)),
+            new Timing(Duration.ofSeconds(6), 5, Duration.ofMillis(200)),
+            new Timing(Duration.ofSeconds(8), 15, Duration.ofMillis(100)),
             1_000,
             Duration.ofSeconds(10),
-            new Timing(Duration.ofMillis(600), 5, Duration.ofMillis(300)),
+            new Timing(Duration.ofMillis(1_200), 5, Duration.ofMillis(300)),
             1_000_000,
             128,
             20,
@@ -48,7 +48,7 @@ public record Plan(
             10_000,
             "2g",
             Duration.ofSeconds(150));
-    /** The plan that runs everything in three minutes. */
+    /** The plan for checking that the benchmarks work. */
     public static final Plan QUICK = new Plan(
             1,
             new Timing(Duration.ofMillis(600), 3, Duration.ofMillis(100)),

@@ -6,10 +6,20 @@ import java.util.List;
 /** The values of one measurement from several forks or runs, with their median and range. */
 public final class Spread {
     private final List<Double> values = new ArrayList<>();
+    private boolean settled = true;
 
     public void add(double value) {
         values.add(value);
         values.sort(null);
+    }
+
+    void markUnsettled() {
+        settled = false;
+    }
+
+    /** Returns false if a value comes from a JVM whose {@link WarmUp} ended at its time limit. */
+    public boolean isSettled() {
+        return settled;
     }
 
     /** Returns whether there are no values, in which case median, minimum and maximum are undefined. */

@@ -2,7 +2,8 @@ package dev.casty.benchmarks.fork;
 
 import dev.casty.benchmarks.workload.Scenario;
 import dev.casty.benchmarks.workload.Work;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Measures the throughput of a scenario. The warm-up also calibrates how many operations fill one iteration, and
@@ -12,8 +13,6 @@ public final class ThroughputMeter {
     private static final double NANOS = 1e9;
     /** The maximum factor by which the size grows from one calibration run to the next. */
     private static final int MAX_GROWTH = 8;
-    /** If even the minimum size is too slow, measuring stops after this multiple of the planned time. */
-    private static final long MAX_OVERRUN = 8L;
 
     private final Work work;
     private final Scenario scenario;
@@ -23,23 +22,20 @@ public final class ThroughputMeter {
         this.scenario = scenario;
     }
 
-    /** Returns the median number of operations per second over the iterations. */
-    public double measure(Timing timing) throws Exception {
-        long iterationNanos = timing.iteration().toNanos();
+    /** Returns the operations per second of each iteration. Other forks may run between the iterations. */
+    public List<Double> measure(Timing timing) throws Exception {
         long size = work.step();
-        long startNanos = System.nanoTime();
+        var warmUp = new WarmUp(timing.warmUp());
         do {
-            double nanos = time(size);
-            size = next(size, nanos, iterationNanos);
-        } while (System.nanoTime() - startNanos < timing.warmUp().toNanos());
-        var rates = new double[timing.iterations()];
-        int measured = 0;
-        startNanos = System.nanoTime();
-        do {
-            rates[measured++] = size * NANOS / time(size);
-        } while (measured < rates.length
-                && System.nanoTime() - startNanos < MAX_OVERRUN * rates.length * iterationNanos);
-        return median(Arrays.copyOf(rates, measured));
+            size = next(size, time(size), timing.iteration().toNanos());
+        } while (!warmUp.isOver());
+        ParentJvm.report(warmUp);
+        var rates = new ArrayList<Double>();
+        while (rates.size() < timing.iterations()) {
+            ParentJvm.awaitTurn();
+            rates.add(size * NANOS / time(size));
+        }
+        return rates;
     }
 
     private long next(long size, double nanos, long iterationNanos) {
@@ -58,13 +54,8 @@ public final class ThroughputMeter {
     public void run(long size) throws Exception {
         long counted = scenario.run(size);
         if (counted != work.expected(size)) {
-            throw new IllegalStateException("%s of size %,d came to %,d instead of %,d"
+            throw new IllegalStateException("%s of size %,d returned %,d instead of %,d"
                     .formatted(work.id(), size, counted, work.expected(size)));
         }
-    }
-
-    private static double median(double[] values) {
-        Arrays.sort(values);
-        return values[values.length / 2];
     }
 }

@@ -6,8 +6,8 @@ import java.util.List;
 /**
  * The warm-up and measurement times of a fork.
  *
- * @param warmUp the time before measuring starts; if it is too short, the result includes JIT compilation
- * @param iterations the number of measured iterations, whose median is reported
+ * @param warmUp the time limit of the {@link WarmUp}
+ * @param iterations the number of measured iterations
  * @param iteration the target duration of an iteration; if it is too short, a single garbage collection dominates
  */
 public record Timing(Duration warmUp, int iterations, Duration iteration) {

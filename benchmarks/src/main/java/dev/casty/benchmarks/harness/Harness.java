@@ -1,35 +1,33 @@
 package dev.casty.benchmarks.harness;
 
+import dev.casty.benchmarks.fork.Folders;
+import dev.casty.benchmarks.page.Machine;
+import dev.casty.benchmarks.page.Section;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
 
 /**
- * Benchmarks Casty and its peers, and writes the results to {@code docs/performance.md}:
+ * Runs the benchmarks. Without options, it regenerates all results in {@code docs/performance.md}:
  *
  * <pre>
- * mvn -B -q -Pbenchmarks -pl benchmarks -am compile exec:exec                      # everything, 5 forks each
- * mvn -B -q -Pbenchmarks -pl benchmarks -am compile exec:exec -Dbenchmark=--quick  # 3 minutes, printed only
- * mvn -B -q -Pbenchmarks -pl benchmarks -am compile exec:exec "-Dbenchmark=OPTIONS"
+ * mvn -B -q -Pbenchmarks -pl benchmarks -am compile exec:exec
+ * mvn -B -q -Pbenchmarks -pl benchmarks -am compile exec:exec "-Dbenchmark=--part carts --subject casty,upsert"
  * </pre>
  *
- * <p>Examples of {@code OPTIONS}:
- *
- * <pre>
- * --workload ring,big --peer casty,limit --forks 3
- * --part fairness
- * --part durable --disk /mnt/fast
- * --part remote --output ../docs/performance.md
- * </pre>
- *
- * <p>Each result comes from several JVMs (forks). The peers are interleaved, first fork 1 of every peer and then fork
- * 2, so that background load affects them equally. A fork warms up a workload, runs it several more times, verifies
- * each result and reports the median. A fork that times out is killed, and its thread dump is written to
- * {@code target/}.
+ * <p>Each {@link Part} is printed and saved as soon as it ends, and a failed part doesn't stop the others. See
+ * {@link Options#USAGE} for the options, and {@code docs/decisions/benchmark-method.md} for the method.
  */
 public final class Harness {
     private Harness() {}
 
-    /** Runs the benchmarks that the {@link Options} select. */
+    /** Runs the benchmarks that the {@link Options} select. Exits with status 1 if any measurement has failed. */
     public static void main(String[] args) throws IOException, InterruptedException {
+        Locale.setDefault(Locale.ROOT);
         Options options;
         try {
             options = Options.read(args);
@@ -38,22 +36,53 @@ public final class Harness {
             System.exit(2);
             return;
         }
-        var page = options.output() == null ? null : new Page(options.output());
-        if (page != null) {
-            page.check(options.parts());
-        }
-        int failures = 0;
-        for (var part : options.parts()) {
-            var measured = PartResult.of(part, options);
-            System.out.println(measured.markdown());
-            if (page != null) {
-                page.write(part, measured.markdown());
-                System.out.println("written to " + page.file());
-            }
-            failures += measured.failures();
-        }
-        if (failures > 0) {
+        var failed = run(options);
+        if (!failed.isEmpty()) {
+            System.out.println("Some measurements failed. Repeat them with --part " + String.join(",", failed));
             System.exit(1);
         }
+    }
+
+    private static List<String> run(Options options) throws IOException, InterruptedException {
+        var origin = Origin.of(options);
+        System.out.println(origin.markdown());
+        var page = options.output() == null ? null : new Page(options.output());
+        if (page != null) {
+            page.prepare(options.parts(), origin);
+        }
+        var failed = new ArrayList<String>();
+        for (var part : options.parts()) {
+            var section = measure(part, options);
+            Files.writeString(
+                    Folders.output().resolve(part.id() + ".md"), section.markdown() + "\n" + origin.markdown());
+            if (page != null) {
+                page.write(part, section.markdown(), origin);
+                System.out.println("Written to " + page.file());
+            }
+            if (section.failures() > 0) {
+                failed.add(part.id());
+            }
+        }
+        return failed;
+    }
+
+    private static Section measure(Part part, Options options) throws InterruptedException {
+        System.out.println("== " + part.id() + ": starting at a load average of " + Machine.load());
+        long startNanos = System.nanoTime();
+        Section section;
+        try {
+            section = part.measure(options);
+        } catch (IOException | SQLException | RuntimeException | LinkageError e) {
+            e.printStackTrace(System.out);
+            section = new Section("No results.\n", 1);
+        }
+        if (section.failures() > 0) {
+            var remark = "\n**Failed measurements: " + section.failures() + ".**\n";
+            section = new Section(section.markdown() + remark, section.failures());
+        }
+        long seconds = Duration.ofNanos(System.nanoTime() - startNanos).toSeconds();
+        System.out.printf(
+                "%n%s%n== %s: %d s, %d failures%n", section.markdown(), part.id(), seconds, section.failures());
+        return section;
     }
 }

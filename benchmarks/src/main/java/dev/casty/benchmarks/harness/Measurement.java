@@ -5,6 +5,7 @@ import dev.casty.benchmarks.fork.Reading;
 import dev.casty.benchmarks.fork.ThroughputMeter;
 import dev.casty.benchmarks.fork.Timing;
 import dev.casty.benchmarks.workload.Workload;
+import java.util.List;
 
 /** The main class of a {@link Workloads} fork, which measures one workload of one peer. */
 final class Measurement {
@@ -17,8 +18,8 @@ final class Measurement {
         try {
             var workload = Workload.valueOf(args[0]);
             var rate = new ThroughputMeter(workload, Peer.valueOf(args[1]).open(workload));
-            double figure = workload == Workload.IDLE ? bytes(rate) : rate.measure(Timing.parseTrailing(args));
-            new Reading(FIGURE, figure).print();
+            var figures = workload == Workload.IDLE ? List.of(bytes(rate)) : rate.measure(Timing.parseTrailing(args));
+            figures.forEach(figure -> new Reading(FIGURE, figure).print());
         } catch (Throwable e) {
             e.printStackTrace();
             Runtime.getRuntime().halt(1);

@@ -1,109 +1,135 @@
 package dev.casty.benchmarks.harness;
 
+import dev.casty.benchmarks.carts.CartLoad;
+import dev.casty.benchmarks.carts.CartOptions;
+import dev.casty.benchmarks.carts.CartSubject;
 import dev.casty.benchmarks.fork.Plan;
 import dev.casty.benchmarks.workload.Workload;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Deque;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The command-line options of the harness.
  *
- * @param disk a folder on the disk that the durability benchmarks use
+ * @param forks the number of JVMs per result, or 0 for each part's default
+ * @param disk a folder on the disk for file journals
  * @param output the page whose results are replaced, or null to only print them
  */
 record Options(
-        Plan plan,
         boolean quick,
+        int forks,
         List<Part> parts,
         List<Workload> workloads,
         List<Peer> peers,
+        CartOptions carts,
         Path disk,
         @Nullable Path output) {
     static final String USAGE = """
-        --quick              one short fork each: three minutes in all, for finding out what runs
-        --forks N            forks for each figure, 5 by default
-        --part A,B           only these: %s
-        --workload A,B       of the part workloads only these, and without --part nothing else: %s
-        --peer A,B           likewise: %s
-        --disk FOLDER        where the part durable writes, in a folder of its own that is deleted; java.io.tmpdir by default
-        --output FILE        the page whose figures of these parts are replaced; docs/performance.md if everything is
-                             measured and not --quick, else none
+        Lists are separated by commas, or are "all". Their defaults are those of docs/performance.md.
+        --part LIST       %s
+        --workload LIST   for workloads, which becomes the default part: %s
+        --peer LIST       likewise: %s
+        --subject LIST    for carts, which becomes the default part, and for http and warm-up: %s
+        --load LIST       for carts and, except for cold, http: %s
+        --classes FOLDER  for carts and warm-up: measure the Casty modules of another compiled checkout
+        --aot             for carts and warm-up: train an AOT cache and start from it (JDK 25)
+        --postgres URL    for carts, http, scaling and warm-up: a JDBC URL to use instead of a temporary server
+        --forks N         JVMs per result in the other parts; by default 1 for parts of the page, and otherwise 5
+        --disk FOLDER     where file journals are written and then deleted; java.io.tmpdir by default
+        --quick           run just long enough to see that the benchmarks work
+        --output FILE     the page to update; by default docs/performance.md for a complete run, and otherwise none
         """.formatted(
-                    Arrays.stream(Part.values()).map(Part::id).collect(Collectors.joining(" ")),
-                    Arrays.stream(Workload.values()).map(Workload::id).collect(Collectors.joining(" ")),
-                    Arrays.stream(Peer.values()).map(Peer::id).collect(Collectors.joining(" ")));
+                    Arguments.ids(Part.values()),
+                    Arguments.ids(Workload.values()),
+                    Arguments.ids(Peer.values()),
+                    Arguments.ids(CartSubject.values()),
+                    Arguments.ids(CartLoad.values()));
+
+    private static final Set<String> FLAGS = Set.of("--quick", "--aot");
+    private static final Set<String> WITH_VALUE = Set.of(
+            "--part",
+            "--workload",
+            "--peer",
+            "--subject",
+            "--load",
+            "--classes",
+            "--postgres",
+            "--forks",
+            "--disk",
+            "--output");
 
     /**
-     * Parses the arguments. One argument may contain several options separated by spaces, because Maven passes them
-     * that way.
+     * Parses the command line.
      *
      * @throws IllegalArgumentException if an argument is invalid
      */
-    static Options read(String... arguments) {
-        var words = Arrays.stream(arguments)
-                .flatMap(argument -> Arrays.stream(argument.trim().split("[ =]+", -1)))
-                .filter(word -> !word.isEmpty())
-                .collect(Collectors.toCollection(ArrayDeque::new));
-        var plan = Plan.FULL;
-        int forks = 0;
-        var parts = EnumSet.noneOf(Part.class);
-        var workloads = EnumSet.allOf(Workload.class);
-        var peers = EnumSet.allOf(Peer.class);
-        var disk = Path.of(System.getProperty("java.io.tmpdir"));
-        Path output = null;
-        while (!words.isEmpty()) {
-            var word = words.remove();
-            switch (word) {
-                case "--quick" -> plan = Plan.QUICK;
-                case "--forks" -> forks = Integer.parseInt(value(word, words));
-                case "--part" -> parts = EnumSet.copyOf(all(word, words, Part::ofId));
-                case "--workload" -> workloads = EnumSet.copyOf(all(word, words, Workload::ofId));
-                case "--peer" -> peers = EnumSet.copyOf(all(word, words, Peer::ofId));
-                case "--disk" -> disk = Path.of(value(word, words));
-                case "--output" -> output = Path.of(value(word, words));
-                default -> throw new IllegalArgumentException(word + " is not an option");
-            }
-        }
-        boolean allWorkloads = workloads.size() == Workload.values().length && peers.size() == Peer.values().length;
-        if (parts.isEmpty()) {
-            parts = allWorkloads ? EnumSet.allOf(Part.class) : EnumSet.of(Part.WORKLOADS);
-        }
-        boolean all = allWorkloads && parts.size() == Part.values().length && plan != Plan.QUICK;
-        return new Options(
-                forks == 0 ? plan : plan.withForks(forks),
-                plan == Plan.QUICK,
-                List.copyOf(parts),
-                List.copyOf(workloads),
-                List.copyOf(peers),
+    static Options read(String... words) {
+        var arguments = new Arguments(FLAGS, WITH_VALUE, words);
+        boolean quick = arguments.hasAny("--quick");
+        var disk = Path.of(arguments.value("--disk").orElse(System.getProperty("java.io.tmpdir")));
+        var parts = arguments.selection("--part", Part.values(), defaultParts(arguments));
+        boolean complete = parts.equals(Part.ON_PAGE) && !arguments.hasAny("--quick", "--part");
+        var options = new Options(
+                quick,
+                arguments.value("--forks").map(Integer::parseInt).orElse(0),
+                parts,
+                arguments.selection("--workload", Workload.values(), Workloads.ON_PAGE),
+                arguments.selection("--peer", Peer.values(), Workloads.PEERS_ON_PAGE),
+                new CartOptions(
+                        arguments.selection("--subject", CartSubject.values(), List.of()),
+                        arguments.selection("--load", CartLoad.values(), List.of()),
+                        quick,
+                        disk,
+                        arguments.value("--postgres").orElse(null),
+                        arguments.value("--classes").map(Path::of).orElse(null),
+                        arguments.hasAny("--aot")),
                 disk,
-                output == null && all ? Page.inCheckout() : output);
+                arguments.value("--output").map(Path::of).orElse(complete ? Page.inCheckout() : null));
+        options.validate(arguments);
+        return options;
     }
 
-    private static <T> List<T> all(String option, Deque<String> words, Function<String, @Nullable T> ofId) {
-        var found = new ArrayList<T>();
-        for (var id : value(option, words).split(",", -1)) {
-            var one = ofId.apply(id);
-            if (one == null) {
-                throw new IllegalArgumentException(option + " knows no " + id);
-            }
-            found.add(one);
+    private static List<Part> defaultParts(Arguments arguments) {
+        if (arguments.hasAny("--workload", "--peer")) {
+            return List.of(Part.WORKLOADS);
         }
-        return found;
+        return arguments.hasAny("--subject", "--load", "--classes", "--aot") ? List.of(Part.CARTS) : Part.ON_PAGE;
     }
 
-    private static String value(String option, Deque<String> words) {
-        var value = words.poll();
-        if (value == null) {
-            throw new IllegalArgumentException(option + " needs a value");
+    private void validate(Arguments arguments) {
+        var singleFork = EnumSet.of(Part.CARTS, Part.HTTP, Part.SCALING, Part.WARM_UP);
+        requireEffect(arguments, "--postgres", singleFork);
+        requireEffect(arguments, "--forks", EnumSet.complementOf(singleFork));
+        requireEffect(arguments, "--subject", Set.of(Part.CARTS, Part.HTTP, Part.WARM_UP));
+        requireEffect(arguments, "--load", Set.of(Part.CARTS, Part.HTTP));
+        if (arguments.hasAny("--classes", "--aot")
+                && !Set.of(Part.CARTS, Part.WARM_UP).containsAll(parts)) {
+            throw new IllegalArgumentException("--classes and --aot work only with the parts carts and warm-up");
         }
-        return value;
+        if (parts.contains(Part.HTTP) && carts.loads().contains(CartLoad.COLD)) {
+            throw new IllegalArgumentException("the part http does not support --load cold");
+        }
+        if (forks < 0) {
+            throw new IllegalArgumentException("--forks must not be negative, but was " + forks);
+        }
+    }
+
+    private void requireEffect(Arguments arguments, String option, Set<Part> affected) {
+        if (arguments.hasAny(option) && Collections.disjoint(parts, affected)) {
+            throw new IllegalArgumentException(option + " has no effect on the selected parts");
+        }
+    }
+
+    /** Returns the plan for a part. The page has time for only one fork per result. */
+    Plan plan(Part part) {
+        var plan = quick ? Plan.QUICK : Plan.FULL;
+        if (forks > 0) {
+            return plan.withForks(forks);
+        }
+        return Part.ON_PAGE.contains(part) ? plan.withForks(1) : plan;
     }
 }

@@ -4,14 +4,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Updates the results in {@code docs/performance.md}. Each part of the benchmarks has a {@link PageRegion} on the page. A
- * run replaces the contents of the places for the parts it measured, and leaves all other text unchanged.
+ * Updates the results in {@code docs/performance.md}. The {@link Origin} and each part have a {@link PageRegion}, and
+ * all other text is left unchanged. A part from another commit or machine than the rest of the page says so.
  */
 record Page(Path file) {
+    private static final PageRegion ORIGIN = new PageRegion("origin");
+
     /** Returns the page of the checkout that contains the working directory, or null if there is none. */
     static @Nullable Path inCheckout() {
         for (var folder = Path.of("").toAbsolutePath(); folder != null; folder = folder.getParent()) {
@@ -24,34 +25,27 @@ record Page(Path file) {
     }
 
     /**
-     * Checks that each part has a region on the page, so that a long run does not fail at the end. Creates a missing
-     * page.
+     * Adds any missing regions before a run. A run of the whole page also records its origin and clears old results,
+     * so that they can't be attributed to the new commit if the run is interrupted.
      *
-     * @throws IllegalStateException if a part does not have exactly one region
+     * @throws IllegalStateException if the markers of a region are malformed. The file is then unchanged
      */
-    void check(Collection<Part> parts) throws IOException {
-        if (!Files.exists(file)) {
-            Files.writeString(
-                    file,
-                    parts.stream()
-                            .map(part -> new PageRegion(part).empty())
-                            .collect(Collectors.joining("\n", "# Performance\n\n", "")));
-        }
+    void prepare(Collection<Part> parts, Origin origin) throws IOException {
+        boolean whole = parts.containsAll(Part.ON_PAGE);
+        var text = ORIGIN.addTo(Files.exists(file) ? Files.readString(file) : "# Performance\n");
         for (var part : parts) {
-            filled(part, "");
+            var region = new PageRegion(part.id());
+            text = region.addTo(text);
+            text = whole ? region.fill(text, "Not measured yet.\n") : text;
         }
+        Files.writeString(file, whole ? ORIGIN.fill(text, origin.markdown()) : text);
     }
 
-    /** Writes results to the part's region. If the region is missing, the file is left unchanged. */
-    void write(Part part, String markdown) throws IOException {
-        Files.writeString(file, filled(part, markdown));
-    }
-
-    private String filled(Part part, String markdown) throws IOException {
-        try {
-            return new PageRegion(part).fill(Files.readString(file), markdown);
-        } catch (IllegalStateException e) {
-            throw new IllegalStateException(file + ": " + e.getMessage(), e);
-        }
+    /** Writes results to the part's region. */
+    void write(Part part, String markdown, Origin origin) throws IOException {
+        var text = Files.readString(file);
+        boolean recorded = Part.ON_PAGE.contains(part) && ORIGIN.read(text).contains(origin.conditions());
+        var contents = recorded ? markdown : markdown + "\n" + origin.markdown();
+        Files.writeString(file, new PageRegion(part.id()).fill(text, contents));
     }
 }

@@ -1,46 +1,51 @@
 package dev.casty.benchmarks.harness;
 
 /**
- * The region of the results page that belongs to one part, delimited by two marker comments that each occur once. The
- * region contains only generated text, so replacing it loses neither other text nor another part's results.
+ * A region of the results page, delimited by two marker comments that each occur once. It contains only generated text,
+ * so replacing it loses neither other text nor another part's results. All methods throw an
+ * {@link IllegalStateException} if the markers are malformed.
  */
-record PageRegion(Part part) {
-    private static final String COMMENT = "<!--";
-
-    /** Returns the page with the contents of this region replaced. */
-    String fill(String page, String markdown) {
+record PageRegion(String id) {
+    /** Returns the contents of this region. */
+    String read(String page) {
         int start = indexOfOnly(page, startMarker()) + startMarker().length();
         int end = indexOfOnly(page, endMarker());
         if (end < start) {
-            throw new IllegalStateException("'%s' comes before '%s'"
-                    .formatted(endMarker().strip(), startMarker().strip()));
+            throw new IllegalStateException("the region '" + id + "' must start before it ends");
         }
-        if (page.substring(start, end).contains(COMMENT)) {
-            throw new IllegalStateException(
-                    "between '%s' and '%s' is another comment: the figures of another part would be lost"
-                            .formatted(startMarker().strip(), endMarker().strip()));
+        var contents = page.substring(start, end);
+        if (contents.contains("<!--")) {
+            throw new IllegalStateException("the region '" + id + "' must not contain another comment");
         }
-        return page.substring(0, start) + markdown + page.substring(end);
+        return contents;
     }
 
-    /** Returns the markers with nothing between them, for a new page. */
-    String empty() {
-        return startMarker() + endMarker();
+    /** Returns the page with the contents of this region replaced. */
+    String fill(String page, String markdown) {
+        return page.replace(startMarker() + read(page), startMarker() + markdown);
+    }
+
+    /** Returns the page with this region appended, unless it already has it. */
+    String addTo(String page) {
+        if (page.contains(startMarker()) || page.contains(endMarker())) {
+            read(page);
+            return page;
+        }
+        return page + "\n" + startMarker() + endMarker();
     }
 
     private String startMarker() {
-        return "<!-- measured: " + part.id() + " -->\n";
+        return "<!-- measured: " + id + " -->\n";
     }
 
     private String endMarker() {
-        return "<!-- end of " + part.id() + " -->\n";
+        return "<!-- end of " + id + " -->\n";
     }
 
     private static int indexOfOnly(String page, String line) {
         int index = page.indexOf(line);
         if (index < 0 || page.indexOf(line, index + 1) >= 0) {
-            throw new IllegalStateException(
-                    "the line '%s' is there %s, not once".formatted(line.strip(), index < 0 ? "not at all" : "twice"));
+            throw new IllegalStateException("the page must contain '" + line.strip() + "' exactly once");
         }
         return index;
     }

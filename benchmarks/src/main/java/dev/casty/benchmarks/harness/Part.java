@@ -1,115 +1,77 @@
 package dev.casty.benchmarks.harness;
 
+import dev.casty.benchmarks.carts.CartsBenchmark;
 import dev.casty.benchmarks.durable.DurableForks;
 import dev.casty.benchmarks.fairness.FairnessForks;
 import dev.casty.benchmarks.flat.FlatForks;
-import dev.casty.benchmarks.fork.Plan;
+import dev.casty.benchmarks.http.HttpBenchmark;
 import dev.casty.benchmarks.page.Section;
 import dev.casty.benchmarks.remote.RemoteForks;
 import dev.casty.benchmarks.replicas.Replicas;
+import dev.casty.benchmarks.scaling.ScalingForks;
 import dev.casty.benchmarks.services.ServiceForks;
 import dev.casty.benchmarks.startup.StartUps;
 import java.io.IOException;
-import java.util.Arrays;
-import java.util.Locale;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
+import java.sql.SQLException;
+import java.util.EnumSet;
+import java.util.List;
 
-/** A group of benchmarks that can run independently and has its own {@link PageRegion} on the results page. */
+/** A group of benchmarks that can run independently. */
 enum Part {
-    /** Complete workloads on Casty and its peers. */
-    WORKLOADS {
-        @Override
-        Section measure(Options options) throws IOException, InterruptedException {
-            return new Workloads(options).measure();
-        }
-    },
-    /** Scheduling delays while actors keep every worker busy. */
-    FAIRNESS {
-        @Override
-        Section measure(Options options) throws IOException, InterruptedException {
-            return new FairnessForks(options.plan()).measure();
-        }
-    },
-    /** The cost of a send as the numbers of actors, message types and behaviors grow. */
-    FLAT {
-        @Override
-        Section measure(Options options) throws IOException, InterruptedException {
-            return new FlatForks(options.plan()).measure();
-        }
-    },
-    /** State changes, recovery and disk usage of durable actors. */
-    DURABLE {
-        @Override
-        Section measure(Options options) throws IOException, InterruptedException {
-            return new DurableForks(options.plan(), options.disk()).measure();
-        }
-    },
-    /** Deliveries between durable actors. */
-    DELIVERIES {
-        @Override
-        Section measure(Options options) throws IOException, InterruptedException {
-            return new DurableForks(options.plan(), options.disk()).measureDeliveries();
-        }
-    },
+    /** The cart service in process, against hand-written SQL and Pekko. */
+    CARTS,
+    /** The cart service behind Spring Boot. */
+    HTTP,
+    /** The times to leave, join and fail over as the number of actors grows. */
+    SCALING,
+    /** In-memory workloads on Casty and its peers. */
+    WORKLOADS,
+    /** Asks and deliveries on a file journal. */
+    DELIVERIES,
     /** Keys, calls, {@code once} requests and events. */
-    SERVICES {
-        @Override
-        Section measure(Options options) throws IOException, InterruptedException {
-            return new ServiceForks(options.plan(), options.disk()).measure();
-        }
-    },
-    /** Messages to another process. */
-    REMOTE {
-        @Override
-        Section measure(Options options) throws IOException, InterruptedException {
-            return new RemoteForks(options.plan()).measure();
-        }
-    },
+    SERVICES,
+    /** Asks to another process. */
+    REMOTE_ASKS,
+    /** Only the warm-up of {@link #CARTS}. */
+    WARM_UP,
+    /** Scheduling delays while actors keep every worker busy. */
+    FAIRNESS,
+    /** The cost of a send as the numbers of actors, message types and behaviors grow. */
+    FLAT,
+    /** State changes, recovery and disk usage of durable actors. */
+    DURABLE,
+    /** Like {@link #REMOTE_ASKS}, and also one-way messages and in-memory replication. */
+    REMOTE,
     /** Asks of replicated actors while nodes fail, join and leave. */
-    REPLICAS {
-        @Override
-        Section measure(Options options) throws IOException, InterruptedException {
-            return new Replicas(options.plan()).measure();
-        }
-
-        @Override
-        String repeated(Plan plan) {
-            return "";
-        }
-    },
+    REPLICAS,
     /** The time from JVM start to an actor's first reply. */
-    START_UP {
-        @Override
-        Section measure(Options options) throws IOException, InterruptedException {
-            return new StartUps(options.plan()).measure();
-        }
+    START_UP;
 
-        @Override
-        String repeated(Plan plan) {
-            return "";
-        }
-    };
+    /** The parts of {@code docs/performance.md}, which run by default. */
+    static final List<Part> ON_PAGE = List.copyOf(EnumSet.range(CARTS, REMOTE_ASKS));
 
-    abstract Section measure(Options options) throws IOException, InterruptedException;
-
-    /**
-     * Describes how often each result was measured, for the section's last line. Empty if the section already says so.
-     */
-    String repeated(Plan plan) {
-        return ", %d %s of each row by turns, `-Xmx%s` and default flags"
-                .formatted(plan.forks(), plan.forks() == 1 ? "fork" : "forks", plan.heap());
+    Section measure(Options options) throws IOException, SQLException, InterruptedException {
+        var plan = options.plan(this);
+        return switch (this) {
+            case CARTS -> CartsBenchmark.measure(options.carts());
+            case HTTP -> new HttpBenchmark(options.carts()).measure();
+            case SCALING -> new ScalingForks(options.quick(), options.carts().postgres()).measure();
+            case WORKLOADS -> new Workloads(options.workloads(), options.peers(), plan).measure();
+            case DELIVERIES -> new DurableForks(plan, options.disk()).measureDeliveries();
+            case SERVICES -> new ServiceForks(plan, options.disk()).measure();
+            case REMOTE_ASKS -> new RemoteForks(plan).measureAsks();
+            case WARM_UP -> CartsBenchmark.measureWarmUp(options.carts());
+            case FAIRNESS -> new FairnessForks(plan).measure();
+            case FLAT -> new FlatForks(plan).measure();
+            case DURABLE -> new DurableForks(plan, options.disk()).measure();
+            case REMOTE -> new RemoteForks(plan).measure();
+            case REPLICAS -> new Replicas(plan).measure();
+            case START_UP -> new StartUps(plan).measure();
+        };
     }
 
     /** Returns the name used on the command line, such as {@code "start-up"}. */
     String id() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
-    static @Nullable Part ofId(String id) {
-        return Arrays.stream(values())
-                .filter(part -> Objects.equals(part.id(), id))
-                .findFirst()
-                .orElse(null);
+        return Arguments.id(this);
     }
 }

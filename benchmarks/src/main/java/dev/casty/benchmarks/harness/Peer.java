@@ -6,11 +6,7 @@ import dev.casty.benchmarks.pekko.PekkoScenarios;
 import dev.casty.benchmarks.vertx.VertxScenarios;
 import dev.casty.benchmarks.workload.Scenario;
 import dev.casty.benchmarks.workload.Workload;
-import java.util.Arrays;
-import java.util.Locale;
-import java.util.Objects;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** The implementations that the workloads compare. See docs/decisions/benchmark-peers.md for why these were chosen. */
 enum Peer {
@@ -22,7 +18,7 @@ enum Peer {
         }
     },
     /** Casty with metrics enabled. */
-    CASTY_MEASURED("Casty, measured") {
+    CASTY_MEASURED("Casty with meters") {
         @Override
         boolean supports(Workload workload) {
             return MEASURED.contains(workload);
@@ -34,7 +30,7 @@ enum Peer {
         }
     },
     /** Casty with metrics enabled and an open dashboard. */
-    CASTY_WATCHED("Casty, watched") {
+    CASTY_WATCHED("Casty with meters and dashboard") {
         @Override
         boolean supports(Workload workload) {
             return MEASURED.contains(workload);
@@ -46,7 +42,7 @@ enum Peer {
         }
     },
     /** The baseline for all ratios: minimal hand-written actors. */
-    LIMIT("limit") {
+    LIMIT("Hand-written actor") {
         @Override
         Scenario open(Workload workload) throws Exception {
             return LimitScenarios.open(workload);
@@ -100,20 +96,8 @@ enum Peer {
 
     abstract Scenario open(Workload workload) throws Exception;
 
-    /** Returns the name used on the command line, such as {@code "pekko-tuned"}. */
-    String id() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
     /** Returns the label used in result tables. */
     String title() {
         return title;
-    }
-
-    static @Nullable Peer ofId(String id) {
-        return Arrays.stream(values())
-                .filter(peer -> Objects.equals(peer.id(), id))
-                .findFirst()
-                .orElse(null);
     }
 }

@@ -37,12 +37,26 @@ public final class NumberFormats {
         return String.format(Locale.ROOT, value < 0.095 ? "%.3f" : "%.2f", value);
     }
 
-    /** Formats the median, minimum and maximum, such as {@code "142 (120 to 150)"}. */
+    /**
+     * Formats the median, minimum and maximum, such as {@code "142 (120 to 150)"}. A dagger means that a warm-up ended
+     * at its time limit.
+     */
     public static String spread(Spread spread, DoubleFunction<String> format) {
-        var median = format.apply(spread.median());
-        return spread.max() > spread.min()
-                ? "%s (%s to %s)".formatted(median, format.apply(spread.min()), format.apply(spread.max()))
-                : median;
+        if (spread.isEmpty()) {
+            return "no result";
+        }
+        var min = format.apply(spread.min());
+        var max = format.apply(spread.max());
+        var range = min.equals(max) ? "" : " (" + min + " to " + max + ")";
+        return format.apply(spread.median()) + range + (spread.isSettled() ? "" : " †");
+    }
+
+    /** Like {@link #spread}, but starts with the ratio of the median to the baseline's, if there is one. */
+    public static String compared(Spread spread, Spread baseline, DoubleFunction<String> format) {
+        if (spread == baseline || spread.isEmpty() || baseline.isEmpty() || baseline.median() == 0) {
+            return spread(spread, format);
+        }
+        return "**" + ratio(spread.median() / baseline.median()) + "×** " + spread(spread, format);
     }
 
     /** Formats with three digits, such as {@code "1.73"}, {@code "17.3"} or {@code "142"}. */

@@ -54,15 +54,16 @@ public final class ReminderCosts {
             run(Subject.UNDER_LOAD, Punctuality.class, journal("busy-" + fork));
             run(Subject.NODE_DIES, Punctuality.class);
         }
-        var table = new Table(List.of("reminders come late", "median, ms", "the latest, ms", "meanwhile"));
+        var table = new Table(List.of("reminder delay", "median, ms", "maximum, ms", "meanwhile"));
         table.row(delays(
                 Subject.UNDER_LOAD,
-                "%,d, beside %d durable asks in flight".formatted(Punctuality.CARTS, Punctuality.IN_FLIGHT),
-                results.cell(Subject.UNDER_LOAD, Punctuality.ASKS_PER_SECOND, NumberFormats::rate) + " asks a second"));
+                "%,d, with %d durable asks in flight".formatted(Punctuality.CARTS, Punctuality.IN_FLIGHT),
+                results.cell(Subject.UNDER_LOAD, Punctuality.ASKS_PER_SECOND, NumberFormats::rate)
+                        + " asks per second"));
         table.row(delays(
                 Subject.NODE_DIES,
                 Punctuality.REPLICATED_CARTS + ", due as one of three nodes dies",
-                "as many other actors answer after %s ms"
+                "the same number of other actors reply after %s ms"
                         .formatted(
                                 results.cell(Subject.NODE_DIES, Punctuality.FAILOVER_MILLIS, NumberFormats::whole))));
         return table;
@@ -90,7 +91,7 @@ public final class ReminderCosts {
                 "opened in, s",
                 "ratio",
                 "heap, MB",
-                "bytes more a cart"));
+                "additional bytes per cart"));
         table.row(cost("without reminders", Subject.FILLED_PLAIN, Subject.PLAIN, count));
         table.row(cost("with a reminder each", Subject.FILLED_REMINDED, Subject.REMINDED, count));
         return table;

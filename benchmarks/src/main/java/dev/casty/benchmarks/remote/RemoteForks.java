@@ -1,38 +1,20 @@
 package dev.casty.benchmarks.remote;
 
 import dev.casty.benchmarks.fork.ForkedJvm;
-import dev.casty.benchmarks.fork.Outcome;
 import dev.casty.benchmarks.fork.Plan;
 import dev.casty.benchmarks.page.NumberFormats;
 import dev.casty.benchmarks.page.Results;
 import dev.casty.benchmarks.page.Section;
 import dev.casty.benchmarks.page.Table;
-import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.function.DoubleFunction;
+import java.util.Map;
 
-/** Runs the remote messaging benchmarks, interleaving the subjects over several forks that each start a second JVM. */
+/** Runs the remote messaging benchmarks, alternating between the subjects of each traffic pattern. */
 public final class RemoteForks {
-    /** The target for ask latency, relative to an echo. */
-    private static final double MAX_LATENCY_RATIO = 1.5;
-    /** The target for ask throughput, relative to echoes. */
-    private static final double MIN_RATE_RATIO = 0.33;
-    /** The target number of sends per second. */
-    private static final double MIN_TELL_RATE = 2_000_000;
-    /** The target number of acknowledged changes per second. */
-    private static final double MIN_REPLICATED_RATE = 100_000;
-
-    private static final List<RemoteSubject> ONE =
-            List.of(RemoteSubject.CASTY_ONE, RemoteSubject.ECHO_ONE, RemoteSubject.ARTERY_ONE);
-    private static final List<RemoteSubject> WINDOW =
-            List.of(RemoteSubject.CASTY_WINDOW, RemoteSubject.ECHO_WINDOW, RemoteSubject.ARTERY_WINDOW);
-    private static final List<RemoteSubject> REPLICATED_ONE =
-            List.of(RemoteSubject.REPLICAS_ONE, RemoteSubject.CASTY_ONE);
-    private static final List<RemoteSubject> REPLICATED_WINDOW =
-            List.of(RemoteSubject.REPLICAS_WINDOW, RemoteSubject.CASTY_WINDOW);
-    private static final List<RemoteSubject> TELLS = List.of(RemoteSubject.CASTY_TELLS, RemoteSubject.ARTERY_TELLS);
-
     private final Plan plan;
     private final Results<RemoteSubject> results = new Results<>(RemoteSubject.class);
 
@@ -40,101 +22,64 @@ public final class RemoteForks {
         this.plan = plan;
     }
 
-    /** Runs the benchmarks and returns their section of the results page. */
-    public Section measure() throws IOException, InterruptedException {
-        for (int fork = 1; fork <= plan.forks(); fork++) {
-            for (var subject : RemoteSubject.values()) {
-                run(subject, fork);
+    /** Measures asks, one-way messages and replication in memory. */
+    public Section measure() throws InterruptedException {
+        return measure(List.of(RemoteSubject.values()));
+    }
+
+    /** Measures only asks of an actor without replicas. */
+    public Section measureAsks() throws InterruptedException {
+        return measure(Arrays.stream(RemoteSubject.values())
+                .filter(each -> each.traffic() != Traffic.TELLS && each.server() != ServerKind.REPLICAS)
+                .toList());
+    }
+
+    private Section measure(List<RemoteSubject> subjects) throws InterruptedException {
+        var headings = new ArrayList<>(List.of("Transport"));
+        var rows = new LinkedHashMap<String, List<String>>();
+        for (var traffic :
+                subjects.stream().map(RemoteSubject::traffic).distinct().toList()) {
+            var compared =
+                    subjects.stream().filter(each -> each.traffic() == traffic).toList();
+            for (int number = 1; number <= plan.forks(); number++) {
+                results.alternate(forks(compared, number));
+            }
+            headings.add(heading(traffic));
+            for (var each : compared) {
+                rows.computeIfAbsent(each.title(), title -> new ArrayList<>(List.of(title)))
+                        .add(cell(each, compared.getFirst()));
             }
         }
-        return new Section(markdown(), results.failures());
+        var table = new Table(headings);
+        rows.values().forEach(table::row);
+        return new Section(table.toString(), results.failures());
     }
 
-    private void run(RemoteSubject subject, int number) throws IOException, InterruptedException {
-        var arguments = new ArrayList<>(List.of(subject.name(), plan.heap()));
-        arguments.addAll(plan.timing().toArguments());
-        var jvm = new ForkedJvm(
-                "remote-" + subject.id() + "-" + number,
-                List.of("-Xmx" + plan.heap()),
-                RemoteMeasurement.class,
-                arguments,
-                plan.timeout());
-        var outcome = jvm.run();
-        System.out.println(jvm.name() + ": "
-                + switch (outcome) {
-                    case Outcome.Measured measured -> NumberFormats.rate(measured.value());
-                    case Outcome.Failed failed -> failed.reason();
-                });
-        results.add(subject, outcome);
-    }
-
-    private String markdown() {
-        return """
-            ## Messages to another process
-
-            Two JVMs of one machine, over loopback: median (least to most) of the forks; ratios are of medians.
-
-            %s
-            %s
-            %s
-            An ask that changes a replicated actor is answered when two of three nodes, each a JVM of its own, have the change in memory.
-
-            %s
-            %s\
-            """.formatted(
-                        table(
-                                "one ask in flight",
-                                "at most " + NumberFormats.ratio(MAX_LATENCY_RATIO),
-                                "microseconds",
-                                ONE,
-                                RemoteSubject.MICROS,
-                                NumberFormats::digits),
-                        table(
-                                Traffic.IN_FLIGHT + " asks in flight",
-                                "at least " + NumberFormats.ratio(MIN_RATE_RATIO),
-                                "a second",
-                                WINDOW,
-                                RemoteSubject.RATE,
-                                NumberFormats::rate),
-                        table(
-                                "tells of " + Traffic.TELL_BYTES + " bytes",
-                                "at least " + NumberFormats.rate(MIN_TELL_RATE),
-                                "a second",
-                                TELLS,
-                                RemoteSubject.RATE,
-                                NumberFormats::rate),
-                        table(
-                                "one replicated ask in flight",
-                                "",
-                                "microseconds",
-                                REPLICATED_ONE,
-                                RemoteSubject.MICROS,
-                                NumberFormats::digits),
-                        table(
-                                Traffic.IN_FLIGHT + " replicated asks in flight",
-                                "at least " + NumberFormats.rate(MIN_REPLICATED_RATE),
-                                "a second",
-                                REPLICATED_WINDOW,
-                                RemoteSubject.RATE,
-                                NumberFormats::rate));
-    }
-
-    private Table table(
-            String title,
-            String target,
-            String unit,
-            List<RemoteSubject> subjects,
-            String reading,
-            DoubleFunction<String> figure) {
-        var table =
-                new Table(List.of(title, "aim", "ratio to " + subjects.get(1).title(), unit));
+    private Map<RemoteSubject, ForkedJvm> forks(List<RemoteSubject> subjects, int number) {
+        var forks = new EnumMap<RemoteSubject, ForkedJvm>(RemoteSubject.class);
         for (var subject : subjects) {
-            table.row(List.of(
-                    subject.title(),
-                    subject.equals(subjects.getFirst()) ? target : "",
-                    results.ratio(subject, subjects.get(1), reading),
-                    results.cell(subject, reading, figure)));
+            var arguments = new ArrayList<>(List.of(subject.name(), plan.heap()));
+            arguments.addAll(plan.timing().toArguments());
+            var name = "remote-" + subject.id() + "-" + number;
+            forks.put(
+                    subject,
+                    new ForkedJvm(
+                            name, List.of("-Xmx" + plan.heap()), RemoteMeasurement.class, arguments, plan.timeout()));
         }
-        return table;
+        return forks;
+    }
+
+    private static String heading(Traffic traffic) {
+        return switch (traffic) {
+            case ONE -> "One ask in flight, microseconds";
+            case WINDOW -> "%,d asks in flight, per second".formatted(Traffic.IN_FLIGHT);
+            case TELLS -> "One-way messages of " + Traffic.TELL_BYTES + " bytes, per second";
+        };
+    }
+
+    private String cell(RemoteSubject subject, RemoteSubject baseline) {
+        return subject.traffic() == Traffic.ONE
+                ? results.compared(subject, baseline, RemoteSubject.MICROS, NumberFormats::digits)
+                : results.compared(subject, baseline, RemoteSubject.RATE, NumberFormats::rate);
     }
 }

@@ -6,8 +6,9 @@ import dev.casty.benchmarks.fork.Timing;
 import dev.casty.benchmarks.workload.Scenario;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
-/** The remote messaging benchmarks, one per fork. Subjects that are compared run back to back. */
+/** The remote messaging benchmarks, one per fork. The first subject of each traffic pattern is its baseline. */
 enum RemoteSubject {
     ECHO_ONE(ServerKind.ECHO, Traffic.ONE),
     CASTY_ONE(ServerKind.CASTY, Traffic.ONE),
@@ -26,7 +27,7 @@ enum RemoteSubject {
     static final String MICROS = "micros";
 
     /** Two JVMs need a longer warm-up than one: each waits for the other, and both compile on the same cores. */
-    private static final int WARM_UP_FACTOR = 8;
+    private static final int WARM_UP_FACTOR = 3;
 
     private static final double MICROS_PER_SECOND = 1e6;
 
@@ -42,8 +43,10 @@ enum RemoteSubject {
     List<Reading> measure(String heap, Timing timing) throws Exception {
         try (var other = new OtherProcess(server, heap);
                 var scenario = scenario(other.address(), heap)) {
-            double rate = new ThroughputMeter(traffic, scenario).measure(timing.withWarmUpFactor(WARM_UP_FACTOR));
-            return List.of(new Reading(RATE, rate), new Reading(MICROS, MICROS_PER_SECOND / rate));
+            var rates = new ThroughputMeter(traffic, scenario).measure(timing.withWarmUpFactor(WARM_UP_FACTOR));
+            return rates.stream()
+                    .flatMap(rate -> Stream.of(new Reading(RATE, rate), new Reading(MICROS, MICROS_PER_SECOND / rate)))
+                    .toList();
         }
     }
 
@@ -56,6 +59,10 @@ enum RemoteSubject {
         };
     }
 
+    Traffic traffic() {
+        return traffic;
+    }
+
     ServerKind server() {
         return server;
     }
@@ -63,10 +70,10 @@ enum RemoteSubject {
     /** Returns the label used in result tables. */
     String title() {
         return switch (server) {
-            case ECHO -> "Netty alone";
+            case ECHO -> "Netty echo";
             case CASTY -> "Casty";
             case ARTERY -> "Pekko, Artery over TCP";
-            case REPLICAS, REPLICA -> "Casty, QUORUM on three nodes";
+            case REPLICAS, REPLICA -> "Casty, three replicas in memory";
         };
     }
 

@@ -83,7 +83,7 @@ final class Failovers {
     }
 
     String markdown() {
-        var table = new Table(List.of("the actor's node is", "p99 at most", "p50", "p99", "max", "times"));
+        var table = new Table(List.of("the actor's node is", "p99 at most", "p50", "p99", "max", "trials"));
         for (var loss : NodeFailure.values()) {
             var sorted = of(loss).stream().sorted().toList();
             table.row(List.of(
@@ -97,9 +97,9 @@ final class Failovers {
         return """
             ## Failover
 
-            Three nodes, each a process with its journal in files, run an actor with three replicas. The node of the actor is lost, and another
-            node begins to ask at that moment. The figures are seconds until it has an answer, and a quorum the change. A "silent" node neither
-            answers nor refuses connections: its process is stopped with SIGSTOP.
+            Three processes with file journals run an actor with three replicas. The figures are the seconds from the failure
+            of the actor's node until another node's change is acknowledged. A silent node is suspended with SIGSTOP, so it
+            neither responds nor refuses connections.
 
             %s\
             """.formatted(table);

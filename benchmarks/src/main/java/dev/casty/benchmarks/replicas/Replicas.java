@@ -45,8 +45,8 @@ public final class Replicas {
     private String markdown(List<Reading> readings) {
         var values = new HashMap<String, Double>();
         readings.forEach(each -> values.put(each.name(), each.value()));
-        var table = new Table(
-                List.of("while %,d actors are asked all the time".formatted(plan.replicatedActors()), "aim", "figure"));
+        var table = new Table(List.of(
+                "while %,d actors are asked continuously".formatted(plan.replicatedActors()), "target", "result"));
         row(
                 table,
                 values,
@@ -65,7 +65,7 @@ public final class Replicas {
         row(
                 table,
                 values,
-                "a node leaves in order: seconds until it has ended",
+                "a node leaves gracefully: seconds until it has stopped",
                 "",
                 Moves.LEAVE_SECONDS,
                 NumberFormats::digits);
@@ -79,8 +79,14 @@ public final class Replicas {
                 "",
                 Moves.BYTES_FEW,
                 NumberFormats::whole);
-        row(table, values, "the same, of 1,000,000 entries", "less than 1,000", Moves.BYTES_MANY, NumberFormats::whole);
-        return "## Replicas that move\n\nOne run, with all nodes in one JVM: these figures have no spread.\n\n" + table;
+        row(
+                table,
+                values,
+                "the same, with 1,000,000 entries",
+                "less than 1,000",
+                Moves.BYTES_MANY,
+                NumberFormats::whole);
+        return "## Rebalancing\n\nOne run, with all nodes in one JVM: these figures have no spread.\n\n" + table;
     }
 
     private static void row(

@@ -1,14 +1,15 @@
 package dev.casty.benchmarks.services;
 
+import dev.casty.benchmarks.fork.ParentJvm;
 import dev.casty.benchmarks.fork.Reading;
-import dev.casty.benchmarks.fork.Spread;
 import dev.casty.benchmarks.fork.Timing;
+import dev.casty.benchmarks.fork.WarmUp;
 import java.util.concurrent.Callable;
 import java.util.function.LongSupplier;
 
 /**
  * Measures a subject and its baseline in alternating rounds, so that a change in the machine's load affects both. The
- * reported ratio is the median of the ratios of adjacent rounds.
+ * reported ratios are those of adjacent rounds.
  *
  * @param meter a growing quantity, such as the time in nanoseconds
  */
@@ -19,24 +20,19 @@ record AlternatingRounds(Timing timing, LongSupplier meter) {
 
     /** Prints the cost per operation. Each call of the arguments performs some operations, and returns their number. */
     void compare(Callable<Integer> subject, Callable<Integer> baseline) throws Exception {
-        long startNanos = System.nanoTime();
+        var warmUp = new WarmUp(timing.warmUp());
         do {
             round(subject);
             round(baseline);
-        } while (System.nanoTime() - startNanos < timing.warmUp().toNanos());
-        var subjects = new Spread();
-        var baselines = new Spread();
-        var ratios = new Spread();
+        } while (!warmUp.isOver());
+        ParentJvm.report(warmUp);
         for (int i = 0; i < timing.iterations(); i++) {
             double cost = round(subject);
             double baselineCost = round(baseline);
-            subjects.add(cost);
-            baselines.add(baselineCost);
-            ratios.add(cost / baselineCost);
+            new Reading(RATIO, cost / baselineCost).print();
+            new Reading(SUBJECT, cost).print();
+            new Reading(BASELINE, baselineCost).print();
         }
-        new Reading(RATIO, ratios.median()).print();
-        new Reading(SUBJECT, subjects.median()).print();
-        new Reading(BASELINE, baselines.median()).print();
     }
 
     private double round(Callable<Integer> batch) throws Exception {

@@ -14,7 +14,7 @@ final class PostgresSagas {
     private static final int STEPS = SAGAS * AGENCIES.size();
 
     /** A batch of DBOS takes about a second, and the JIT compiler needs many batches. */
-    private static final int TIME_FACTOR = 8;
+    private static final int TIME_FACTOR = 4;
 
     private final ActorSystem system;
     private long started;

@@ -27,10 +27,7 @@ public record ServiceForks(Plan plan, Path disk) {
             for (var subject : ServiceSubject.values()) {
                 var name = subject + "-" + fork;
                 var outcome = run(subject, name);
-                System.out.println(name + ": "
-                        + (outcome instanceof Outcome.Measured measured
-                                ? NumberFormats.ratio(measured.value())
-                                : outcome));
+                System.out.println(name + ": " + outcome);
                 results.add(subject, outcome);
             }
         }
@@ -41,7 +38,7 @@ public record ServiceForks(Plan plan, Path disk) {
         var folder = Files.createTempDirectory(disk, "casty-services");
         try {
             var arguments = new ArrayList<>(List.of(subject.name(), folder.toString()));
-            arguments.addAll(plan.flat().toArguments());
+            arguments.addAll(plan.timing().toArguments());
             return new ForkedJvm(
                             name, List.of("-Xmx" + plan.heap()), ServiceSubject.class, arguments, Plan.FULL.timeout())
                     .run();
@@ -51,26 +48,17 @@ public record ServiceForks(Plan plan, Path disk) {
     }
 
     private static String markdown(Results<ServiceSubject> results) {
-        var table = new Table(List.of("operation", "cost", "baseline", "its cost", "ratio", "target"));
+        var table = new Table(List.of("Operation", "Unit", "Cost", "Baseline", "Baseline's cost", "Ratio", "Target"));
         for (var each : ServiceSubject.values()) {
             table.row(List.of(
                     each.title,
+                    each.unit,
                     results.cell(each, AlternatingRounds.SUBJECT, each::format),
                     each.baseline,
                     results.cell(each, AlternatingRounds.BASELINE, each::format),
                     results.cell(each, AlternatingRounds.RATIO, NumberFormats::ratio),
                     each.target));
         }
-        return """
-            ## Keys, calls and events
-
-            Each operation alternates with its baseline in one JVM, and the ratio is the median over adjacent rounds; lower is
-            better. Changes, asks and calls use a file journal. With one in flight they mostly wait for the disk, and with 512
-            in flight to 64 actors they show the CPU cost. The cost of readers is the traffic of the emitter's node.
-
-            A saga step in Casty is a call that also commits a change of its receiver. A step in DBOS, which has its default
-            settings, only records its result. Casty closes a saga's channels 10 to 20 s later, during the rounds of both.
-
-            """ + table;
+        return table.toString();
     }
 }

@@ -61,8 +61,8 @@ enum ServiceSubject {
         }
     }
 
-    /** Formats a cost, which is measured in nanoseconds or bytes. */
+    /** Formats a cost in this row's unit. It is measured in nanoseconds or bytes. */
     String format(double cost) {
-        return NumberFormats.digits(unit.equals("us") ? cost / 1e3 : cost) + " " + unit;
+        return NumberFormats.digits(unit.equals("us") ? cost / 1e3 : cost);
     }
 }

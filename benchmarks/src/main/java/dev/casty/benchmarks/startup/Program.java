@@ -17,7 +17,7 @@ enum Program {
     /** The baseline for a program that prints. */
     LINE("a `main` that prints a line", PrintedLine.class, false),
     /** A hand-written actor on a thread pool. */
-    LIMIT("`limit`", LimitFirstAnswer.class, false),
+    LIMIT("a hand-written actor", LimitFirstAnswer.class, false),
     /** Casty with SLF4J but no logging backend. */
     CASTY("Casty without logback", FirstAnswer.class, false),
     /** Casty with Logback, which many applications load anyway when they first log. */

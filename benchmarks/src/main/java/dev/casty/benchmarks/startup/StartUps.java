@@ -51,7 +51,8 @@ public final class StartUps {
     }
 
     private String markdown() {
-        var table = new Table(List.of("program", "answer", "on top of a line", "end", "on top of an empty `main`"));
+        var table = new Table(
+                List.of("program", "first reply", "added to printing a line", "exit", "added to an empty `main`"));
         times.forEach((program, of) -> {
             boolean base = program == Program.EMPTY || program == Program.LINE;
             table.row(List.of(
@@ -62,11 +63,10 @@ public final class StartUps {
                     base ? "" : cell(of.endOverhead())));
         });
         return """
-            ## Start-up
+            ## Startup
 
-            Milliseconds from the start of a JVM until the first actor's first answer is printed, and until the JVM has ended:
-            median (least to most) of %d starts of each program, by turns. "On top" is the difference to the plain program in the same
-            turn. The aim for Casty is at most %d ms on top of an empty `main`.
+            Milliseconds from launching a JVM until it prints an actor's first reply, and until it exits: medians and ranges
+            of %d alternating starts. Casty's target is to add at most %d ms to an empty `main`.
 
             %s\
             """.formatted(rounds, TARGET_MILLIS, table);

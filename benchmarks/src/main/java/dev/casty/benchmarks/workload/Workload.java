@@ -1,9 +1,6 @@
 package dev.casty.benchmarks.workload;
 
-import java.util.Arrays;
 import java.util.Locale;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The workloads that all peers run, based where possible on the Savina suite (Imam and Sarkar, "Savina: An Actor
@@ -15,25 +12,25 @@ import org.jspecify.annotations.Nullable;
  */
 public enum Workload implements Work {
     /** Savina's counting: one external thread sends numbers to an actor that sums them. */
-    TELL_1("tell, 1 producer", "tells", Numbers.KINDS, 4_000L * Numbers.KINDS, 1.0) {
+    TELL_1("send, 1 producer", "messages", Numbers.KINDS, 4_000L * Numbers.KINDS) {
         @Override
         public long expected(long size) {
             return Numbers.sum(size);
         }
     },
     /** Like {@link #TELL_1}, but with four concurrent threads. */
-    TELL_4("tell, 4 producers", "tells", 4L * Numbers.KINDS, 4_000L * Numbers.KINDS, 1.0) {
+    TELL_4("send, 4 producers", "messages", 4L * Numbers.KINDS, 4_000L * Numbers.KINDS) {
         @Override
         public long expected(long size) {
             return Numbers.sum(size);
         }
     },
     /** Savina's ping-pong: two actors pass one message back and forth. */
-    PING_PONG_1("ping-pong, 1 pair", "round trips", 1, 100_000_000, 1.7),
+    PING_PONG_1("ping-pong, 1 pair", "round trips", 1, 100_000_000),
     /** Like {@link #PING_PONG_1}, but with sixteen concurrent pairs. */
-    PING_PONG_16("ping-pong, 16 pairs", "round trips", 16, 100_000_000, 1.5),
+    PING_PONG_16("ping-pong, 16 pairs", "round trips", 16, 100_000_000),
     /** Savina's thread ring: 100 actors pass a token around, and the last to receive it reports its position. */
-    RING("ring of 100", "hops", 1, 100_000_000, 1.5) {
+    RING("ring of 100", "hops", 1, 100_000_000) {
         @Override
         public long expected(long size) {
             return size % RING_ACTORS;
@@ -43,38 +40,37 @@ public enum Workload implements Work {
      * Savina's fork-join (create): anonymous actors each handle one message and stop. They are created in batches of
      * 100,000, and each batch must stop before the next starts.
      */
-    CREATE("create and stop", "actors", Workload.CREATED_ACTORS, 50L * Workload.CREATED_ACTORS, 0.7) {
+    CREATE("create and stop", "actors", Workload.CREATED_ACTORS, 50L * Workload.CREATED_ACTORS) {
         @Override
         public long expected(long size) {
             return size / CREATED_ACTORS * (CREATED_ACTORS * (CREATED_ACTORS - 1L) / 2);
         }
     },
     /** Savina's big: each of 120 actors pings a random actor, waits for the reply, and repeats. */
-    BIG("big, 120 actors", "pings", Workload.BIG_ACTORS, 100_000_000, 1.1),
+    BIG("big, 120 actors", "pings", Workload.BIG_ACTORS, 100_000_000),
     /** A platform thread asks an actor, waiting for each reply before the next ask. */
-    ASK_THREAD("ask from a plain thread", "asks", 1, 10_000_000, 1.0) {
+    ASK_THREAD("ask from a platform thread", "asks", 1, 10_000_000) {
         @Override
         public long expected(long size) {
             return Numbers.answers(size);
         }
     },
     /** Like {@link #ASK_THREAD}, but with 512 concurrent virtual threads. */
-    ASK_VIRTUAL(
-            "ask from 512 virtual threads", "asks", Workload.ASKING_THREADS, 10_000L * Workload.ASKING_THREADS, 1.0) {
+    ASK_VIRTUAL("ask from 512 virtual threads", "asks", Workload.ASKING_THREADS, 10_000L * Workload.ASKING_THREADS) {
         @Override
         public long expected(long size) {
             return Numbers.answers(size);
         }
     },
     /** An actor asks another actor, receives the reply as a message, and asks again. */
-    ASK_ACTOR("ask actor to actor, continued", "asks", 1, 10_000_000, 1.2) {
+    ASK_ACTOR("ask between actors, non-blocking", "asks", 1, 10_000_000) {
         @Override
         public long expected(long size) {
             return Numbers.answers(size);
         }
     },
     /** An actor repeatedly asks another actor within one handler, blocking for each reply. */
-    ASK_BLOCKING("ask actor to actor, blocking", "asks", 1, 10_000_000, 0.25) {
+    ASK_BLOCKING("ask between actors, blocking", "asks", 1, 10_000_000) {
         @Override
         public long expected(long size) {
             return Numbers.answers(size);
@@ -86,21 +82,21 @@ public enum Workload implements Work {
         }
     },
     /** A platform thread keeps 1,000 asks to one actor in flight, waiting for the oldest before each new ask. */
-    ASK_1000("1,000 asks in flight", "asks", 1_000, 4_000_000, 1.0) {
+    ASK_1000("1,000 asks in flight", "asks", 1_000, 4_000_000) {
         @Override
         public long expected(long size) {
             return Numbers.answers(size);
         }
     },
     /** Like {@link #ASK_1000}, but a callback receives each reply and permits the next ask. */
-    ASK_CALLBACK("1,000 asks in flight, with callbacks", "asks", 1_000, 4_000_000, 0.8) {
+    ASK_CALLBACK("1,000 asks in flight, with callbacks", "asks", 1_000, 4_000_000) {
         @Override
         public long expected(long size) {
             return Numbers.answers(size);
         }
     },
     /** Savina's chameneos: a mall pairs up 100 creatures, which change color at each meeting. */
-    CHAMENEOS("chameneos", "meetings", 1, 10_000_000, 1.3) {
+    CHAMENEOS("chameneos", "meetings", 1, 10_000_000) {
         @Override
         public long expected(long size) {
             return 2 * size;
@@ -110,14 +106,14 @@ public enum Workload implements Work {
      * Savina's banking: a teller sends batches of 50,000 transfers to 1,000 accounts. The paying account asks the
      * receiving account, and stashes other messages until the reply arrives.
      */
-    BANK("bank, ask with stash", "transfers", Workload.BANK_TRANSFERS, 20L * Workload.BANK_TRANSFERS, 1.0) {
+    BANK("bank, ask with stash", "transfers", Workload.BANK_TRANSFERS, 20L * Workload.BANK_TRANSFERS) {
         @Override
         public long expected(long size) {
             return size / BANK_TRANSFERS * Transfers.total();
         }
     },
     /** The heap retained by an anonymous actor that has handled one message, excluding the user's object. */
-    IDLE("idle actor", "bytes", Workload.IDLE_ACTORS, Workload.IDLE_ACTORS, Double.NaN) {
+    IDLE("idle actor", "bytes", Workload.IDLE_ACTORS, Workload.IDLE_ACTORS) {
         @Override
         public long expected(long size) {
             return size;
@@ -147,14 +143,12 @@ public enum Workload implements Work {
     private final String unit;
     private final long step;
     private final long maxSize;
-    private final double target;
 
-    Workload(String title, String unit, long step, long maxSize, double target) {
+    Workload(String title, String unit, long step, long maxSize) {
         this.title = title;
         this.unit = unit;
         this.step = step;
         this.maxSize = maxSize;
-        this.target = target;
     }
 
     @Override
@@ -182,21 +176,8 @@ public enum Workload implements Work {
         return maxSize;
     }
 
-    /** Returns Casty's target as a ratio to {@code limit}, or NaN if the target is not a ratio. */
-    public double target() {
-        return target;
-    }
-
     /** Returns the workload whose {@code limit} result is the baseline for this one's ratios, usually itself. */
     public Workload baseline() {
         return this;
-    }
-
-    /** Returns the workload with this ID, or null if there is none. */
-    public static @Nullable Workload ofId(String id) {
-        return Arrays.stream(values())
-                .filter(workload -> Objects.equals(workload.id(), id))
-                .findFirst()
-                .orElse(null);
     }
 }

@@ -57,13 +57,13 @@ final class PostgresChanges {
             var take = new Till.Take(1);
             compare(
                     IN_FLIGHT + " in flight",
-                    new Peer("by hand, all in one statement", IN_FLIGHT, rows::write),
+                    new Peer("hand-written, all in one statement", IN_FLIGHT, rows::write),
                     many("Casty", i -> tills[(int) (i % IN_FLIGHT)].askAsync(take)),
                     many("Pekko Persistence", pekko::take),
-                    many("Pekko Persistence, with the pool and the driver as the plugin sets them", untuned::take));
+                    many("Pekko Persistence, with default pool and driver settings", untuned::take));
             compare(
                     "one in flight",
-                    new Peer("by hand", 1, row::write),
+                    new Peer("hand-written", 1, row::write),
                     new Peer("Casty", 1, size -> {
                         for (int i = 0; i < size; i++) {
                             tills[0].ask(take);
@@ -94,7 +94,11 @@ final class PostgresChanges {
             }
         }
         var table = new Table(List.of(
-                title, "changes a second", "ratio to by hand", "microseconds a change", "of the server's processor"));
+                title,
+                "changes per second",
+                "ratio to hand-written",
+                "microseconds per change",
+                "server CPU, microseconds"));
         for (var peer : peers) {
             table.row(List.of(
                     peer.name(),

@@ -1,0 +1,103 @@
+package dev.casty.benchmarks.carts;
+
+import dev.casty.benchmarks.fork.ForkResults;
+import dev.casty.benchmarks.fork.Outcome;
+import dev.casty.benchmarks.fork.Reading;
+import dev.casty.benchmarks.page.NumberFormats;
+import dev.casty.benchmarks.page.Results;
+import dev.casty.benchmarks.page.Table;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Collects the results of {@link CartsBenchmark} and formats them as Markdown. */
+final class CartTables {
+    private static final String STARTUP = "startup";
+
+    private final List<CartSubject> subjects;
+    private final List<CartLoad> loads;
+    private final Map<Cell, ForkResults> rounds = new HashMap<>();
+    private final Results<CartSubject> warmUps = new Results<>(CartSubject.class);
+
+    private record Cell(CartSubject subject, Lookup lookup, CartLoad load) {}
+
+    CartTables(List<CartSubject> subjects, List<CartLoad> loads) {
+        this.subjects = subjects;
+        this.loads = loads;
+    }
+
+    void addStartup(CartSubject subject, Duration time) {
+        warmUps.add(subject, new Outcome.Measured(List.of(new Reading(STARTUP, time.toMillis() / 1e3)), true));
+    }
+
+    void addWarmUp(CartSubject subject, Outcome outcome) {
+        warmUps.add(subject, outcome);
+    }
+
+    void addRound(CartSubject subject, Lookup lookup, CartLoad load, Outcome outcome) {
+        of(new Cell(subject, lookup, load)).add(outcome);
+    }
+
+    private ForkResults of(Cell cell) {
+        return rounds.computeIfAbsent(cell, any -> new ForkResults());
+    }
+
+    @Override
+    public String toString() {
+        var warmUp = """
+            ### Warm-up
+
+            Average calls per second after a new JVM has served its first read, under a mix of all loads. Each row is a single start.
+
+            """ + warmUpTable();
+        return loads.isEmpty()
+                ? warmUp
+                : table("Calls per second", this::throughput) + "\n### Latency\n\n"
+                        + table("p99 latency, ms", this::latency) + "\n" + warmUp;
+    }
+
+    private Table table(String title, Function<Cell, String> format) {
+        var table = new Table(row(title, CartLoad::title));
+        for (var subject : subjects) {
+            for (var lookup : subject.lookups()) {
+                var label = subject.title() + (lookup == Lookup.BY_NAME ? ", by name" : "");
+                table.row(row(label, load -> format.apply(new Cell(subject, lookup, load))));
+            }
+        }
+        return table;
+    }
+
+    private List<String> row(String label, Function<CartLoad, String> cell) {
+        return Stream.concat(Stream.of(label), loads.stream().map(cell)).toList();
+    }
+
+    private String throughput(Cell cell) {
+        var baseline = of(new Cell(CartSubject.TRANSACTION, Lookup.BY_KEY, cell.load));
+        return NumberFormats.compared(of(cell).of(CartsFork.RATE), baseline.of(CartsFork.RATE), NumberFormats::rate);
+    }
+
+    private String latency(Cell cell) {
+        return NumberFormats.spread(of(cell).of(CartsFork.P99), NumberFormats::millis);
+    }
+
+    private Table warmUpTable() {
+        var headings = new ArrayList<>(List.of("After a start", "Ready after, s"));
+        CartsFork.FIRST_SECONDS.forEach(seconds -> headings.add("First " + seconds + " s"));
+        headings.add("Warm-up, s");
+        var table = new Table(headings);
+        for (var subject : subjects) {
+            var row = new ArrayList<>(List.of(subject.title(), warmUps.cell(subject, STARTUP, NumberFormats::digits)));
+            for (int seconds : CartsFork.FIRST_SECONDS) {
+                double rate = warmUps.median(subject, CartsFork.first(seconds));
+                row.add(Double.isNaN(rate) ? "" : NumberFormats.rate(rate));
+            }
+            row.add(warmUps.cell(subject, CartsFork.SECONDS, NumberFormats::whole));
+            table.row(row);
+        }
+        return table;
+    }
+}

@@ -1,0 +1,167 @@
+package dev.casty.benchmarks.carts;
+
+import dev.casty.benchmarks.fork.ForkedJvm;
+import dev.casty.benchmarks.fork.ParentJvm;
+import dev.casty.benchmarks.fork.Reading;
+import dev.casty.benchmarks.fork.RunningJvm;
+import dev.casty.benchmarks.fork.WarmUp;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The main class of a JVM that runs all nodes of one subject, and their callers, on the harness's commands. */
+final class CartsFork {
+    static final String RATE = "rate";
+    static final String P99 = "p99-nanos";
+    static final String FAILED = "failed";
+    static final String SECONDS = "seconds";
+    static final String STORED = "stored";
+    /** The number of cold carts that were still in memory when they were called. */
+    static final String RESIDENT = "resident";
+
+    /** The periods after the start, in seconds, whose average throughput is reported. */
+    static final List<Integer> FIRST_SECONDS = List.of(5, 15, 60);
+
+    /** The unmeasured start of a round, after which cold carts are passivated as fast as they are activated. */
+    private static final Duration LEAD_IN = CartId.IDLE;
+
+    private static final Duration FORK_TIMEOUT = Duration.ofMinutes(2);
+
+    private final CartSubject subject;
+    private final List<CartNode> nodes;
+    private final List<CartTraffic> traffics;
+
+    enum Command {
+        /** Takes the minimum and maximum duration. */
+        WARM_UP,
+        /** Takes a lookup, a load and a duration. Runs a round that may create cold carts. */
+        REHEARSE,
+        /** Takes a lookup, a load and a duration. */
+        MEASURE,
+        /** Takes a lookup, and reports its {@link Audit.Expectation}. */
+        EXPECTATION,
+        /** Takes a lookup and the numbers of new and cold carts, and reports the items in the audited carts. */
+        AUDIT
+    }
+
+    private CartsFork(Deployment deployment) throws InterruptedException, ExecutionException {
+        subject = deployment.subject();
+        traffics = subject.lookups().stream().map(CartTraffic::new).toList();
+        nodes = inParallel(
+                subject.nodes(), IntStream.range(0, subject.nodes()).mapToObj(i -> () -> deployment.start(i)));
+    }
+
+    static RunningJvm start(String purpose, Deployment deployment, List<String> jvmOptions) throws IOException {
+        var options = Stream.concat(Stream.of("-Xmx3g"), jvmOptions.stream()).toList();
+        var name = purpose + "-" + deployment.subject().id();
+        return new ForkedJvm(name, options, CartsFork.class, deployment.toArguments(), FORK_TIMEOUT).start();
+    }
+
+    public static void main(String[] args) {
+        try {
+            var fork = new CartsFork(Deployment.parse(args));
+            while (true) {
+                fork.execute(ParentJvm.nextCommand());
+            }
+        } catch (Throwable e) {
+            e.printStackTrace();
+            Runtime.getRuntime().halt(1);
+        }
+    }
+
+    private void execute(List<String> words) throws InterruptedException, ExecutionException {
+        var command = Command.valueOf(words.getFirst());
+        switch (command) {
+            case WARM_UP -> warmUp(Duration.parse(words.get(1)), Duration.parse(words.get(2)));
+            case REHEARSE, MEASURE ->
+                round(command, traffic(words.get(1)), CartLoad.valueOf(words.get(2)), Duration.parse(words.get(3)));
+            case EXPECTATION -> traffic(words.get(1)).expectation().print();
+            case AUDIT ->
+                audit(CartTraffic.audited(
+                        Lookup.valueOf(words.get(1)), Integer.parseInt(words.get(2)), Integer.parseInt(words.get(3))));
+        }
+    }
+
+    private CartTraffic traffic(String lookup) {
+        return traffics.get(subject.lookups().indexOf(Lookup.valueOf(lookup)));
+    }
+
+    /** Returns the name of the reading for one of {@link #FIRST_SECONDS}. */
+    static String first(int seconds) {
+        return "first-" + seconds;
+    }
+
+    private void warmUp(Duration minimum, Duration limit) throws InterruptedException {
+        var warmUp = new WarmUp(limit);
+        long startNanos = System.nanoTime();
+        var callers = new Callers(nodes, traffics, CartTraffic::nextMixed);
+        int seconds = 0;
+        do {
+            callers.runFor(Duration.ofSeconds(++seconds).minusNanos(System.nanoTime() - startNanos));
+            if (FIRST_SECONDS.contains(seconds)) {
+                new Reading(first(seconds), rate(callers.completed(), startNanos)).print();
+            }
+        } while (!warmUp.isOver() || seconds < minimum.toSeconds());
+        callers.stop();
+        ParentJvm.report(warmUp);
+        new Reading(SECONDS, seconds).print();
+        new Reading(FAILED, (double) callers.failed()).print();
+    }
+
+    private void round(Command command, CartTraffic traffic, CartLoad load, Duration length)
+            throws InterruptedException {
+        boolean storedOnly = load == CartLoad.COLD && command == Command.MEASURE;
+        traffic.rewind();
+        long activations = Activations.count();
+        long startNanos = System.nanoTime();
+        long skipped = 0;
+        var callers = new Callers(nodes, List.of(traffic), each -> storedOnly ? each.nextStored() : each.next(load));
+        if (callers.runFor(LEAD_IN)) {
+            callers.takeLatencyNanos();
+            skipped = callers.completed();
+            startNanos = System.nanoTime();
+            callers.runFor(length);
+        }
+        double rate = rate(callers.completed() - skipped, startNanos);
+        // The latencies include the calls in flight, because those of starved callers are among them.
+        callers.stop();
+        new Reading(RATE, rate).print();
+        new Reading(P99, (double) callers.takeLatencyNanos().getValueAtPercentile(99)).print();
+        new Reading(FAILED, (double) callers.failed()).print();
+        if (load == CartLoad.COLD && subject.hasActors()) {
+            new Reading(RESIDENT, (double) (callers.completed() - (Activations.count() - activations))).print();
+            Thread.sleep(CartId.IDLE.multipliedBy(2));
+        }
+    }
+
+    private static double rate(long calls, long startNanos) {
+        return calls * 1e9 / (System.nanoTime() - startNanos);
+    }
+
+    private void audit(List<CartId> carts) throws InterruptedException, ExecutionException {
+        List<Long> items = inParallel(
+                Callers.COUNT, carts.stream().map(cart -> () -> nodes.getFirst().count(cart)));
+        new Reading(STORED, items.stream().mapToDouble(Long::doubleValue).sum()).print();
+    }
+
+    /** Doesn't wait for the remaining tasks if one fails, because the other nodes of a cluster would never return. */
+    private static <T> List<T> inParallel(int threads, Stream<Callable<T>> tasks)
+            throws InterruptedException, ExecutionException {
+        var executor = Executors.newFixedThreadPool(threads);
+        var completions = new ExecutorCompletionService<T>(executor);
+        int count = tasks.map(completions::submit).toList().size();
+        executor.shutdown();
+        var results = new ArrayList<T>();
+        while (results.size() < count) {
+            results.add(completions.take().get());
+        }
+        return results;
+    }
+}

@@ -1,0 +1,59 @@
+package dev.casty.benchmarks.carts;
+
+import dev.casty.benchmarks.page.Section;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Collects what went wrong in a run, so that the page shows it along with the remaining results. Thread-safe. */
+public final class Findings {
+    private final List<String> problems = new ArrayList<>();
+    private final Map<CartSubject, Long> failedCalls = new EnumMap<>(CartSubject.class);
+
+    /** A step of one subject's measurement. */
+    public interface Step {
+        void run() throws IOException, SQLException, InterruptedException;
+    }
+
+    /** Runs a step, records its failure, and returns whether it has succeeded. */
+    public boolean attempt(CartSubject subject, String name, Step step) {
+        try {
+            step.run();
+            return true;
+        } catch (IOException | SQLException | RuntimeException e) {
+            e.printStackTrace(System.out);
+            add(subject, name + " failed");
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted during " + name, e);
+        }
+    }
+
+    synchronized void add(CartSubject subject, String problem) {
+        System.out.println(subject.id() + ": " + problem);
+        problems.add(subject.title() + ": " + problem);
+    }
+
+    /** Records calls that ended with an error or a timeout. */
+    public synchronized void addFailedCalls(CartSubject subject, long count) {
+        if (count > 0) {
+            failedCalls.merge(subject, count, Long::sum);
+        }
+    }
+
+    /** Appends the findings to the tables. */
+    public synchronized Section appendTo(String tables) {
+        var all = new ArrayList<>(problems);
+        failedCalls.forEach((subject, count) ->
+                all.add("%s: %d calls failed, counting the warm-up".formatted(subject.title(), count)));
+        var verdict = all.isEmpty()
+                ? "No call failed, and the stored totals of the audited carts equaled their acknowledged changes.\n"
+                : all.stream().map(each -> "- **" + each + ".**\n").collect(Collectors.joining());
+        return new Section(tables + "\n" + verdict, all.size());
+    }
+}

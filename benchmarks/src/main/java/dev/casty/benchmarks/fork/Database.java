@@ -1,0 +1,69 @@
+package dev.casty.benchmarks.fork;
+
+import dev.casty.testkit.postgres.PostgresServer;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+
+/** The PostgreSQL server of a benchmark. Each subject gets a new schema, so existing tables are never touched. */
+public final class Database implements AutoCloseable {
+    private final @Nullable PostgresServer temporary;
+    private final String url;
+    private final List<String> schemas = new ArrayList<>();
+
+    private Database(@Nullable PostgresServer temporary, String url) {
+        this.temporary = temporary;
+        this.url = url;
+    }
+
+    /** Uses the server at this JDBC URL or, if it is null, starts a temporary server with {@code fsync} on. */
+    public static Database open(@Nullable String url) {
+        if (url != null) {
+            return new Database(null, url);
+        }
+        var server = PostgresServer.start("fsync=on");
+        return new Database(server, server.url());
+    }
+
+    /** Creates an empty schema, and returns a URL whose connections use it. */
+    public String newSchema() throws SQLException {
+        var schema = "benchmark_" + Long.toHexString(ThreadLocalRandom.current().nextLong());
+        execute(url, "CREATE SCHEMA " + schema);
+        schemas.add(schema);
+        return url + (url.contains("?") ? "&" : "?") + "currentSchema=" + schema;
+    }
+
+    /** Describes the server's version and durability setting. */
+    public String describe() throws SQLException {
+        try (var connection = DriverManager.getConnection(url);
+                var statement = connection.createStatement();
+                var fsync = statement.executeQuery("SHOW fsync")) {
+            fsync.next();
+            return "PostgreSQL %d with `fsync` %s"
+                    .formatted(connection.getMetaData().getDatabaseMajorVersion(), fsync.getString(1));
+        }
+    }
+
+    /** Executes a statement on a new connection. */
+    public static void execute(String url, String sql) throws SQLException {
+        try (var connection = DriverManager.getConnection(url);
+                var statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    /** Deletes the temporary server, or the schemas that were created on another server. */
+    @Override
+    public void close() throws SQLException {
+        if (temporary != null) {
+            temporary.close();
+            return;
+        }
+        for (var schema : schemas) {
+            execute(url, "DROP SCHEMA " + schema + " CASCADE");
+        }
+    }
+}

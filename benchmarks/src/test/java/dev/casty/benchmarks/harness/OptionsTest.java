@@ -1,0 +1,32 @@
+package dev.casty.benchmarks.harness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class OptionsTest {
+    @Test
+    void onlyACompleteRunUpdatesThePageByDefault() {
+        assertThat(Options.read().output()).isEqualTo(Page.inCheckout());
+        assertThat(List.of("--quick", "--part carts", "--peer casty", "--subject casty", "--aot"))
+                .allMatch(each -> Options.read(each).output() == null);
+    }
+
+    @Test
+    void aValueMayContainEqualsSigns() {
+        var url = "jdbc:postgresql:shop?user=a&ssl=false";
+
+        assertThat(Options.read("--forks=2 --postgres " + url).carts().postgres())
+                .isEqualTo(url);
+        assertThat(Options.read("--postgres=" + url).carts().postgres()).isEqualTo(url);
+    }
+
+    @Test
+    void anOptionThatCannotTakeEffectIsAnError() {
+        for (var each : List.of("--part http --aot", "--part http --load cold", "--part carts --forks 2", "--load x")) {
+            assertThatThrownBy(() -> Options.read(each), each).isInstanceOf(IllegalArgumentException.class);
+        }
+    }
+}
