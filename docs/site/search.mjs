@@ -11,7 +11,7 @@ const EXPECTED = {
   Flyway: "guide/postgres",
   "graceful shutdown": "guide/lifecycle",
   idempotent: "guide/calls",
-  latency: "guide/see-what-runs",
+  latency: "performance",
   passivation: "guide/durable-cart",
   retry: "guide/delivery-guarantees",
   "rolling upgrade": "guide/upgrading",
