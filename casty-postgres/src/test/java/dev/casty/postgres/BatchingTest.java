@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** How the entries of one batch affect each other. */
+/** How the entries of one batch affect each other, and the reads that arrive meanwhile. */
 class BatchingTest {
     private static final Claim CLAIM = new Claim(1, 5);
 
@@ -44,6 +44,18 @@ class BatchingTest {
         var waiting = "SELECT pid FROM pg_locks WHERE locktype = 'tuple' AND relation = '$.casty_actor'::regclass";
         Eventually.holds(() -> assertThat(sql.run(waiting)).isNotEmpty());
         return lock;
+    }
+
+    @Test
+    void aReadWaitsOnlyForTheEntriesOfItsOwnKey() throws SQLException {
+        try (var lock = blockWriter()) {
+            var blocked = node.readAsync("/blocked");
+
+            assertThat(node.readAsync("/old")).succeedsWithin(Eventually.LIMIT);
+            assertThat(blocked).isNotDone();
+            lock.rollback();
+            assertThat(blocked.join().sequence()).isEqualTo(2);
+        }
     }
 
     @Test

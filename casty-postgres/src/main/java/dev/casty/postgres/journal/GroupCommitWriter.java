@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The thread that group-commits entries: the longer a commit takes, the more entries share the next one. It also sends
@@ -27,13 +26,21 @@ final class GroupCommitWriter implements AutoCloseable {
     private static final long MAX_BATCH_BYTES = 4 << 20;
     private static final long RECONNECT_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /** With fewer entries in flight, their latency matters more than the cost of a commit. */
+    private static final int MIN_LINGER_ENTRIES = 4;
+
+    /** From this size on, the fixed cost of a commit is too small a share of a batch to wait for more. */
+    private static final int MAX_LINGER_ENTRIES = 64;
+
+    private static final long MAX_LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+
     private final Committer committer;
     private final ReaderPool readers;
     private final JournalMetrics metrics;
     private final WriterHealth health;
     private final long heartbeatNanos;
     private final TaskQueue<QueuedTask> queue = new TaskQueue<>(MAX_BATCH_ENTRIES, MAX_BATCH_BYTES);
-    private final AtomicLong pendingReceipts = new AtomicLong();
+    private final PendingKeys pending = new PendingKeys();
 
     /** Reads of keys that a batch in doubt may still change. */
     private final List<Query<?>> heldBack = new ArrayList<>();
@@ -53,7 +60,7 @@ final class GroupCommitWriter implements AutoCloseable {
     }
 
     void append(PendingEntry entry) {
-        pendingReceipts.incrementAndGet();
+        pending.add(entry.key());
         if (!queue.submit(entry)) {
             entry.refuse(TaskQueue.closed());
             complete(entry);
@@ -61,13 +68,14 @@ final class GroupCommitWriter implements AutoCloseable {
     }
 
     private void complete(PendingEntry entry) {
-        pendingReceipts.decrementAndGet();
+        pending.remove(entry.key());
         entry.complete();
     }
 
-    /** Passes a query to the readers once all earlier entries have a known outcome. */
+    /** Passes a query to the readers once the earlier entries that affect it have a known outcome. */
     void read(Query<?> query) {
-        if (pendingReceipts.get() == 0 && committer.isAvailable()) {
+        boolean mustWait = query instanceof StateQuery state ? pending.mayContain(state.key()) : !pending.isEmpty();
+        if (!mustWait && committer.isAvailable()) {
             readers.submit(query);
         } else {
             enqueue(query);
@@ -110,21 +118,35 @@ final class GroupCommitWriter implements AutoCloseable {
                 default -> throw new AssertionError(task);
             }
         }
-        if (!entries.isEmpty()) {
-            write(entries);
-        }
+        long startNanos = System.nanoTime();
+        int inFlight = entries.isEmpty() ? 0 : write(entries);
+        long commitNanos = System.nanoTime() - startNanos;
         queries.forEach(this::dispatch);
         if (nanosUntilHeartbeat() <= 0) {
             committer.heartbeat();
             lastHeartbeat = System.nanoTime();
         }
+        linger(inFlight, commitNanos);
     }
 
-    private void write(List<PendingEntry> entries) {
+    /**
+     * Waits briefly for the callers that the last commit has answered. Otherwise the first one to return would get a
+     * commit almost to itself, and the others would have to wait for that.
+     */
+    private void linger(int inFlight, long commitNanos) {
+        if (inFlight >= MIN_LINGER_ENTRIES) {
+            queue.awaitSize(Math.min(inFlight, MAX_LINGER_ENTRIES), Math.min(commitNanos, MAX_LINGER_NANOS));
+        }
+    }
+
+    /** Returns the number of keys in the batch, plus the tasks that were queued behind it when it ended. */
+    private int write(List<PendingEntry> entries) {
+        int inFlight = 0;
         long startNanos = System.nanoTime();
         try {
             var runs = EntryRun.of(entries);
             committer.write(runs);
+            inFlight = runs.size() + queue.size();
             metrics.written(runs, System.nanoTime() - startNanos);
         } catch (RuntimeException | Error e) {
             // Even after a bug or an OutOfMemoryError, every receipt must be completed.
@@ -132,6 +154,7 @@ final class GroupCommitWriter implements AutoCloseable {
             entries.forEach(each -> each.refuse(cause));
         }
         entries.forEach(this::complete);
+        return inFlight;
     }
 
     private void dispatch(Query<?> query) {

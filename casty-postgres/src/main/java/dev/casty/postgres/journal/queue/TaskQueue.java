@@ -23,11 +23,15 @@ public final class TaskQueue<T extends QueuedTask> {
     private final Condition notEmpty = lock.newCondition();
     private final Condition notFull = lock.newCondition();
     private final Condition backlogPossible = lock.newCondition();
+    private final Condition filled = lock.newCondition();
     private final Condition closing = lock.newCondition();
     private final Deque<T> tasks = new ArrayDeque<>();
     private long queuedBytes;
     private long nonEmptySince;
     private boolean isClosed;
+
+    /** The size that {@link #awaitSize} waits for; 0 if no thread is waiting. */
+    private int awaitedSize;
 
     /**
      * Creates an empty queue.
@@ -62,6 +66,9 @@ public final class TaskQueue<T extends QueuedTask> {
                 notEmpty.signal();
                 backlogPossible.signal();
             }
+            if (tasks.size() == awaitedSize) {
+                filled.signal();
+            }
             return true;
         } finally {
             lock.unlock();
@@ -92,6 +99,30 @@ public final class TaskQueue<T extends QueuedTask> {
             }
             return batch;
         } finally {
+            lock.unlock();
+        }
+    }
+
+    public int size() {
+        lock.lock();
+        try {
+            return tasks.size();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Waits until this many tasks are queued, the timeout has passed or the queue is closed. For one thread only. */
+    public void awaitSize(int size, long timeoutNanos) {
+        lock.lock();
+        try {
+            awaitedSize = size;
+            long left = timeoutNanos;
+            while (tasks.size() < size && left > 0) {
+                left = await(filled, left);
+            }
+        } finally {
+            awaitedSize = 0;
             lock.unlock();
         }
     }
@@ -152,7 +183,7 @@ public final class TaskQueue<T extends QueuedTask> {
         lock.lock();
         try {
             isClosed = true;
-            List.of(notEmpty, notFull, backlogPossible, closing).forEach(Condition::signalAll);
+            List.of(notEmpty, notFull, backlogPossible, filled, closing).forEach(Condition::signalAll);
         } finally {
             lock.unlock();
         }
