@@ -2,62 +2,65 @@ package dev.casty.cluster.hosting;
 
 import dev.casty.cluster.transport.Loop;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Queue;
-import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 
 /**
- * Limits how many actors are being evicted at once. If all actors of a large node stopped together, their turns would
- * queue ahead of every message, and their notifications ahead of the lease renewal. Confined to the event loop.
+ * Limits how many actors are being stopped at once. If all actors of a large node stopped together, their turns would
+ * queue ahead of every message, and their notifications ahead of the lease renewal. Only the actors that a step still
+ * waits for count, so a blocked handler doesn't hold up other shards. Confined to the event loop.
  */
 final class EvictionPacer {
-    static final int MAX_ACTORS = 20_000;
-    /** A step counts for at most this long, so that a blocked handler doesn't hold up other shards. */
-    static final long MAX_STEP_NANOS = 500_000_000;
+    static final int MAX_ACTORS = 5_000;
+    private static final long BUSY_POLL_NANOS = 5_000_000;
+    private static final long IDLE_POLL_NANOS = 100_000_000;
 
     private final Loop loop;
     private final Queue<Step> queued = new ArrayDeque<>();
+    private final List<Step> running = new ArrayList<>();
     private int actorsInProgress;
+    private boolean isPollScheduled;
+
+    private record Step(int actors, Runnable start, IntSupplier remaining) {}
 
     EvictionPacer(Loop loop) {
         this.loop = loop;
     }
 
-    /** Runs a step that involves this many actors once there is capacity. It gets a callback to report its end. */
-    void submit(int actors, Consumer<Runnable> step) {
-        queued.add(new Step(actors, step));
+    /**
+     * Starts a step as soon as there is capacity, which may be immediately.
+     *
+     * @param actors the number of actors that it involves
+     * @param remaining returns how many of them it still waits for; the step has ended once that is zero
+     */
+    void submit(int actors, Runnable start, IntSupplier remaining) {
+        queued.add(new Step(actors, start, remaining));
         startQueued();
     }
 
     private void startQueued() {
         while (actorsInProgress < MAX_ACTORS && !queued.isEmpty()) {
-            queued.remove().start();
+            var step = queued.remove();
+            actorsInProgress += step.actors();
+            running.add(step);
+            step.start().run();
+        }
+        if (!isPollScheduled && !running.isEmpty()) {
+            isPollScheduled = true;
+            loop.schedule(queued.isEmpty() ? IDLE_POLL_NANOS : BUSY_POLL_NANOS, this::poll);
         }
     }
 
-    private final class Step {
-        private final int actors;
-        private final Consumer<Runnable> task;
-        private boolean hasEnded;
-
-        Step(int actors, Consumer<Runnable> task) {
-            this.actors = actors;
-            this.task = task;
-        }
-
-        void start() {
-            actorsInProgress += actors;
-            loop.schedule(MAX_STEP_NANOS, this::end);
-            task.accept(this::end);
-        }
-
-        private void end() {
-            if (!hasEnded) {
-                hasEnded = true;
-                actorsInProgress -= actors;
-                if (!queued.isEmpty()) {
-                    loop.execute(EvictionPacer.this::startQueued);
-                }
-            }
-        }
+    private void poll() {
+        isPollScheduled = false;
+        actorsInProgress = 0;
+        running.removeIf(step -> {
+            int remaining = step.remaining().getAsInt();
+            actorsInProgress += remaining;
+            return remaining == 0;
+        });
+        startQueued();
     }
 }

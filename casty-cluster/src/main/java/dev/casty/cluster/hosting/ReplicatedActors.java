@@ -284,7 +284,12 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
                             shard, each.cell().path(), each.cell().actorType()));
         }
         passivated.remove(shard);
-        running.forEach(each -> each.cell().retire(each.target()));
+        Runnable stop = () -> running.forEach(each -> each.cell().retire(each.target()));
+        if (isEvicting(shard) || running.isEmpty() || shard.isForSingletons()) {
+            stop.run();
+        } else {
+            evictions.stopAfterLoss(shard, stop);
+        }
     }
 
     @Override

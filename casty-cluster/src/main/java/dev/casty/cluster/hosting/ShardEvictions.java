@@ -3,6 +3,7 @@ package dev.casty.cluster.hosting;
 import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.runtime.host.HostedActor;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stops the actors of a shard gracefully before the shard moves to another node. An eviction has three stages:
@@ -50,8 +52,8 @@ final class ShardEvictions {
 
         private Stage stage = Stage.WORKING;
         private long backoffNanos = MIN_BACKOFF_NANOS;
-        /** Lets the pacer start another shard. */
-        private Runnable endStep = () -> {};
+        /** The actors that have yet to answer the current poll, or null between polls. */
+        private @Nullable AtomicInteger polling;
 
         Eviction(Shard shard, Runnable stop, Runnable evicted) {
             this.shard = shard;
@@ -65,15 +67,24 @@ final class ShardEvictions {
 
         /** Runs a step when the pacer admits it, unless the eviction has left WORKING by then. */
         private void paced(Runnable step) {
-            pacer.submit(sizes.applyAsInt(shard), end -> {
-                if (isCurrent() && stage == Stage.WORKING) {
-                    endStep.run();
-                    endStep = end;
-                    step.run();
-                } else {
-                    end.run();
-                }
-            });
+            pacer.submit(
+                    sizes.applyAsInt(shard),
+                    () -> {
+                        if (isCurrent() && stage == Stage.WORKING) {
+                            step.run();
+                        }
+                    },
+                    this::remaining);
+        }
+
+        private int remaining() {
+            if (!isCurrent() || stage == Stage.WORKING && polling == null) {
+                return 0;
+            } else if (stage == Stage.STOPPING) {
+                return sizes.applyAsInt(shard);
+            }
+            // At least one, because the step lasts until the actors have stopped.
+            return polling == null ? 1 : Math.max(1, polling.get());
         }
 
         /** Advances to the next stage once no actor has unfinished work. */
@@ -81,6 +92,7 @@ final class ShardEvictions {
             var polledStage = stage;
             var all = actors.apply(shard);
             var unanswered = new AtomicInteger(all.size());
+            polling = unanswered;
             var foundWork = new AtomicBoolean();
             if (all.isEmpty()) {
                 onPolled(polledStage, false);
@@ -101,7 +113,7 @@ final class ShardEvictions {
                 return;
             }
             if (isWorking || stage == Stage.WORKING && interrupted >= MAX_INTERRUPTED) {
-                endStep.run();
+                polling = null;
                 loop.schedule(backoffNanos, () -> {
                     if (polledStage == Stage.WORKING) {
                         paced(this::poll);
@@ -132,16 +144,11 @@ final class ShardEvictions {
             if (isCurrent() && stage == Stage.FINISHING) {
                 stage = Stage.STOPPING;
                 if (sizes.applyAsInt(shard) == 0) {
-                    complete();
+                    evicted.run();
                 } else {
                     stop.run();
                 }
             }
-        }
-
-        private void complete() {
-            endStep.run();
-            evicted.run();
         }
     }
 
@@ -175,6 +182,15 @@ final class ShardEvictions {
         eviction.paced(eviction::poll);
     }
 
+    /** Stops the actors of a shard that this node has lost. They can neither write nor reply while they wait for that. */
+    void stopAfterLoss(Shard shard, Runnable stop) {
+        var running = new ArrayList<>(actors.apply(shard));
+        pacer.submit(running.size(), stop, () -> {
+            running.removeIf(HostedActor::isStopped);
+            return running.size();
+        });
+    }
+
     /** Returns whether the shard's actors must not be activated. */
     boolean blocksActivation(Shard shard) {
         var eviction = evictions.get(shard);
@@ -185,7 +201,7 @@ final class ShardEvictions {
     void onActorStopped(Shard shard) {
         var eviction = evictions.get(shard);
         if (eviction != null && eviction.stage == Stage.STOPPING && sizes.applyAsInt(shard) == 0) {
-            eviction.complete();
+            eviction.evicted.run();
         }
     }
 

@@ -19,4 +19,10 @@ public final class ReplicationException extends StateLostException {
     public AskException toAskException(String text) {
         return new QuorumUnavailableException(text);
     }
+
+    /** A node that loses its lease creates one per actor, and the message says all that the trace would. */
+    @Override
+    public synchronized Throwable fillInStackTrace() {
+        return this;
+    }
 }

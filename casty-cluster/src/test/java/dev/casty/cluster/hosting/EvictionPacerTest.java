@@ -6,33 +6,42 @@ import dev.casty.cluster.simulated.SimulatedLoop;
 import dev.casty.cluster.simulated.VirtualScheduler;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class EvictionPacerTest {
+    private static final long SECOND = 1_000_000_000;
+
     private final VirtualScheduler scheduler = new VirtualScheduler();
     private final EvictionPacer pacer = new EvictionPacer(new SimulatedLoop(scheduler));
-    private final List<Runnable> started = new ArrayList<>();
+    private final List<AtomicInteger> started = new ArrayList<>();
+
+    private void submit(int actors) {
+        var remaining = new AtomicInteger(actors);
+        pacer.submit(actors, () -> started.add(remaining), remaining::get);
+    }
 
     @Test
-    void aStepWaitsUntilAnEarlierOneHasEnded() {
+    void aStepWaitsUntilAnEarlierOneHasEndedHoweverLongThatTakes() {
         for (int step = 0; step < 4; step++) {
-            pacer.submit(EvictionPacer.MAX_ACTORS / 2, started::add);
+            submit(EvictionPacer.MAX_ACTORS / 2);
         }
+        scheduler.runUntil(10 * SECOND);
         assertThat(started).hasSize(2);
 
-        started.getFirst().run();
-        started.getFirst().run();
-        scheduler.runUntil(EvictionPacer.MAX_STEP_NANOS / 2);
+        started.getFirst().set(0);
+        scheduler.runUntil(11 * SECOND);
 
         assertThat(started).hasSize(3);
     }
 
     @Test
-    void aStepThatNeverEndsDoesNotHoldUpTheOthers() {
-        pacer.submit(2 * EvictionPacer.MAX_ACTORS, started::add);
-        pacer.submit(1, started::add);
+    void oneBlockedActorDoesNotHoldUpOtherSteps() {
+        submit(2 * EvictionPacer.MAX_ACTORS);
+        submit(1);
 
-        scheduler.runUntil(2 * EvictionPacer.MAX_STEP_NANOS);
+        started.getFirst().set(1);
+        scheduler.runUntil(SECOND);
 
         assertThat(started).hasSize(2);
     }

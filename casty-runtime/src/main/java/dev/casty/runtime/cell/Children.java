@@ -207,9 +207,25 @@ final class Children {
 
     /** Implements {@link HostedActor#findUnfinishedWork}. The callback must be fast. */
     static void findUnfinishedWork(Cell root, Consumer<Boolean> result) {
+        if (isAtRest(root)) {
+            result.accept(false);
+            return;
+        }
         var search = new UnfinishedWorkSearch(result);
         search.visit(root);
         search.countDown();
+    }
+
+    /**
+     * Whether an actor plainly has no work, which saves a turn for most actors of a large shard. Seeing it idle makes its
+     * last turn visible, and a turn that starts meanwhile could just as well have followed the search.
+     */
+    private static boolean isAtRest(Cell cell) {
+        if (!cell.isIdle()) {
+            return false;
+        }
+        var cold = cell.coldIfAny();
+        return cold == null || cold.children == null && cold.continuations == 0 && cold.owedReplies == null;
     }
 
     /** Checks each actor of a subtree in its own turn, and therefore waits for running handlers. */
