@@ -23,7 +23,8 @@ const ofNode = ({ node, data }) =>
 
 function ofJournals(reports, findings) {
   // A node lists its journal's problem after its other health errors.
-  const { text: cause, since } = findings.findLast((each) => each.about === "health" && each.isError) ?? {};
+  const lastError = (about) => findings.findLast((each) => each.about === about && each.isError);
+  const { text: cause, since } = lastError("health") ?? lastError("journal") ?? {};
   return reports.filter((each) => each.answered && each.journal && each.storedActors < 0).map((each) => ({ isError: true, text: `the journal is not responding: ${each.journal}`, cause, since, nodes: isCluster() ? [each.node] : [] }));
 }
 
