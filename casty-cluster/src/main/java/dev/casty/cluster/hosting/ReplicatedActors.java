@@ -40,8 +40,8 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
     private final Function<ReplicatedName, ReplicationStrategy> strategies;
     private final StateJournal journal;
     private final ShardIndex<Resident> residents = new ShardIndex<>(Resident::shard);
-    /** The specs of running and starting actors. An actor may write before it is registered as a resident. */
-    private final Map<String, EncodedSpec> specs = new ConcurrentHashMap<>();
+    /** The spec of the actor that is being created, which may write before it is registered as a resident. */
+    private final Map<String, EncodedSpec> starting = new ConcurrentHashMap<>();
 
     private final ShardEvictions evictions;
     /** The passivated actors of each owned shard that aren't keyed. Other nodes still send their messages here. */
@@ -87,17 +87,16 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
         if (!target.isKeyed()) {
             remembered.onCreated(shard, key, type);
         }
-        specs.put(key, encoded);
+        starting.put(key, encoded);
         HostedActor cell;
         try {
             cell = request.encoded() == null
                     ? factory.reactivate(key, encoded)
                     : factory.create(key, encoded, request.spec());
-        } catch (RuntimeException e) {
-            specs.remove(key);
-            throw e;
+            residents.put(key, new Resident(cell, encoded, target, shard));
+        } finally {
+            starting.remove(key);
         }
-        residents.put(key, new Resident(cell, encoded, target, shard));
         // Needed even without local senders: when the actor moves, new messages must not overtake its queued ones.
         handovers.started(cell, target);
         forgetPassivated(shard, key);
@@ -141,7 +140,11 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
 
     /** Returns the spec of a local actor, or of its top-level ancestor; null if it does not run here. Thread-safe. */
     public @Nullable EncodedSpec spec(String key) {
-        return specs.get(ReplicatedName.rootOf(key));
+        var root = ReplicatedName.rootOf(key);
+        // In this order, because an actor becomes a resident before it stops being a starting one.
+        var spec = starting.get(root);
+        var resident = residents.get(root);
+        return resident == null ? spec : resident.encoded();
     }
 
     /** Returns how many actors are remembered as recently created. */
@@ -245,7 +248,6 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
             return;
         }
         residents.remove(key);
-        specs.remove(key);
         journal.forget(key);
         if (!resident.target().isKeyed()) {
             rememberStopped(key, resident);

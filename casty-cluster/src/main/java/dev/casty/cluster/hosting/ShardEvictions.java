@@ -89,8 +89,11 @@ final class ShardEvictions {
 
         /** Advances to the next stage once no actor has unfinished work. */
         private void poll() {
+            poll(actors.apply(shard));
+        }
+
+        private void poll(List<HostedActor> all) {
             var polledStage = stage;
-            var all = actors.apply(shard);
             var unanswered = new AtomicInteger(all.size());
             polling = unanswered;
             var foundWork = new AtomicBoolean();
@@ -134,9 +137,10 @@ final class ShardEvictions {
                 stage = Stage.FINISHING;
                 interrupted++;
                 backoffNanos = MIN_BACKOFF_NANOS;
-                actors.apply(shard).forEach(HostedActor::beginRetirement);
+                var all = actors.apply(shard);
+                all.forEach(HostedActor::beginRetirement);
                 loop.schedule(finishNanos, this::stop);
-                poll();
+                poll(all);
             }
         }
 

@@ -33,6 +33,8 @@ public final class HandoverOrdering {
     }
 
     public void stopped(HostedActor cell) {
-        pending.remove(cell);
+        if (!pending.isEmpty()) { // avoids computing an identity hash
+            pending.remove(cell);
+        }
     }
 }
