@@ -26,8 +26,8 @@ final class GroupCommitWriter implements AutoCloseable {
     private static final long MAX_BATCH_BYTES = 4 << 20;
     private static final long RECONNECT_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** With fewer entries in flight, their latency matters more than the cost of a commit. */
-    private static final int MIN_LINGER_ENTRIES = 4;
+    /** With fewer keys in flight, latency matters more. One key's changes are coalesced, so they fill no batch. */
+    private static final int MIN_LINGER_KEYS = 4;
 
     /** From this size on, the fixed cost of a commit is too small a share of a batch to wait for more. */
     private static final int MAX_LINGER_ENTRIES = 64;
@@ -134,25 +134,24 @@ final class GroupCommitWriter implements AutoCloseable {
      * commit almost to itself, and the others would have to wait for that.
      */
     private void linger(int inFlight, long commitNanos) {
-        if (inFlight >= MIN_LINGER_ENTRIES) {
+        if (inFlight >= MIN_LINGER_KEYS) {
             queue.awaitSize(Math.min(inFlight, MAX_LINGER_ENTRIES), Math.min(commitNanos, MAX_LINGER_NANOS));
         }
     }
 
-    /** Returns the number of keys in the batch, plus the tasks that were queued behind it when it ended. */
+    /** Returns the number of keys that were in flight when the batch ended, including its own. */
     private int write(List<PendingEntry> entries) {
-        int inFlight = 0;
         long startNanos = System.nanoTime();
         try {
             var runs = EntryRun.of(entries);
             committer.write(runs);
-            inFlight = runs.size() + queue.size();
             metrics.written(runs, System.nanoTime() - startNanos);
         } catch (RuntimeException | Error e) {
             // Even after a bug or an OutOfMemoryError, every receipt must be completed.
             var cause = new JournalException("the journal could not write: " + e, e);
             entries.forEach(each -> each.refuse(cause));
         }
+        int inFlight = pending.size();
         entries.forEach(this::complete);
         return inFlight;
     }

@@ -1,5 +1,6 @@
 package dev.casty.postgres.journal;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -9,15 +10,25 @@ final class PendingKeys {
 
     private final AtomicIntegerArray counts = new AtomicIntegerArray(BUCKETS);
     private final AtomicLong total = new AtomicLong();
+    private final AtomicInteger usedBuckets = new AtomicInteger();
 
     void add(String key) {
         total.incrementAndGet();
-        counts.incrementAndGet(bucket(key));
+        if (counts.incrementAndGet(bucket(key)) == 1) {
+            usedBuckets.incrementAndGet();
+        }
     }
 
     void remove(String key) {
-        counts.decrementAndGet(bucket(key));
+        if (counts.decrementAndGet(bucket(key)) == 0) {
+            usedBuckets.decrementAndGet();
+        }
         total.decrementAndGet();
+    }
+
+    /** Estimates the number of distinct keys. */
+    int size() {
+        return usedBuckets.get();
     }
 
     boolean isEmpty() {

@@ -103,15 +103,6 @@ public final class TaskQueue<T extends QueuedTask> {
         }
     }
 
-    public int size() {
-        lock.lock();
-        try {
-            return tasks.size();
-        } finally {
-            lock.unlock();
-        }
-    }
-
     /** Waits until this many tasks are queued, the timeout has passed or the queue is closed. For one thread only. */
     public void awaitSize(int size, long timeoutNanos) {
         lock.lock();
