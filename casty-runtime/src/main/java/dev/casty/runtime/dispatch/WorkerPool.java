@@ -41,6 +41,9 @@ public final class WorkerPool implements Dispatcher {
     private static final int BATCH = 64;
     /** Spins before a waiting platform thread parks: a few microseconds, less than parking and waking cost. */
     private static final int WAITING_SPINS = 500;
+    /** The number of consecutive failed spins after which callers park at once while no worker is searching. */
+    private static final int MAX_WAITING_MISSES = 8;
+
     /** Yields before a waiting virtual thread parks. One of the threads it yields to may produce the reply. */
     private static final int WAITING_YIELDS = 4;
     /** The closed pool whose remaining tasks the current thread is running. */
@@ -51,6 +54,10 @@ public final class WorkerPool implements Dispatcher {
     private final IdleWorkers idleWorkers = new IdleWorkers(this::hasWork, this::wakeAny);
     private final WorkerThreads threads;
     private final WorkerMonitor monitor;
+
+    /** Shared by the platform threads that wait for a running actor, so that a slow actor doesn't make them spin. */
+    private final SpinPolicy runningReceiverPolicy = new SpinPolicy(MAX_WAITING_MISSES);
+
     private volatile boolean closed;
 
     /** Starts a pool with this many active workers. */
@@ -289,8 +296,18 @@ public final class WorkerPool implements Dispatcher {
                 // During starvation, the thread that has to reply may be waiting for this very core.
                 spin(done);
             }
+        } else if (isPlatformCallerWithFreeCore()) {
+            // The receiver's worker may have taken the request already, or may still be ending the previous turn.
+            if (runningReceiverPolicy.shouldSpin()) {
+                spin(done);
+            }
+            runningReceiverPolicy.record(done.getAsBoolean());
         }
         return done.getAsBoolean();
+    }
+
+    private boolean isPlatformCallerWithFreeCore() {
+        return !Thread.currentThread().isVirtual() && idleWorkers.idle() > 0 && !threads.isStarved();
     }
 
     /** A spinning virtual thread keeps its carrier from the actors it waits for; hundreds would stall the pool. */

@@ -75,6 +75,29 @@ class WorkerPoolTest {
         assertThat(maxPolls.get()).isBetween(2, 10);
     }
 
+    /** No worker is searching while the receiver's worker notifies listeners of the previous message. */
+    @Test
+    void aPlatformThreadSpinsWithoutASearchingWorkerUntilThatProvesUseless() {
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> pool.isIdle()
+                        && pool.threads().all().stream()
+                                .allMatch(worker -> worker.thread().getState() == Thread.State.WAITING));
+
+        assertThat(Stream.generate(() -> awaitsPolls(50)).limit(100)).containsOnly(true);
+        for (int i = 0; i < 10; i++) {
+            pool.awaitBriefly(() -> false);
+        }
+
+        assertThat(Stream.generate(() -> awaitsPolls(50)).limit(100))
+                .startsWith(false)
+                .endsWith(true, true);
+    }
+
+    private boolean awaitsPolls(int count) {
+        var polls = new AtomicInteger();
+        return pool.awaitBriefly(() -> polls.incrementAndGet() >= count);
+    }
+
     // ---- every task runs once
 
     @Test
