@@ -12,7 +12,9 @@ final class SpareVoteMonitor {
     private boolean isReported;
     private long sinceNanos;
 
-    /** Returns true once for each such period. A cluster that is configured with one or two founders never has a spare. */
+    /**
+     * Returns true once for each such period. A cluster that is configured with one or two founders never has a spare.
+     */
     boolean shouldWarn(VoterConfig voters, int liveCount, long nowNanos) {
         if (!isAtRisk) {
             sinceNanos = nowNanos;

@@ -54,8 +54,8 @@ public final class AskFailures {
     }
 
     /**
-     * Like {@link #toPortable}, but adds the root cause to the message if a {@link RemoteFailure} cuts it off. The sender
-     * of a delivery reports that message to operators, and stores it with a dead letter.
+     * Like {@link #toPortable}, but adds the root cause to the message if a {@link RemoteFailure} cuts it off. The
+     * sender of a delivery reports that message to operators, and stores it with a dead letter.
      */
     public AskException toPortableWithRootCause(AskException failure) {
         var portable = toPortable(failure);

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds back the entry that records a keyed actor's creation until something depends on it. Any node can derive the
- * spec from the key, so the actor may start at once, as if the entry were stored. The entry is then committed along with
- * the first change, and an actor that is only read leaves nothing in the journal.
+ * spec from the key, so the actor may start at once, as if the entry were stored. The entry is then committed along
+ * with the first change, and an actor that is only read leaves nothing in the journal.
  *
  * <p>A durable child waits for the entry, because its reminders and deliveries can only wake a parent that has a state.
  * Thread-safe.
@@ -67,10 +67,12 @@ public final class DeferredCreations {
         }
     }
 
-    /** Returns whether an actor's deferred entry was rejected, in which case no other entry must follow. */
-    public boolean hasFailed(String key) {
+    /** Returns why an actor's deferred entry was rejected, or null. No other entry may follow a rejected one. */
+    public @Nullable JournalException failure(String key) {
         var creation = byKey.get(key);
-        return creation != null && creation.written.isCompletedExceptionally();
+        return creation == null || !creation.written.isCompletedExceptionally()
+                ? null
+                : (JournalException) creation.written.exceptionNow();
     }
 
     /** Forgets an actor that has stopped. */

@@ -16,11 +16,14 @@ final class EvictionPacer {
     static final int MAX_ACTORS = 5_000;
     private static final long BUSY_POLL_NANOS = 5_000_000;
     private static final long IDLE_POLL_NANOS = 100_000_000;
+    /** Steps that make no progress for this long are waiting rather than working, and no longer count. */
+    private static final long STALL_NANOS = 1_000_000_000;
 
     private final Loop loop;
     private final Queue<Step> queued = new ArrayDeque<>();
     private final List<Step> running = new ArrayList<>();
     private int actorsInProgress;
+    private long lastProgressNanos;
     private boolean isPollScheduled;
 
     private record Step(int actors, Runnable start, IntSupplier remaining) {}
@@ -45,6 +48,7 @@ final class EvictionPacer {
             var step = queued.remove();
             actorsInProgress += step.actors();
             running.add(step);
+            lastProgressNanos = loop.nanoTime();
             step.start().run();
         }
         if (!isPollScheduled && !running.isEmpty()) {
@@ -55,12 +59,19 @@ final class EvictionPacer {
 
     private void poll() {
         isPollScheduled = false;
+        int before = actorsInProgress;
         actorsInProgress = 0;
         running.removeIf(step -> {
             int remaining = step.remaining().getAsInt();
             actorsInProgress += remaining;
             return remaining == 0;
         });
+        if (actorsInProgress != before) {
+            lastProgressNanos = loop.nanoTime();
+        } else if (loop.nanoTime() - lastProgressNanos > STALL_NANOS) {
+            running.clear();
+            actorsInProgress = 0;
+        }
         startQueued();
     }
 }

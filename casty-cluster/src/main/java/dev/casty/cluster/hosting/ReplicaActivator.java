@@ -3,6 +3,7 @@ package dev.casty.cluster.hosting;
 import dev.casty.ActorStoppedException;
 import dev.casty.cluster.Consistency;
 import dev.casty.cluster.NodeAddress;
+import dev.casty.cluster.QuorumUnavailableException;
 import dev.casty.cluster.UnknownTypeException;
 import dev.casty.cluster.hosting.ActivationRequest.Outcome;
 import dev.casty.cluster.routing.EncodedSpec;
@@ -93,6 +94,8 @@ public final class ReplicaActivator {
             scopes.check(key, requested, refusal -> {
                 if (refusal == null) {
                     create(shard, request, state.sequence() + 1, requested);
+                } else if (refusal.get() instanceof QuorumUnavailableException outage) {
+                    complete(key, new Outcome.RetryLater(String.valueOf(outage.getMessage())));
                 } else {
                     complete(key, new Outcome.Refused(refusal));
                 }
@@ -103,8 +106,11 @@ public final class ReplicaActivator {
     private void create(ShardAccess shard, ActivationRequest request, long sequence, EncodedSpec requested) {
         var key = request.key();
         var creation = ReplicatedEntry.creation(requested);
-        // With ONE, the local replica is what makes this node the actor's owner.
-        if (!request.isImplicit() || shard.shard().consistency() == Consistency.ONE) {
+        // With ONE, the local replica is what makes this node the actor's owner. A shared journal eventually
+        // forgets a deleted key, and would then reject the deferred entry's sequence number.
+        boolean canDefer =
+                shard.shard().isShared() ? sequence == 1 : shard.shard().consistency() != Consistency.ONE;
+        if (!request.isImplicit() || !canDefer) {
             runAfter(creation, sequence, shard, request, requested);
             return;
         }

@@ -141,7 +141,7 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
     /** Returns the spec of a local actor, or of its top-level ancestor; null if it does not run here. Thread-safe. */
     public @Nullable EncodedSpec spec(String key) {
         var root = ReplicatedName.rootOf(key);
-        // In this order, because an actor becomes a resident before it stops being a starting one.
+        // In this order, because an actor becomes a resident before it is removed from starting.
         var spec = starting.get(root);
         var resident = residents.get(root);
         return resident == null ? spec : resident.encoded();
@@ -292,6 +292,11 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
         } else {
             evictions.stopAfterLoss(shard, stop);
         }
+    }
+
+    @Override
+    public void beforeTaking(Shard shard) {
+        evictions.runQueuedStop(shard);
     }
 
     @Override

@@ -144,7 +144,10 @@ public final class ReplicatedJournal implements StateJournal {
         creations.flush(key);
         loop.execute(() -> {
             var spec = specs.apply(key);
-            if (spec == null || creations.hasFailed(key)) {
+            var notCreated = creations.failure(key);
+            if (notCreated != null) {
+                receipt.failed(notCreated);
+            } else if (spec == null) {
                 receipt.failed(strategy.superseded(key));
             } else {
                 var entry = ReplicatedEntry.wrap(kind, payload, spec);

@@ -36,6 +36,7 @@ final class ShardEvictions {
     private final Function<Shard, List<HostedActor>> actors;
     private final ToIntFunction<Shard> sizes;
     private final Map<Shard, Eviction> evictions = new HashMap<>();
+    private final Map<Shard, Runnable> queuedStops = new HashMap<>();
     private final EvictionPacer pacer;
     private int interrupted;
 
@@ -186,13 +187,22 @@ final class ShardEvictions {
         eviction.paced(eviction::poll);
     }
 
-    /** Stops the actors of a shard that this node has lost. They can neither write nor reply while they wait for that. */
+    /** Stops the actors of a shard that this node has lost. Until then they can neither write nor reply. */
     void stopAfterLoss(Shard shard, Runnable stop) {
         var running = new ArrayList<>(actors.apply(shard));
-        pacer.submit(running.size(), stop, () -> {
+        queuedStops.put(shard, stop);
+        pacer.submit(running.size(), () -> runQueuedStop(shard), () -> {
             running.removeIf(HostedActor::isStopped);
             return running.size();
         });
+    }
+
+    /** Stops the actors of a lost shard now, if they are still waiting for the pacer. */
+    void runQueuedStop(Shard shard) {
+        var stop = queuedStops.remove(shard);
+        if (stop != null) {
+            stop.run();
+        }
     }
 
     /** Returns whether the shard's actors must not be activated. */

@@ -15,4 +15,7 @@ public interface ShardActors {
 
     /** Called when the tombstone of a deleted actor has been purged. */
     void tombstonePurged(String key);
+
+    /** Called before this node takes a shard. Actors of an earlier ownership must not continue under the new one. */
+    default void beforeTaking(Shard shard) {}
 }

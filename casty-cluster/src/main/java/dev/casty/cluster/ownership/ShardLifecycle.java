@@ -98,6 +98,7 @@ final class ShardLifecycle implements QuorumPrimary.Effects, FencedPrimary.Effec
 
     /** Starts opening a shard whose register now names this node as the owner. */
     void take(Shard shard, ShardAssignment previous, ShardAssignment assignment, long version) {
+        actors.beforeTaking(shard);
         if (!previous.equals(ShardAssignment.NONE)) {
             previousOwners.put(shard, previous.owner());
         }

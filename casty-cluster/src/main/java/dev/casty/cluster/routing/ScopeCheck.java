@@ -15,7 +15,8 @@ public interface ScopeCheck {
      * Searches all nodes for such a state.
      *
      * @param path the path of the actor that is about to start
-     * @param done receives null if there is none, or otherwise the error to fail with
+     * @param done receives null if there is none, or otherwise the error to fail with; a
+     *     {@code QuorumUnavailableException} means that the check should be repeated
      */
     void check(String path, EncodedSpec wanted, Consumer<@Nullable Supplier<AskException>> done);
 }

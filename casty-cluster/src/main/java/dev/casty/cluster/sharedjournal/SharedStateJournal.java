@@ -165,9 +165,12 @@ public final class SharedStateJournal implements StateJournal {
     /** Returns the owner that writes an actor's changes, or fails the receipt and returns null. */
     private @Nullable FencedPrimary owner(String key, @Nullable EncodedSpec spec, Receipt receipt) {
         var stamp = stamps.get(key);
-        if (closing.getAsBoolean()) {
+        var notCreated = creations.failure(key);
+        if (notCreated != null) {
+            receipt.failed(notCreated);
+        } else if (closing.getAsBoolean()) {
             receipt.failed(ReplicatedJournal.unavailable(key, "its node is closing, and nothing was written"));
-        } else if (spec == null || stamp == null || !isCurrent(stamp) || creations.hasFailed(key)) {
+        } else if (spec == null || stamp == null || !isCurrent(stamp)) {
             receipt.failed(
                     ReplicatedJournal.unavailable(key, "this node no longer owns its shard, and nothing was written"));
         } else {

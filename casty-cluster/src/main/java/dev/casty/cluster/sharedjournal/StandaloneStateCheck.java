@@ -16,7 +16,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Refuses to create an actor whose state was written to the same database by a system without a cluster. That state has
- * another key, so the actor would start empty. The check costs nothing once the database is known to have no such state.
+ * another key, so the actor would start empty. The check costs nothing once the database is known to have no such
+ * state.
  */
 public final class StandaloneStateCheck implements ScopeCheck {
     private static final Logger LOG = LoggerFactory.getLogger(StandaloneStateCheck.class);
@@ -52,8 +53,7 @@ public final class StandaloneStateCheck implements ScopeCheck {
         var unused = journal.readAsync(standalone)
                 .whenComplete((stored, failure) -> loop.dispatch(() -> {
                     if (stored == null) {
-                        done.accept(() -> new QuorumUnavailableException(
-                                path + " was not asked, because the journal did not respond: " + failure));
+                        done.accept(() -> new QuorumUnavailableException("the journal did not respond: " + failure));
                     } else if (stored.entries().isEmpty()) {
                         done.accept(null);
                     } else {

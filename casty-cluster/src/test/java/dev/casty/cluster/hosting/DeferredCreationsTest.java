@@ -56,7 +56,7 @@ class DeferredCreationsTest {
         appended.getFirst().failed(new JournalException("the disk is full"));
 
         assertThat(retired).containsExactly(KEY);
-        assertThat(creations.hasFailed(KEY)).isTrue();
+        assertThat(creations.failure(KEY)).hasMessageContaining("the disk is full");
         assertThat(read(KEY)).isCompletedExceptionally();
     }
 
@@ -69,6 +69,6 @@ class DeferredCreationsTest {
         appended.getFirst().failed(new JournalException("the disk is full"));
 
         assertThat(retired).isEmpty();
-        assertThat(creations.hasFailed(KEY)).isFalse();
+        assertThat(creations.failure(KEY)).isNull();
     }
 }

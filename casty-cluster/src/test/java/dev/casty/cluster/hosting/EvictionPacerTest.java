@@ -22,15 +22,15 @@ class EvictionPacerTest {
     }
 
     @Test
-    void aStepWaitsUntilAnEarlierOneHasEndedHoweverLongThatTakes() {
+    void aStepWaitsUntilAnEarlierOneHasEnded() {
         for (int step = 0; step < 4; step++) {
             submit(EvictionPacer.MAX_ACTORS / 2);
         }
-        scheduler.runUntil(10 * SECOND);
+        scheduler.runUntil(SECOND / 2);
         assertThat(started).hasSize(2);
 
         started.getFirst().set(0);
-        scheduler.runUntil(11 * SECOND);
+        scheduler.runUntil(SECOND);
 
         assertThat(started).hasSize(3);
     }
@@ -41,7 +41,22 @@ class EvictionPacerTest {
         submit(1);
 
         started.getFirst().set(1);
-        scheduler.runUntil(SECOND);
+        scheduler.runUntil(SECOND / 2);
+
+        assertThat(started).hasSize(2);
+    }
+
+    @Test
+    void aSlowStepKeepsItsCapacityUntilItStopsMakingProgress() {
+        submit(2 * EvictionPacer.MAX_ACTORS);
+        submit(1);
+        for (int halfSeconds = 1; halfSeconds <= 10; halfSeconds++) {
+            started.getFirst().decrementAndGet();
+            scheduler.runUntil(halfSeconds * SECOND / 2);
+        }
+        assertThat(started).hasSize(1);
+
+        scheduler.runUntil(7 * SECOND);
 
         assertThat(started).hasSize(2);
     }

@@ -217,8 +217,8 @@ final class Children {
     }
 
     /**
-     * Whether an actor plainly has no work, which saves a turn for most actors of a large shard. Seeing it idle makes its
-     * last turn visible, and a turn that starts meanwhile could just as well have followed the search.
+     * Whether an actor plainly has no work, which saves a turn for most actors of a large shard. Seeing it idle makes
+     * its last turn visible, and a turn that starts meanwhile could just as well have followed the search.
      */
     private static boolean isAtRest(Cell cell) {
         if (!cell.isIdle()) {

@@ -50,9 +50,15 @@ final class ClusterStateGuard extends ForwardingJournal {
     }
 
     private CompletableFuture<?> requireNoClusterState(String key) {
-        return journal.readAsync(PREFIX + key).thenAccept(clustered -> {
+        var singleton = key.replaceFirst("/", "/\\$");
+        return CompletableFuture.allOf(requireAbsent(PREFIX + key), requireAbsent(PREFIX + singleton));
+    }
+
+    private CompletableFuture<?> requireAbsent(String clusterKey) {
+        return journal.readAsync(clusterKey).thenAccept(clustered -> {
             if (!clustered.entries().isEmpty()) {
-                throw new JournalException("a cluster stored it as " + PREFIX + key + ". " + REMEDY);
+                throw new JournalException("the actor would start with empty state, because a cluster stored it as "
+                        + clusterKey + ". " + REMEDY);
             }
         });
     }

@@ -25,9 +25,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 
 /**
- * Measures the dashboard's views over HTTP, and the latency of activations, on two nodes that share PostgreSQL. It does so
- * while the effects are indexed, afterward, after one node has left, and during a bulk resend. The arguments are the number
- * of passivated actors, and how many of them have a dead letter.
+ * Measures the dashboard's views over HTTP, and the latency of activations, on two nodes that share PostgreSQL. It does
+ * so while the effects are indexed, afterward, after one node has left, and during a bulk resend. The arguments are the
+ * number of passivated actors, and how many of them have a dead letter.
  */
 final class DashboardAtScale {
     private static final List<String> VIEWS = List.of(

@@ -9,6 +9,7 @@ import dev.casty.cluster.ClusterSystem;
 import dev.casty.testkit.SharedMemoryJournal;
 import dev.casty.tests.patience.PatientCluster;
 import java.time.Duration;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -45,6 +46,19 @@ class EnablingTheClusterTest {
 
         try (var system = start(wasClustered)) {
             assertThat(ledger(system, "ada").ask(new Ledger.All())).containsExactly(1L);
+        }
+    }
+
+    @Test
+    void aSingletonDoesNotStartEmptyWithoutItsCluster() {
+        try (var system = start(true)) {
+            system.actor("ada", LedgerRef.spec().scope(ClusterScope.singleton()))
+                    .ask(new Ledger.Book(1));
+        }
+
+        try (var system = start(false)) {
+            assertThatThrownBy(() -> ledger(system, "ada").ask(new Ledger.All()))
+                    .hasStackTraceContaining("shared:/$ada");
         }
     }
 }

@@ -41,7 +41,7 @@ public final class OptimisticWrite {
         """.formatted(RunColumns.SELECT_LIST);
 
     /**
-     * With a plain equality, a plan that was made for a table of a few rows may scan the whole index, and would go on
+     * With a plain equality, a plan that was made for a table of a few rows may scan the whole index, and would keep
      * doing so as the table grows. {@code ANY} leaves the planner no choice but to look up each key.
      */
     private static final String CHANGED = """
