@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class VersionStoreTest {
     private static final long SECOND = 1_000_000_000;
-    private static final String KEY = "cart";
+    private static final String KEY = "one-3:/cart";
 
     private final VirtualScheduler agenda = new VirtualScheduler();
     private final Disk disk = new Disk();
