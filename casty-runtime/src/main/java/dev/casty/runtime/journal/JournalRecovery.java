@@ -66,7 +66,7 @@ public final class JournalRecovery implements Closeable {
         checkFirstSegment();
         index.dropUnfinished();
         checkGaps();
-        index.forgetOldDeletions();
+        index.forgetOldDeletions(dropped);
         readWakeTimesOfLongEntries();
         index.orderDueTimes();
         if (torn) {

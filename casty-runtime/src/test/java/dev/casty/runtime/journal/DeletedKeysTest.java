@@ -11,8 +11,11 @@ import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Receipt;
 import dev.casty.runtime.journal.index.KeyIndex;
 import dev.casty.runtime.journal.segment.RecordPosition;
+import dev.casty.runtime.journal.segment.Segment;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -122,6 +125,41 @@ class DeletedKeysTest {
                 test.check(journal, "seed " + seed);
             }
         });
+    }
+
+    @Test
+    void aKeyCanBeWrittenAgainAfterACrashKeptTheCompactedSegmentWithItsDeletion() throws IOException {
+        var storage = new CrashingStorage();
+        var files = new HashMap<String, byte[]>();
+        try (var log = new StepwiseLog(storage, SEGMENT, new KeyIndex(1))) {
+            // The second deletion displaces the first, so compaction does not copy the first.
+            for (var key : List.of("/first", "/second")) {
+                write(log, key, Kind.CHANGE, "old");
+                write(log, key, Kind.DELETION, "");
+            }
+            while (storage.list().contains(Segment.name(1))) {
+                write(log, "/second", Kind.SNAPSHOT, "x".repeat(100));
+                files.put(Segment.name(1), storage.contents().get(Segment.name(1)));
+                log.idle();
+            }
+        }
+        files.putAll(storage.contents());
+        var crashed = CrashingStorage.of(files);
+
+        try (var log = new StepwiseLog(crashed, SEGMENT, new KeyIndex(1))) {
+            write(log, "/first", Kind.CHANGE, "new");
+        }
+
+        try (var log = new StepwiseLog(crashed, SEGMENT)) {
+            assertThat(log.read("/first").entries()).map(DeletedKeysTest::text).containsExactly("new");
+        }
+    }
+
+    private static void write(StepwiseLog log, String key, Kind kind, String text) {
+        var outcome = new Outcome();
+        log.append(key, log.read(key).sequence() + 1, kind, text.getBytes(StandardCharsets.UTF_8), outcome);
+        log.keys(); // ends the batch, without compacting
+        assertThat(outcome.safe).isTrue();
     }
 
     @Test

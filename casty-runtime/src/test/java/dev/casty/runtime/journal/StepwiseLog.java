@@ -3,6 +3,7 @@ package dev.casty.runtime.journal;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
+import dev.casty.runtime.journal.index.KeyIndex;
 import dev.casty.runtime.journal.segment.SyncMark;
 import dev.casty.runtime.storage.Storage;
 import java.io.IOException;
@@ -14,8 +15,12 @@ public final class StepwiseLog implements AutoCloseable {
     private final LogWriter writer;
 
     public StepwiseLog(Storage storage, int segmentBytes) throws IOException {
+        this(storage, segmentBytes, new KeyIndex());
+    }
+
+    StepwiseLog(Storage storage, int segmentBytes, KeyIndex index) throws IOException {
         var mark = new SyncMark(storage);
-        var recovery = new JournalRecovery(storage, mark.read());
+        var recovery = new JournalRecovery(storage, mark.read(), index);
         recovery.run();
         writer = new LogWriter(storage, segmentBytes, mark, recovery, new FileJournalHealth());
     }

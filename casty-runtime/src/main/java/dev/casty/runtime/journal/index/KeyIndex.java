@@ -179,26 +179,39 @@ public final class KeyIndex {
     public void recordDeletion(String key) {
         deletions.addLast(key);
         while (deletions.size() > maxDeletions) {
-            var oldest = deletions.removeFirst();
-            var indexed = find(oldest);
-            if (indexed != null && indexed.isDeleted()) {
-                hot.remove(indexed);
-                maxForgottenDeletion = Math.max(maxForgottenDeletion, indexed.sequence);
-                drop(0, 1, indexed);
-            }
+            forgetIfDeleted(deletions.removeFirst());
         }
     }
 
-    /** Forgets all but the most recent deletions. Called at the end of recovery. */
-    public void forgetOldDeletions() {
-        maybeDeletedOrIncomplete()
+    private void forgetIfDeleted(String key) {
+        var indexed = find(key);
+        if (indexed != null && indexed.isDeleted()) {
+            hot.remove(indexed);
+            maxForgottenDeletion = Math.max(maxForgottenDeletion, indexed.sequence);
+            drop(0, 1, indexed);
+        }
+    }
+
+    /**
+     * Forgets all but the most recent deletions. Called at the end of recovery.
+     *
+     * @param droppedSegment the last segment that compaction has dropped, whose file may have survived a crash. Its
+     *     deletions are always forgotten, because an entry that continued from one would lose its predecessor
+     */
+    public void forgetOldDeletions(long droppedSegment) {
+        var oldestFirst = maybeDeletedOrIncomplete()
                 .filter(IndexedKey::isDeleted)
                 .sorted(Comparator.comparing(
                         each -> each.entries.getFirst(),
                         Comparator.comparingLong(RecordPosition::segment).thenComparingInt(RecordPosition::offset)))
-                .map(each -> each.key)
-                .toList()
-                .forEach(this::recordDeletion);
+                .toList();
+        for (var each : oldestFirst) {
+            if (each.entries.getFirst().segment() <= droppedSegment) {
+                forgetIfDeleted(each.key);
+            } else {
+                recordDeletion(each.key);
+            }
+        }
     }
 
     /**
