@@ -2,11 +2,15 @@ package dev.casty.tests.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.casty.AskException;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
+import dev.casty.cluster.storage.FailureReceipt;
 import dev.casty.depth.Seeds;
+import dev.casty.journal.Entry;
+import dev.casty.journal.OpenJournal;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.SharedMemoryJournal;
 import dev.casty.tests.patience.PatientCluster;
@@ -33,6 +37,34 @@ class DeferredCreationTest {
             assertThat(open.keys())
                     .filteredOn(key -> key.contains("wallet"))
                     .containsExactlyInAnyOrder("shared:/wallet-changed", "shared:/wallet-spawned");
+        }
+    }
+
+    @Test
+    void aRecreatedActorCanChangeAfterTheJournalHasPurgedDeletedKeys() {
+        var key = "shared:/wallet-ada";
+        var journal = new SharedMemoryJournal();
+        var config = PatientCluster.config().journal(journal).provide(Starts.class, new Starts());
+        try (var node = ClusterSystem.start(config.build());
+                var database = journal.openShared()) {
+            var wallet = WalletRef.of(node, "ada");
+            wallet.ask(new Wallet.Add(1));
+            wallet.ask(new Wallet.Close());
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> database.read(key).entries().isEmpty());
+            assertThat(wallet.ask(new Wallet.History())).isEmpty();
+
+            purgeIfDeleted(database, key);
+            wallet.ask(new Wallet.Add(2));
+
+            assertThat(wallet.ask(new Wallet.History())).containsExactly(2);
+        }
+    }
+
+    /** Makes the journal forget a deleted key's sequence number, as PostgreSQL's maintenance does. */
+    private static void purgeIfDeleted(OpenJournal journal, String key) {
+        if (journal.read(key).entries().isEmpty()) {
+            journal.append(key, 1, Entry.Kind.DELETION, new byte[0], FailureReceipt.IGNORED);
         }
     }
 

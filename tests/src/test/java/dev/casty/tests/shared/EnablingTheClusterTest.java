@@ -61,4 +61,24 @@ class EnablingTheClusterTest {
                     .hasStackTraceContaining("shared:/$ada");
         }
     }
+
+    @Test
+    void theCheckForAStandaloneStateIsRetriedAfterAnOutage() {
+        try (var system = start(false)) {
+            ledger(system, "ada").ask(new Ledger.Book(1));
+        }
+        var unreliable = new FailingReadsJournal(journal);
+
+        try (var system =
+                ClusterSystem.start(PatientCluster.config().journal(unreliable).build())) {
+            // Two failures, because the first message repeats a spawn that has failed.
+            unreliable.failReads("/new", 2);
+            unreliable.failReads("/ada", 2);
+
+            assertThat(ledger(system, "new").ask(new Ledger.Book(2))).isOne();
+            assertThatThrownBy(() -> ledger(system, "ada").ask(new Ledger.Book(2)))
+                    .hasStackTraceContaining("a cluster stored it as /ada");
+            assertThat(unreliable.remainingFailures()).isEmpty();
+        }
+    }
 }
