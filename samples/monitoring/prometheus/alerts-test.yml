@@ -167,6 +167,26 @@ tests:
             exp_annotations: {summary: "Cart on failing fails with SQLException while handling Cart.Add"}
       - {alertname: CastyActorsFail, eval_time: 30m}
 
+  # A series of failures doesn't start at zero. The expression is the one in docs/reference/meters.md.
+  - interval: 1m
+    input_series:
+      - {series: 'casty_actor_failures_total{actor="Cart",message="Cart.Add",exception="SQLException",system="once"}', values: _x2 1x40}
+      - {series: 'casty_actor_failures_total{actor="Cart",message="Cart.Add",exception="SQLException",system="failing"}', values: _x10 60+60x30}
+    alert_rule_test:
+      - alertname: CastyActorsFail
+        eval_time: 16m
+        exp_alerts:
+          - exp_labels: {actor: Cart, message: Cart.Add, exception: SQLException, system: failing, severity: warning}
+            exp_annotations: {summary: "Cart on failing fails with SQLException while handling Cart.Add"}
+    promql_expr_test:
+      - expr: &any-failure >-
+          increase(casty_actor_failures_total[5m]) > 0
+          or (casty_actor_failures_total unless last_over_time(casty_actor_failures_total[1h] offset 5m))
+        eval_time: 3m
+        exp_samples:
+          - {labels: 'casty_actor_failures_total{actor="Cart",message="Cart.Add",exception="SQLException",system="once"}', value: 1}
+      - {expr: *any-failure, eval_time: 9m}
+
   - interval: 1m
     input_series:
       - {series: 'casty_actor_giveups_actors_total{actor="Cart",system="healthy"}', values: 3x40}
