@@ -18,20 +18,7 @@ class ActorLookupsTest {
     private final VirtualScheduler agenda = new VirtualScheduler();
     private final LinkedNode here = LinkedNode.first(agenda);
     private final LinkedNode there = here.another();
-    private final TargetContext context = new TargetContext(
-            here.self(),
-            null,
-            null,
-            here.transport().loop(),
-            here.links(),
-            null,
-            null,
-            null,
-            null,
-            this::locate,
-            null,
-            0);
-    private final NamedTarget target = new NamedTarget(context, "cart", new NoActorType());
+    private final NamedTarget target = TestTargets.named("cart", here, this::locate, 0);
     private final ActorLookups<String> searches = new ActorLookups<>(
             here.transport().loop(), null, new MessageLimits(1000), 10 * SECOND, (wanted, spec, encoded) -> ask());
     private final List<Long> questions = new ArrayList<>();

@@ -20,20 +20,7 @@ class RouteTest {
 
     private final VirtualScheduler agenda = new VirtualScheduler();
     private final LinkedNode here = LinkedNode.first(agenda);
-    private final TargetContext context = new TargetContext(
-            here.self(),
-            null,
-            null,
-            here.transport().loop(),
-            here.links(),
-            null,
-            null,
-            null,
-            null,
-            this::locate,
-            null,
-            HANDOVER);
-    private final NamedTarget target = new NamedTarget(context, "cart", new NoActorType());
+    private final NamedTarget target = TestTargets.named("cart", here, this::locate, HANDOVER);
     private final List<Object> handled = new ArrayList<>();
     private int lookups;
 
@@ -134,8 +121,8 @@ class RouteTest {
 
     @Test
     void aTargetThatHasSentOutlivesItsRefsForAtMostTwoPeriods() {
-        var recent = new RecentTargets(context.loop(), HANDOVER);
-        var sender = new NamedTarget(context, "other", new NoActorType());
+        var recent = new RecentTargets(here.transport().loop(), HANDOVER);
+        var sender = TestTargets.named("other", here, this::locate, HANDOVER);
         var weak = new WeakReference<>(sender);
         recent.retain(sender, false);
         sender = null;
