@@ -11,10 +11,22 @@ import java.util.function.LongSupplier;
  * all are asleep. Under heavy load the loop blocks immediately, so that work accumulates into batches. It also doesn't
  * spin after timers or control traffic: neither is latency-sensitive, and many nodes in one JVM would starve each
  * other.
+ *
+ * <p>Spinning also pauses while the cores are contended. A yield then gives a whole time slice to a compiler or a
+ * database, whereas a loop that has blocked would preempt that thread as soon as a message arrives.
  */
 final class BusyPolling implements SelectStrategy {
     /** How long to spin: about twice the time it takes to wake a thread. */
     static final long SPIN_NANOS = 50_000;
+    /** A longer yield means that another thread needed the core for more than one message. */
+    static final long SLOW_YIELD_NANOS = 200_000;
+
+    /** Spinning pauses for this multiple of a slow yield, which bounds the share of time that such yields take. */
+    static final int PAUSE_FACTOR = 50;
+
+    /** Limits the pause after a yield that was slow for another reason, such as garbage collection. */
+    static final long MAX_PAUSE_NANOS = 200_000_000;
+
     /** How often the load is measured. */
     private static final long MEASURE_NANOS = 1_000_000;
     /** The highest traffic, in bytes per microsecond, that counts as light load. Typical of sequential asks. */
@@ -26,6 +38,7 @@ final class BusyPolling implements SelectStrategy {
     private final boolean singleCore;
     private long seenMessages;
     private long busyAt;
+    private long pausedUntil;
     private boolean lightLoad;
     private long measuredAt;
     private long measuredBytes;
@@ -45,14 +58,14 @@ final class BusyPolling implements SelectStrategy {
         singleCore = cores == 1;
         measuredAt = clock.getAsLong() - MEASURE_NANOS;
         busyAt = measuredAt;
+        pausedUntil = measuredAt;
     }
 
     @Override
-    @SuppressWarnings("ThreadPriorityCheck") // the yield is only a hint; correctness doesn't depend on it
     public int calculateStrategy(IntSupplier select, boolean hasTasks) throws Exception {
         long now = clock.getAsLong();
         measure(now);
-        if (!lightLoad) {
+        if (!lightLoad || now - pausedUntil < 0) {
             return hasTasks ? select.get() : SELECT;
         }
         long count = messages.getAsLong();
@@ -65,11 +78,20 @@ final class BusyPolling implements SelectStrategy {
             return ready;
         }
         if (now - busyAt < SPIN_NANOS) {
-            // The work this thread is waiting for may come from a thread that needs the core.
-            Thread.yield();
+            yieldCore(now);
             return CONTINUE;
         }
         return SELECT;
+    }
+
+    /** The work that this thread is waiting for may come from a thread that needs the core. */
+    @SuppressWarnings("ThreadPriorityCheck") // the yield is only a hint; correctness doesn't depend on it
+    private void yieldCore(long startNanos) {
+        Thread.yield();
+        long now = clock.getAsLong();
+        if (now - startNanos > SLOW_YIELD_NANOS) {
+            pausedUntil = now + Math.min(PAUSE_FACTOR * (now - startNanos), MAX_PAUSE_NANOS);
+        }
     }
 
     private void measure(long now) {

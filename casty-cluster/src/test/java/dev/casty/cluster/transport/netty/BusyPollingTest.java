@@ -13,7 +13,11 @@ class BusyPollingTest {
     private long messages;
     private int ready;
     private int looks;
-    private final BusyPolling strategy = new BusyPolling(() -> bytes, () -> messages, () -> now, 2);
+
+    /** The time between two readings of the clock, and therefore the duration of a yield. */
+    private long step;
+
+    private final BusyPolling strategy = new BusyPolling(() -> bytes, () -> messages, () -> now += step, 2);
 
     private int next(boolean hasTasks) throws Exception {
         return strategy.calculateStrategy(
@@ -74,6 +78,40 @@ class BusyPollingTest {
         assertThat(next(false)).isEqualTo(1);
         ready = 0;
         assertThat(next(false)).isEqualTo(SelectStrategy.CONTINUE);
+    }
+
+    @Test
+    void aSlowYieldPausesSpinningInProportion() throws Exception {
+        yieldFor(MILLI);
+
+        assertThat(afterMessageIn(BusyPolling.PAUSE_FACTOR * MILLI - 1)).isEqualTo(SelectStrategy.SELECT);
+        assertThat(afterMessageIn(1)).isEqualTo(SelectStrategy.CONTINUE);
+    }
+
+    @Test
+    void aFastYieldDoesNotPauseSpinning() throws Exception {
+        yieldFor(BusyPolling.SLOW_YIELD_NANOS);
+
+        assertThat(afterMessageIn(0)).isEqualTo(SelectStrategy.CONTINUE);
+    }
+
+    @Test
+    void thePauseIsLimited() throws Exception {
+        yieldFor(1_000 * MILLI);
+
+        assertThat(afterMessageIn(BusyPolling.MAX_PAUSE_NANOS)).isEqualTo(SelectStrategy.CONTINUE);
+    }
+
+    private void yieldFor(long nanos) throws Exception {
+        step = nanos;
+        afterMessageIn(0);
+        step = 0;
+    }
+
+    private int afterMessageIn(long nanos) throws Exception {
+        now += nanos;
+        messages++;
+        return next(false);
     }
 
     @Test
