@@ -29,4 +29,9 @@ public record CartOptions(
     public int runs() {
         return quick ? 1 : RUNS;
     }
+
+    /** Reverses the subjects in every other run, which changes the subject that inherits another's leftover work. */
+    public static List<CartSubject> order(List<CartSubject> subjects, int run) {
+        return run % 2 == 0 ? subjects : subjects.reversed();
+    }
 }

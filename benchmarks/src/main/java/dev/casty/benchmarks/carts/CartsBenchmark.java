@@ -45,14 +45,14 @@ public final class CartsBenchmark {
         this.warmUpLimit = options.quick() ? Duration.ofSeconds(5) : warmUpLimit;
         subjects = options.subjects().isEmpty() ? List.of(CartSubject.values()) : options.subjects();
         training = Duration.ofSeconds(options.quick() ? 2 : 20);
-        round = Duration.ofMillis(options.quick() ? 200 : 1_200);
+        round = Duration.ofMillis(options.quick() ? 200 : 2_000);
         tables = new CartTables(subjects, loads);
     }
 
     /** Measures the warm-up, and then throughput and latency under each load. */
     public static Section measure(CartOptions options) throws IOException, SQLException, InterruptedException {
         var loads = options.loads().isEmpty() ? List.of(CartLoad.values()) : options.loads();
-        return new CartsBenchmark(options, loads, Duration.ofSeconds(72)).run();
+        return new CartsBenchmark(options, loads, Duration.ofSeconds(150)).run();
     }
 
     /** Measures only the throughput after a start. */
@@ -69,8 +69,7 @@ public final class CartsBenchmark {
                 attempt(subject, "the warm-up", () -> warmUp(subject, start(subject, database, folder, classPath)));
             }
             for (int run = 0; run < options.runs(); run++) {
-                // Changes which subject inherits another's leftover work.
-                var order = run % 2 == 0 ? subjects : subjects.reversed();
+                var order = CartOptions.order(subjects, run);
                 loads.forEach(load -> order.forEach(subject -> measureRounds(subject, load)));
             }
             audit(classPath);
@@ -118,11 +117,11 @@ public final class CartsBenchmark {
     private void warmUp(CartSubject subject, RunningJvm jvm) throws IOException, InterruptedException {
         var reported = Duration.ofSeconds(CartsFork.FIRST_SECONDS.getLast());
         var minimum = subject.hasActors() && !options.quick() ? reported : Duration.ZERO;
-        var limit = subject.hasActors() ? warmUpLimit : warmUpLimit.dividedBy(3);
+        var limit = subject.hasActors() ? warmUpLimit : warmUpLimit.dividedBy(4);
         tables.addWarmUp(subject, call(subject, jvm, Command.WARM_UP, minimum, limit));
         // A pure load takes branches that the mix doesn't. The long cold round stores enough carts for a measured one.
         for (var load : loads) {
-            var length = load == CartLoad.COLD ? round.multipliedBy(2) : round.dividedBy(3);
+            var length = load == CartLoad.COLD ? round.multipliedBy(2) : round;
             for (var lookup : subject.lookups()) {
                 call(subject, jvm, Command.REHEARSE, lookup, load, length);
             }

@@ -59,7 +59,8 @@ final class CartsFork {
     }
 
     static RunningJvm start(String purpose, Deployment deployment, List<String> jvmOptions) throws IOException {
-        var options = Stream.concat(Stream.of("-Xmx3g"), jvmOptions.stream()).toList();
+        var options = Stream.concat(Stream.of("-Xms3g", "-Xmx3g"), jvmOptions.stream())
+                .toList();
         var name = purpose + "-" + deployment.subject().id();
         return new ForkedJvm(name, options, CartsFork.class, deployment.toArguments(), FORK_TIMEOUT).start();
     }

@@ -22,6 +22,7 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Starts and warms up each subject's service once, and then alternates between them. A failed subject drops out. */
@@ -42,7 +43,7 @@ public final class HttpBenchmark {
         this.options = options;
         subjects = options.subjects().isEmpty() ? DEFAULT_SUBJECTS : options.subjects();
         loads = options.loads().isEmpty() ? List.of(CartLoad.BUSY) : options.loads();
-        warmUpPerNode = Duration.ofSeconds(options.quick() ? 1 : 36);
+        warmUpPerNode = Duration.ofSeconds(options.quick() ? 1 : 80);
         trial = Duration.ofMillis(options.quick() ? 400 : 2_500);
         loads.forEach(load -> results.put(load, new Results<>(CartSubject.class)));
     }
@@ -55,7 +56,8 @@ public final class HttpBenchmark {
                 attempt(subject, "the warm-up", () -> start(Deployment.create(subject, database, folder)));
             }
             for (int run = 0; run < options.runs(); run++) {
-                results.forEach(this::alternate);
+                var order = CartOptions.order(subjects, run);
+                results.keySet().forEach(load -> order.forEach(subject -> search(subject, load)));
             }
             running.values().forEach(HttpService::close);
             Audit.runAll(
@@ -78,14 +80,17 @@ public final class HttpBenchmark {
         service.warmUp(loads, warmUpPerNode.multipliedBy(subject.nodes()));
     }
 
-    private void alternate(CartLoad load, Results<CartSubject> ofLoad) {
-        new EnumMap<>(running)
-                .forEach((subject, service) -> attempt(subject, "a trial", () -> {
-                    BackgroundLoad.awaitQuiet();
-                    var outcome = service.search(load, trial);
-                    System.out.println(subject.id() + " " + load + ": " + outcome);
-                    ofLoad.add(subject, outcome);
-                }));
+    private void search(CartSubject subject, CartLoad load) {
+        var service = running.get(subject);
+        var ofLoad = Objects.requireNonNull(results.get(load));
+        if (service != null) {
+            attempt(subject, "a trial", () -> {
+                BackgroundLoad.awaitQuiet();
+                var outcome = service.search(load, trial);
+                System.out.println(subject.id() + " " + load + ": " + outcome);
+                ofLoad.add(subject, outcome);
+            });
+        }
     }
 
     private void attempt(CartSubject subject, String name, Findings.Step step) {

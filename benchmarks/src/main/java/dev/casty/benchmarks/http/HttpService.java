@@ -24,8 +24,11 @@ final class HttpService implements AutoCloseable {
     static final String P99 = "p99-nanos";
     static final Duration MAX_P99 = Duration.ofMillis(50);
 
-    /** The rates to try, relative to the throughput at saturation. Bisection would be misled by a single pause. */
-    private static final double[] STEPS = {1.1, 1, 0.9, 0.8, 0.7, 0.6, 0.5, 0.4, 0.3, 0.2, 0.1, 0.05};
+    // The rates to try, relative to the throughput at saturation, which is only an estimate. The search steps downward,
+    // because bisection would be misled by a single pause.
+    private static final double HIGHEST_SHARE = 1.3;
+    private static final double LOWEST_SHARE = 0.05;
+    private static final double STEP_FACTOR = 0.87;
 
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration SLICE = Duration.ofSeconds(1);
@@ -49,7 +52,7 @@ final class HttpService implements AutoCloseable {
     void start() throws IOException, InterruptedException {
         for (int i = 0; i < deployment.subject().nodes(); i++) {
             var name = "http-" + deployment.subject().id() + "-" + i;
-            var options = List.of("-Xmx1g", "-D" + CartApplication.NODE + "=" + i);
+            var options = List.of("-Xms1g", "-Xmx1g", "-D" + CartApplication.NODE + "=" + i);
             nodes.add(new ForkedJvm(name, options, CartApplication.class, deployment.toArguments(), START_TIMEOUT)
                     .start());
         }
@@ -92,9 +95,9 @@ final class HttpService implements AutoCloseable {
             double saturated = generator.closedLoop(load, LoadGenerator.CONNECTIONS, trial.dividedBy(2));
             var readings = new ArrayList<>(List.of(new Reading(SATURATED, saturated)));
             double sustained = 0;
-            for (double step : STEPS) {
-                if (generator.sustains(load, step * saturated, trial, MAX_P99)) {
-                    sustained = step * saturated;
+            for (double share = HIGHEST_SHARE; share >= LOWEST_SHARE; share *= STEP_FACTOR) {
+                if (generator.sustains(load, share * saturated, trial, MAX_P99)) {
+                    sustained = share * saturated;
                     readings.add(new Reading(P50, generator.latencyNanos(50)));
                     readings.add(new Reading(P99, generator.latencyNanos(99)));
                     break;
