@@ -33,7 +33,7 @@ public final class SystemEffects {
             "messages",
             "Deliveries, replies and reminders that have been failing or unanswered for at least a minute.");
     private static final Measure OLDEST =
-            Measure.level("casty.effects.oldest", "seconds", "For how long the oldest stuck effect has been failing.");
+            Measure.level("casty.effects.oldest", "seconds", "How long the oldest stuck effect has been failing.");
 
     private static final Measure STRANDED = Measure.level(
             "casty.stranded.actors",

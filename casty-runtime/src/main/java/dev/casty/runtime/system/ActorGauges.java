@@ -25,15 +25,14 @@ final class ActorGauges {
     private static final Measure LONGEST = Measure.level(
             "casty.mailbox.longest", "messages", "Messages in the longest mailbox, counted up to 10,000.");
     private static final Measure OLDEST =
-            Measure.level("casty.mailbox.oldest", "seconds", "For how long the oldest waiting message has waited.");
-    private static final Measure TIMERS =
-            Measure.level("casty.timers", "timers", "Timers of actors that are still to come.");
+            Measure.level("casty.mailbox.oldest", "seconds", "How long the oldest waiting message has waited.");
+    private static final Measure TIMERS = Measure.level("casty.timers", "timers", "Pending timers of actors.");
     private static final Measure DELIVERIES = Measure.level(
             "casty.deliveries", "messages", "Messages that durable actors have yet to deliver with deliverTo.");
     private static final Measure WORKERS =
             Measure.level("casty.workers", "threads", "How many actors can run at a time.");
     private static final Measure BUSY =
-            Measure.level("casty.workers.busy", "threads", "Actors and callbacks that run.");
+            Measure.level("casty.workers.busy", "threads", "Actors and callbacks that are running.");
     private static final Measure BLOCKED =
             Measure.level("casty.workers.blocked", "threads", "Actors and callbacks that wait inside their handler.");
 

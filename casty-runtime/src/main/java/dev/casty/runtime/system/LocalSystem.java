@@ -52,7 +52,7 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource permits HostedLocalSystem {
     private static final Measure STALLED = Measure.level(
-            "casty.journal.stalled", "seconds", "For how long the journal has been stalled, full or unreachable.");
+            "casty.journal.stalled", "seconds", "How long the journal has been stalled, full or unreachable.");
 
     private final SystemConfig config;
     private final Platform platform;
