@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
@@ -155,16 +156,20 @@ class LocalLeaseTest {
     /** Otherwise a shard could have two owners. */
     @Test
     void aValidLeaseIsNeverRevokedDespiteLostResponses() {
-        Seeds.forEach(Depth.scaled(300), seed -> {
+        int seeds = Depth.scaled(300);
+        var heldSteps = new AtomicLong();
+        Seeds.forEach(seeds, seed -> {
             var world = new LocalLeaseTest();
             world.authority.random = new SplittableRandom(seed);
             world.authority.delay = 200_000_000;
             world.authority.lost = 0.2;
-            world.run(seed);
+            heldSteps.addAndGet(world.run(seed));
         });
+        Seeds.checkSample(seeds, () -> assertThat(heldSteps).hasValueGreaterThan(10L * seeds));
     }
 
-    private void run(long seed) {
+    /** Returns the number of steps in which the lease was held, which is 0 if the node was almost always paused. */
+    private long run(long seed) {
         var monitor = new LeaseMonitor(new RegisterClient(authority, loop), loop, LEASE);
         var random = new SplittableRandom(seed);
         localLease.acquire();
@@ -186,6 +191,6 @@ class LocalLeaseTest {
                         .isFalse();
             }
         }
-        assertThat(held).as("seed %d", seed).isPositive();
+        return held;
     }
 }
