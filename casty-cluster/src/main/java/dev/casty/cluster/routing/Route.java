@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * forwarded, and later messages must not overtake them. The route therefore sends a barrier to the old location after
  * the last message, and holds new messages until the barrier is reached.
  *
+ * <p>If the actor has moved to this node, that barrier and the messages before it come back here. They must pass even
+ * if the actor has stopped again in the meantime, or the barrier would wait for itself.
+ *
  * <p>Nodes with stale views of each other can deadlock, each holding the other's barrier behind its own. Messages
  * forwarded by other nodes therefore wait only until a deadline.
  *
@@ -53,6 +56,11 @@ final class Route {
     /** The number of those barriers that were sent to local cells. */
     private int localBarriers;
 
+    /** The number of those barriers that were sent to other nodes since the actor last arrived on this one. */
+    private int barriersSinceArrival;
+    /** How often a replicated actor has been found on this node. */
+    private int arrivals;
+
     private boolean locating;
     /** Whether messages wait for the search in progress, although the actor's location is known. */
     private boolean confirming;
@@ -67,8 +75,8 @@ final class Route {
 
     /** The barrier that follows the last message to the actor's old location. */
     private final class FlushBarrier extends Barrier {
-        FlushBarrier(Object behind) {
-            super(() -> context.loop().execute(() -> onBarrierReached(behind)));
+        FlushBarrier(Object behind, int arrival) {
+            super(() -> context.loop().execute(() -> onBarrierReached(behind, arrival)));
         }
 
         boolean isOf(Route route) {
@@ -217,8 +225,13 @@ final class Route {
         // A node forwards messages only for replicated and keyed actors. It rejects the rest, which need no barrier.
         if (old instanceof HostedActor || target.isReplicated() || target.isKeyed()) {
             barriers++;
-            localBarriers += old instanceof HostedActor ? 1 : 0;
-            context.loop().execute(() -> sendBarrier(old, new FlushBarrier(old)));
+            if (old instanceof HostedActor) {
+                localBarriers++;
+            } else {
+                barriersSinceArrival++;
+            }
+            var barrier = new FlushBarrier(old, arrivals);
+            context.loop().execute(() -> sendBarrier(old, barrier));
         }
     }
 
@@ -230,9 +243,13 @@ final class Route {
         }
     }
 
-    private synchronized void onBarrierReached(Object old) {
+    private synchronized void onBarrierReached(Object old, int arrival) {
         barriers--;
-        localBarriers -= old instanceof HostedActor ? 1 : 0;
+        if (old instanceof HostedActor) {
+            localBarriers--;
+        } else if (arrival == arrivals) {
+            barriersSinceArrival--;
+        }
         flush();
     }
 
@@ -289,6 +306,10 @@ final class Route {
         }
         location = current;
         cell = current instanceof HostedActor localCell ? localCell : null;
+        if (cell != null && target.isReplicated()) {
+            arrivals++;
+            barriersSinceArrival = 0;
+        }
         flush();
     }
 
@@ -300,11 +321,24 @@ final class Route {
             current = null;
         }
         boolean isOpen =
-                current != null && flush(leftover, current) && barriers == 0 && !confirming && flush(waiting, current);
+                current != null && flushOlder(current) && barriers == 0 && !confirming && flush(waiting, current);
         destination = isOpen ? current : null;
         if (location == null) {
             flushWithoutLocation();
         }
+    }
+
+    private boolean flushOlder(Object current) {
+        return flush(leftover, current) && (!promoteForwarded() || flush(leftover, current));
+    }
+
+    /**
+     * Treats forwarded messages as leftovers if the only outstanding barriers are those to the actor's owners before
+     * this node, which order just the messages of local senders. Returns whether there were any.
+     */
+    private boolean promoteForwarded() {
+        boolean mayPass = barriers > 0 && localBarriers == 0 && barriersSinceArrival == 0 && leftover.isEmpty();
+        return mayPass && waiting.removeIf(pending -> pending instanceof Forwarded && leftover.add(contentOf(pending)));
     }
 
     /**
@@ -312,7 +346,7 @@ final class Route {
      * route to a node that leaves would activate its actor on the next owner.
      */
     private void flushWithoutLocation() {
-        if (!leftover.isEmpty() || isWaiting(element -> !(element instanceof Barrier))) {
+        if (promoteForwarded() || !leftover.isEmpty() || isWaiting(element -> !(element instanceof Barrier))) {
             locate();
             return;
         }

@@ -98,6 +98,41 @@ class RouteTest {
         assertThat(handled).isEqualTo(sent);
     }
 
+    /** The barrier that this node sent to the previous owner comes back, and must not wait for itself. */
+    @Test
+    void forwardedMessagesReachAnActorThatStopsRightAfterMovingHere() {
+        var moving = sharedTargetAt(here.another());
+        moving.found(leavingAfter(1));
+        moving.deliver("local");
+        handled.add("stops");
+
+        moving.forwardInbound("forwarded");
+        moving.forwardInbound(new Barrier(() -> handled.add("reached")));
+        moving.found(leavingAfter(10));
+        agenda.runUntil(SECOND);
+
+        assertThat(handled).containsExactly("stops", "forwarded", "reached");
+    }
+
+    @Test
+    void aForwardedBarrierWaitsForThePreviousOwnerIfTheActorHasNotBeenHere() {
+        var previous = here.another();
+        var moving = sharedTargetAt(previous);
+        moving.invalidate(here.to(previous));
+
+        moving.forwardInbound(new Barrier(() -> handled.add("reached")));
+        agenda.runUntil(SECOND);
+
+        assertThat(handled).isEmpty();
+    }
+
+    /** Returns a target whose route leads to a node that never confirms a barrier. */
+    private NamedTarget sharedTargetAt(LinkedNode owner) {
+        var shared = TestTargets.named("shared:/cart", here, this::locate, HANDOVER);
+        shared.found(here.to(owner));
+        return shared;
+    }
+
     @Test
     void aBarrierThatFollowsNoMessageDoesNotActivateTheActor() {
         target.forwardInbound(new Barrier(() -> handled.add("reached")));

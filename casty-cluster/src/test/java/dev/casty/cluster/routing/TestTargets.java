@@ -1,15 +1,27 @@
 package dev.casty.cluster.routing;
 
+import dev.casty.cluster.messaging.RemoteBarriers;
 import dev.casty.cluster.simulated.LinkedNode;
 
-/** Creates targets without an actor system. They can locate an actor and buffer messages, but not send remotely. */
+/** Creates targets without an actor system. They can locate an actor and buffer messages, but send only barriers. */
 final class TestTargets {
     private TestTargets() {}
 
     static NamedTarget named(String name, LinkedNode node, ActorLocator locator, long handoverNanos) {
         var loop = node.transport().loop();
         var context = new TargetContext(
-                node.self(), null, null, loop, node.links(), null, null, null, null, locator, null, handoverNanos);
+                node.self(),
+                null,
+                null,
+                loop,
+                node.links(),
+                null,
+                null,
+                new RemoteBarriers(),
+                null,
+                locator,
+                null,
+                handoverNanos);
         return new NamedTarget(context, name, new NoActorType());
     }
 }
