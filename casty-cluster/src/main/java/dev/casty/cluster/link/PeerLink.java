@@ -82,10 +82,19 @@ public final class PeerLink implements ReliableSession.Effects {
 
     /** Serializes an item and sends it like {@link #send(ByteBuf)}. */
     public boolean send(Consumer<ByteBuf> writer) {
+        return serialize(writer, true);
+    }
+
+    /** Sends a small item whatever the backlog, so that a slow peer can't stall a thread that notifies all peers. */
+    public void sendWithoutBlocking(Consumer<ByteBuf> writer) {
+        serialize(writer, false);
+    }
+
+    private boolean serialize(Consumer<ByteBuf> writer, boolean mayBlock) {
         var item = ScratchBuffer.acquire();
         try {
             writer.accept(item);
-            return send(item);
+            return mayBlock ? send(item) : enqueue(item);
         } finally {
             ScratchBuffer.release(item);
         }
@@ -111,6 +120,10 @@ public final class PeerLink implements ReliableSession.Effects {
         if (reachable && backlog() > MAX_BACKLOG) {
             awaitCapacity();
         }
+        return enqueue(item);
+    }
+
+    private boolean enqueue(ByteBuf item) {
         if (!reachable) {
             if (isAwaited(item)) {
                 owe(item);

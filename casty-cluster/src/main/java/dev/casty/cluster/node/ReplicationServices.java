@@ -235,10 +235,11 @@ public final class ReplicationServices {
 
     /**
      * Makes the other nodes forget where a deleted actor was. A spawn sends no spec to an actor whose location is
-     * known, so it would not create the next actor of that name. Thread-safe.
+     * known, so it would not create the next actor of that name. Sends on the calling thread, because the deleting
+     * handler's reply could overtake a task on the loop. Thread-safe.
      */
     public void invalidateRoutes(String name) {
-        loop.execute(() -> view.others().forEach(each -> NamedTargets.sendNotFound(links.to(each), name)));
+        view.others().forEach(each -> NamedTargets.sendNotFound(links.to(each), name));
     }
 
     /** Lets spawns send their spec again, so that they recreate an actor whose creation was lost. */

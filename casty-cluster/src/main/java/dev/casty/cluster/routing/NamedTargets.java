@@ -158,7 +158,7 @@ public final class NamedTargets {
 
     /** Notifies a node that an actor exists on no node. Earlier versions ignore the flag after the name. */
     public static void sendNotFound(PeerLink to, String name) {
-        to.send(out -> {
+        to.sendWithoutBlocking(out -> {
             Primitives.writeString(out.writeByte(ItemKind.NOT_HERE), name);
             out.writeBoolean(true);
         });
