@@ -9,4 +9,10 @@ public interface Forwarder extends ActorEndpoint {
 
     /** Forwards a message, an ask or a barrier. */
     void forwardInbound(Object element);
+
+    /**
+     * Returns whether older messages are waiting for space in the actor's mailbox. If so, the callback runs once they
+     * no longer are. It replaces any earlier callback.
+     */
+    boolean waitIfBlocked(Runnable onUnblocked);
 }

@@ -99,7 +99,10 @@ public final class InboundMessages {
         var cell = actors.find(inbound.to());
         if (cell != null && (!cell.isStopped() || cell.hasPassivated())) {
             var older = actors.backlogForwarder(cell);
-            return older == null ? deliver(inbound, cell) : forward(inbound, older);
+            if (older == null) {
+                return deliver(inbound, cell);
+            }
+            return !older.waitIfBlocked(() -> overflow.onCapacity(inbound.to())) && forward(inbound, older);
         }
         var path = actors.exportedPath(inbound.to());
         if (path != null) {

@@ -189,6 +189,11 @@ public final class NamedTarget implements Target, ActorEndpoint, Watchable, Forw
         }
     }
 
+    @Override
+    public boolean waitIfBlocked(Runnable onUnblocked) {
+        return route.waitIfBlocked(onUnblocked);
+    }
+
     /** Forwards a message that the actor left unprocessed in its previous cell. */
     @Override
     public void forward(Object element) {

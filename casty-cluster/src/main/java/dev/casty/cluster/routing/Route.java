@@ -65,6 +65,10 @@ final class Route {
     /** Whether messages wait for the search in progress, although the actor's location is known. */
     private boolean confirming;
 
+    /** Whether the last flush ended at a full mailbox. */
+    private boolean isMailboxFull;
+
+    private @Nullable Runnable onUnblocked;
     private boolean flushScheduled;
     private boolean expiryScheduled;
 
@@ -315,6 +319,7 @@ final class Route {
 
     /** Sends as many buffered messages as ordering allows, and opens the route if none remain. */
     private void flush() {
+        isMailboxFull = false;
         var current = location;
         if (current instanceof HostedActor old && old.isTerminating()) {
             closeLocation(old);
@@ -325,6 +330,11 @@ final class Route {
         destination = isOpen ? current : null;
         if (location == null) {
             flushWithoutLocation();
+        }
+        var callback = onUnblocked;
+        if (callback != null && !isBlocked()) {
+            onUnblocked = null;
+            callback.run();
         }
     }
 
@@ -399,7 +409,8 @@ final class Route {
             case ActorCommand command -> command.executeLocally(localCell);
             case Barrier barrier -> localCell.enqueueBarrier(barrier);
             default -> {
-                return localCell.deliverOrWait(element, this::scheduleFlush);
+                isMailboxFull = !localCell.deliverOrWait(element, this::scheduleFlush);
+                return !isMailboxFull;
             }
         }
         return true;
@@ -421,7 +432,22 @@ final class Route {
      * forwarded since. They need not wait for barriers to other nodes, which only order the messages of local senders.
      */
     synchronized boolean hasOlderMessages(HostedActor current) {
-        return destination != current && (!target.isReplicated() || localBarriers > 0 || !leftover.isEmpty());
+        return destination != current
+                && (!target.isReplicated() || localBarriers > 0 || !leftover.isEmpty() || isBlocked());
+    }
+
+    /** Returns whether a full mailbox holds up messages that may have come from other nodes. */
+    private boolean isBlocked() {
+        return isMailboxFull && (!leftover.isEmpty() || waiting.stream().anyMatch(Forwarded.class::isInstance));
+    }
+
+    /** See {@link NamedTarget#waitIfBlocked}. */
+    synchronized boolean waitIfBlocked(Runnable callback) {
+        boolean blocked = isBlocked();
+        if (blocked) {
+            onUnblocked = callback;
+        }
+        return blocked;
     }
 
     synchronized boolean leadsElsewhere() {
