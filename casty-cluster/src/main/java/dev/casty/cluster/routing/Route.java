@@ -51,15 +51,8 @@ final class Route {
 
     /** Newer messages, either plain or wrapped in {@link Forwarded}. */
     private final Deque<Object> waiting = new ArrayDeque<>(1);
-    /** The number of outstanding barriers. */
-    private int barriers;
-    /** The number of those barriers that were sent to local cells. */
-    private int localBarriers;
 
-    /** The number of those barriers that were sent to other nodes since the actor last arrived on this one. */
-    private int barriersSinceArrival;
-    /** How often a replicated actor has been found on this node. */
-    private int arrivals;
+    private final OutstandingBarriers barriers = new OutstandingBarriers();
 
     private boolean locating;
     /** Whether messages wait for the search in progress, although the actor's location is known. */
@@ -79,8 +72,8 @@ final class Route {
 
     /** The barrier that follows the last message to the actor's old location. */
     private final class FlushBarrier extends Barrier {
-        FlushBarrier(Object behind, int arrival) {
-            super(() -> context.loop().execute(() -> onBarrierReached(behind, arrival)));
+        FlushBarrier(Runnable countDown) {
+            super(() -> context.loop().execute(() -> onBarrierReached(countDown)));
         }
 
         boolean isOf(Route route) {
@@ -165,7 +158,7 @@ final class Route {
         expiryScheduled = false;
         long now = context.loop().nanoTime();
         var overdue = new ArrayList<Object>();
-        waiting.removeIf(pending -> barriers > 0
+        waiting.removeIf(pending -> !barriers.isEmpty()
                 && pending instanceof Forwarded forwarded
                 && forwarded.deadline() - now <= 0
                 && overdue.add(forwarded.element()));
@@ -228,13 +221,7 @@ final class Route {
         destination = null;
         // A node forwards messages only for replicated and keyed actors. It rejects the rest, which need no barrier.
         if (old instanceof HostedActor || target.isReplicated() || target.isKeyed()) {
-            barriers++;
-            if (old instanceof HostedActor) {
-                localBarriers++;
-            } else {
-                barriersSinceArrival++;
-            }
-            var barrier = new FlushBarrier(old, arrivals);
+            var barrier = new FlushBarrier(barriers.add(old));
             context.loop().execute(() -> sendBarrier(old, barrier));
         }
     }
@@ -247,13 +234,8 @@ final class Route {
         }
     }
 
-    private synchronized void onBarrierReached(Object old, int arrival) {
-        barriers--;
-        if (old instanceof HostedActor) {
-            localBarriers--;
-        } else if (arrival == arrivals) {
-            barriersSinceArrival--;
-        }
+    private synchronized void onBarrierReached(Runnable countDown) {
+        countDown.run();
         flush();
     }
 
@@ -311,8 +293,7 @@ final class Route {
         location = current;
         cell = current instanceof HostedActor localCell ? localCell : null;
         if (cell != null && target.isReplicated()) {
-            arrivals++;
-            barriersSinceArrival = 0;
+            barriers.onArrival();
         }
         flush();
     }
@@ -326,7 +307,7 @@ final class Route {
             current = null;
         }
         boolean isOpen =
-                current != null && flushOlder(current) && barriers == 0 && !confirming && flush(waiting, current);
+                current != null && flushOlder(current) && barriers.isEmpty() && !confirming && flush(waiting, current);
         destination = isOpen ? current : null;
         if (location == null) {
             flushWithoutLocation();
@@ -347,7 +328,7 @@ final class Route {
      * this node, which order just the messages of local senders. Returns whether there were any.
      */
     private boolean promoteForwarded() {
-        boolean mayPass = barriers > 0 && localBarriers == 0 && barriersSinceArrival == 0 && leftover.isEmpty();
+        boolean mayPass = barriers.areAllToPreviousOwners() && leftover.isEmpty();
         return mayPass && waiting.removeIf(pending -> pending instanceof Forwarded && leftover.add(contentOf(pending)));
     }
 
@@ -360,7 +341,7 @@ final class Route {
             locate();
             return;
         }
-        while (barriers == 0 && !waiting.isEmpty()) {
+        while (barriers.isEmpty() && !waiting.isEmpty()) {
             ((Barrier) contentOf(waiting.remove())).reach();
         }
     }
@@ -433,7 +414,7 @@ final class Route {
      */
     synchronized boolean hasOlderMessages(HostedActor current) {
         return destination != current
-                && (!target.isReplicated() || localBarriers > 0 || !leftover.isEmpty() || isBlocked());
+                && (!target.isReplicated() || barriers.hasLocal() || !leftover.isEmpty() || isBlocked());
     }
 
     /** Returns whether a full mailbox holds up messages that may have come from other nodes. */
@@ -451,7 +432,7 @@ final class Route {
     }
 
     synchronized boolean leadsElsewhere() {
-        return location instanceof PeerLink || barriers > localBarriers;
+        return location instanceof PeerLink || barriers.hasRemote();
     }
 
     /** Discards the cached location if it is the given one. */
