@@ -301,6 +301,10 @@ public final class NamedTarget implements Target, ActorEndpoint, Watchable, Forw
         if (!route.isLocating()) {
             spec = null;
             unreportedSpec = null;
+        } else if (replicated && spec != null) {
+            // Otherwise a message could delete the actor first, and the end of this search would discard the next
+            // spawn.
+            route.confirm();
         }
         route.found(cell, false);
     }

@@ -265,7 +265,7 @@ final class Route {
         return location == null;
     }
 
-    /** Repeats the search, and holds back new messages until it has ended. Thread-safe. */
+    /** Starts a search unless one is in progress, and holds back new messages until it has ended. Thread-safe. */
     synchronized void confirm() {
         destination = null;
         confirming = true;
@@ -281,8 +281,8 @@ final class Route {
 
     /** Sets the actor's location: a local {@link HostedActor} or a {@link PeerLink}. */
     synchronized void found(Object current, boolean endsSearch) {
-        locating = false;
         confirming &= !endsSearch;
+        locating = confirming;
         if (location instanceof HostedActor localCell && !localCell.isTerminating() && current != localCell) {
             flush();
             return; // The lookup started before the actor arrived here, so its result is stale.
@@ -324,11 +324,11 @@ final class Route {
     }
 
     /**
-     * Treats forwarded messages as leftovers if the only outstanding barriers are those to the actor's owners before
-     * this node, which order just the messages of local senders. Returns whether there were any.
+     * Treats forwarded messages as leftovers if the route is closed only to order the messages of local senders: behind
+     * their spawn, or behind what they sent to previous owners. Returns whether there were any.
      */
     private boolean promoteForwarded() {
-        boolean mayPass = barriers.areAllToPreviousOwners() && leftover.isEmpty();
+        boolean mayPass = leftover.isEmpty() && (barriers.isEmpty() ? confirming : barriers.areAllToPreviousOwners());
         return mayPass && waiting.removeIf(pending -> pending instanceof Forwarded && leftover.add(contentOf(pending)));
     }
 
