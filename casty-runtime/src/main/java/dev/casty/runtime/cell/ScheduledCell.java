@@ -168,7 +168,7 @@ abstract class ScheduledCell extends NamedCell implements Task {
                 && plan().mailbox() instanceof Mailbox.Bounded(int capacity, var whenFull)
                 && whenFull == WhenFull.BLOCK)) {
             deliver(element);
-        } else if (boundedQueue().offerOrWait(element, onSpace)) {
+        } else if (boundedQueue().offerOrObserve(element, onSpace)) {
             wakeForBoundedMessage();
         } else {
             return false;

@@ -15,6 +15,14 @@ public final class BoundedQueue {
     private final ArrayDeque<Object> messages = new ArrayDeque<>();
     private final ArrayDeque<Runnable> waiters = new ArrayDeque<>();
 
+    /** A waiter that may have nothing left to add by the time it is called. */
+    private record Observer(Runnable onSpace) implements Runnable {
+        @Override
+        public void run() {
+            onSpace.run();
+        }
+    }
+
     public BoundedQueue(int capacity) {
         this.capacity = capacity;
     }
@@ -48,6 +56,11 @@ public final class BoundedQueue {
         }
     }
 
+    /** Like {@link #offerOrWait}, for a sender that may not use the space, and doesn't {@link #cancelWait}. */
+    public boolean offerOrObserve(Object message, Runnable onSpace) {
+        return offerOrWait(message, new Observer(onSpace));
+    }
+
     /** Unregisters a callback. If it has already been called, the free space is offered to the next waiter. */
     public void cancelWait(Runnable onSpace) {
         Runnable next = null;
@@ -59,9 +72,7 @@ public final class BoundedQueue {
         } finally {
             lock.unlock();
         }
-        if (next != null) {
-            next.run();
-        }
+        wake(next);
     }
 
     /**
@@ -127,10 +138,24 @@ public final class BoundedQueue {
         } finally {
             lock.unlock();
         }
-        if (next != null) {
+        wake(next);
+        return message;
+    }
+
+    /** An empty queue is not polled again, so its last wake-up must not end at an {@link Observer}. */
+    private void wake(@Nullable Runnable first) {
+        for (var next = first; next != null; next = next instanceof Observer ? nextWaiterIfEmpty() : null) {
             next.run();
         }
-        return message;
+    }
+
+    private @Nullable Runnable nextWaiterIfEmpty() {
+        lock.lock();
+        try {
+            return messages.isEmpty() ? waiters.pollFirst() : null;
+        } finally {
+            lock.unlock();
+        }
     }
 
     public boolean isEmpty() {

@@ -40,6 +40,18 @@ class BoundedQueueTest {
     }
 
     @Test
+    void observersThatAddNothingDoNotStrandTheWaiterBehindThem() {
+        queue.offer("a");
+        queue.offer("b");
+        for (int i = 0; i < 10; i++) {
+            queue.offerOrObserve("withdrawn", () -> {});
+        }
+        queue.offerOrWait("c", () -> queue.offer("c"));
+
+        assertThat(drain()).containsExactly("a", "b", "c");
+    }
+
+    @Test
     void aNewMessageEvictsTheOldest() {
         assertThat(queue.pushEvicting("a", PLAIN)).isNull();
         assertThat(queue.pushEvicting("b", PLAIN)).isNull();
