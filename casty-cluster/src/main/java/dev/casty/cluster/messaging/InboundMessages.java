@@ -140,6 +140,10 @@ public final class InboundMessages {
 
     /** Routes an incoming barrier along the same path as the messages before it. */
     public void barrier(Barrier barrier, ActorAddress to) {
+        overflow.afterBacklog(to, () -> deliverBarrier(barrier, to));
+    }
+
+    private void deliverBarrier(Barrier barrier, ActorAddress to) {
         var cell = actors.find(to);
         var elsewhere = to instanceof ActorAddress.Named named
                 ? actors.hosted(named.name()).forwarder(named.name())

@@ -5,8 +5,10 @@ import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.transport.Loop;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
@@ -41,11 +43,22 @@ final class OverflowQueue {
     private static final class ActorBacklog {
         private final Deque<InboundMessage> messages = new ArrayDeque<>();
         private final Map<PeerLink, Long> pausedAt = new HashMap<>();
+        private final List<Runnable> afterDrain = new ArrayList<>();
     }
 
     /** Returns whether messages are buffered for the actor, in which case new ones must queue behind them. */
     boolean hasBacklog(ActorAddress actor) {
         return !backlogs.isEmpty() && backlogs.containsKey(actor);
+    }
+
+    /** Runs a task once no messages are buffered for the actor, which may be immediately. */
+    void afterBacklog(ActorAddress actor, Runnable task) {
+        var backlog = backlogs.get(actor);
+        if (backlog == null) {
+            task.run();
+        } else {
+            backlog.afterDrain.add(task);
+        }
     }
 
     /** Buffers a message. Returns false if the queue is full. */
@@ -93,6 +106,7 @@ final class OverflowQueue {
             bytes -= size;
         }
         backlogs.remove(actor);
+        backlog.afterDrain.forEach(Runnable::run);
         backlog.pausedAt.keySet().forEach(each -> signal(ItemKind.RESUME, each, actor));
     }
 

@@ -63,4 +63,13 @@ class OverflowQueueTest {
         assertThat(delivered).containsExactly(1L, 2L, 3L);
         assertThat(told).containsExactly(ItemKind.PAUSE, ItemKind.RESUME);
     }
+
+    @Test
+    void aBarrierWaitsForTheBufferedMessages() {
+        overflow.afterBacklog(ACTOR, () -> delivered.add(4L));
+        room = 3;
+        overflow.onCapacity(ACTOR);
+
+        assertThat(delivered).containsExactly(1L, 2L, 3L, 4L);
+    }
 }
