@@ -120,12 +120,14 @@ public final class ActorLookups<T> implements ActorLocator {
 
     /** Fails a lookup. If the actor has been spawned since the lookup started, retries with its spec instead. */
     public void fail(NamedTarget target, Supplier<AskException> error) {
-        if (onlyExisting.contains(target) && target.pendingSpec() != null) {
+        if (!onlyExisting.contains(target)) {
+            end(target);
+            target.lookupFailed(error);
+        } else if (target.failUnlessSpawned(error)) {
+            end(target);
+        } else {
             locate(target);
-            return;
         }
-        end(target);
-        target.lookupFailed(error);
     }
 
     /**

@@ -316,6 +316,17 @@ public final class NamedTarget implements Target, ActorEndpoint, Watchable, Forw
         notFound(error);
     }
 
+    /** Fails the waiting messages and returns true, unless the actor has been spawned, even by a concurrent call. */
+    boolean failUnlessSpawned(Supplier<AskException> error) {
+        synchronized (route) {
+            if (pendingSpec() != null) {
+                return false;
+            }
+            notFound(error);
+            return true;
+        }
+    }
+
     /** Fails the waiting messages because the lookup has timed out. A pending spawn is kept for the next message. */
     public void notFound(Supplier<AskException> error) {
         route.notFound(error);

@@ -337,7 +337,13 @@ final class Route {
      * route to a node that leaves would activate its actor on the next owner.
      */
     private void flushWithoutLocation() {
-        if (promoteForwarded() || !leftover.isEmpty() || isWaiting(element -> !(element instanceof Barrier))) {
+        if (promoteForwarded()) {
+            while (leftover.peek() instanceof Barrier barrier) {
+                leftover.remove();
+                barrier.reach();
+            }
+        }
+        if (!leftover.isEmpty() || isWaiting(element -> !(element instanceof Barrier))) {
             locate();
             return;
         }

@@ -115,6 +115,19 @@ class RouteTest {
     }
 
     @Test
+    void aReturningBarrierDoesNotReactivateAStoppedActor() {
+        var moving = sharedTargetAt(here.another());
+        moving.found(leavingAfter(1));
+        handled.add("stops");
+
+        moving.forwardInbound(new Barrier(() -> handled.add("reached")));
+        agenda.runUntil(SECOND);
+
+        assertThat(handled).containsExactly("stops", "reached");
+        assertThat(lookups).isZero();
+    }
+
+    @Test
     void aForwardedBarrierWaitsForThePreviousOwnerIfTheActorHasNotBeenHere() {
         var previous = here.another();
         var moving = sharedTargetAt(previous);
