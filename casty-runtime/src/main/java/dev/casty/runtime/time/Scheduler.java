@@ -10,6 +10,11 @@ public interface Scheduler {
      */
     Cancellable schedule(long delayNanos, Runnable task);
 
+    /** Like {@link #schedule}, but the task may run up to 5% late, and after tasks that are due later. */
+    default Cancellable scheduleApproximately(long delayNanos, Runnable task) {
+        return schedule(delayNanos, task);
+    }
+
     /**
      * Expires an operation when its timeout has passed, and never earlier. An implementation may be up to 5% late if
      * that makes cancellation cheaper.

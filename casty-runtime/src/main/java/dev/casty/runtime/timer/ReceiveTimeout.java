@@ -1,6 +1,8 @@
 package dev.casty.runtime.timer;
 
+import dev.casty.Cancellable;
 import dev.casty.runtime.send.ReceivingCell;
+import dev.casty.runtime.time.Scheduler;
 
 /**
  * Sends a message to an actor whenever it has received no other message for a given time. Messages only record their
@@ -20,6 +22,11 @@ public final class ReceiveTimeout extends ScheduledMessage {
         timeout.recordActivity();
         timeout.schedule(timeoutNanos);
         return timeout;
+    }
+
+    @Override
+    Cancellable startTimer(Scheduler scheduler, long delayNanos, Runnable task) {
+        return scheduler.scheduleApproximately(delayNanos, task);
     }
 
     @Override

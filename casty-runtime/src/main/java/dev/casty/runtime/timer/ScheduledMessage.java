@@ -3,6 +3,7 @@ package dev.casty.runtime.timer;
 import dev.casty.Cancellable;
 import dev.casty.runtime.mailbox.Envelope;
 import dev.casty.runtime.send.ReceivingCell;
+import dev.casty.runtime.time.Scheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +29,7 @@ abstract class ScheduledMessage extends Envelope implements Cancellable {
     }
 
     final void schedule(long delayNanos) {
-        scheduled = receiver.environment().scheduler().schedule(delayNanos, () -> {
+        scheduled = startTimer(receiver.environment().scheduler(), delayNanos, () -> {
             if (!cancelled) {
                 fire();
             }
@@ -36,6 +37,10 @@ abstract class ScheduledMessage extends Envelope implements Cancellable {
         if (cancelled) {
             unschedule();
         }
+    }
+
+    Cancellable startTimer(Scheduler scheduler, long delayNanos, Runnable task) {
+        return scheduler.schedule(delayNanos, task);
     }
 
     final void enqueue() {

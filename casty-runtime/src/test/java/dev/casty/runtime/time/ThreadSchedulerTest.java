@@ -66,6 +66,18 @@ class ThreadSchedulerTest {
     }
 
     @Test
+    void aTaskThatThrowsDoesNotAffectOthersThatShareItsTimer() throws InterruptedException {
+        long delayNanos = TimeoutSweeper.MIN_TIMEOUT_NANOS;
+        Runnable next = () -> ran.add("next");
+        scheduler.scheduleApproximately(delayNanos, () -> {
+            throw new AssertionError("on purpose");
+        });
+        scheduler.scheduleApproximately(delayNanos, next);
+
+        assertThat(ran.poll(1, TimeUnit.MINUTES)).isEqualTo("next");
+    }
+
+    @Test
     void tasksStillRunAfterShutdown() throws InterruptedException {
         scheduler.schedule(TimeUnit.MILLISECONDS.toNanos(20), () -> ran.add("scheduled before"));
         scheduler.shutdown();
