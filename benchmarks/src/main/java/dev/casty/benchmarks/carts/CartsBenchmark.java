@@ -52,7 +52,7 @@ public final class CartsBenchmark {
     /** Measures the warm-up, and then throughput and latency under each load. */
     public static Section measure(CartOptions options) throws IOException, SQLException, InterruptedException {
         var loads = options.loads().isEmpty() ? List.of(CartLoad.values()) : options.loads();
-        return new CartsBenchmark(options, loads, Duration.ofSeconds(150)).run();
+        return new CartsBenchmark(options, loads, CartsFork.MAX_WARM_UP).run();
     }
 
     /** Measures only the throughput after a start. */

@@ -32,7 +32,9 @@ final class CartsFork {
     /** The unmeasured start of a round, after which cold carts are passivated as fast as they are activated. */
     private static final Duration LEAD_IN = CartId.IDLE;
 
-    private static final Duration FORK_TIMEOUT = Duration.ofMinutes(2);
+    static final Duration MAX_WARM_UP = Duration.ofSeconds(150);
+
+    private static final Duration FORK_TIMEOUT = MAX_WARM_UP.plusMinutes(1);
 
     private final CartSubject subject;
     private final List<CartNode> nodes;
