@@ -76,11 +76,11 @@ public final class Scaling {
     private static Probes.Totals leave(ClusterSystem system, ScalingNode leaving, int actors) throws Exception {
         var probes = new Probes(system, actors);
         Thread.sleep(WARM_UP_MILLIS);
-        long start = System.nanoTime();
         system.startBackgroundWork();
         while (ownedShards(system) == 0) {
             Thread.sleep(POLL_MILLIS);
         }
+        long start = System.nanoTime();
         leaving.run(Command.LEAVE);
         printSeconds(LEAVE, System.nanoTime() - start);
         return probes.stop();
