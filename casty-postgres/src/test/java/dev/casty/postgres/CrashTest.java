@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that killing a server or a process under load loses no acknowledged entry. */
 class CrashTest {
-    private static final int ROUNDS = Depth.scaled(10);
+    private static final int ROUNDS = Depth.of(1, 5, 200);
 
     private static void awaitProgress(Ledgers ledgers, int more) {
         long before = ledgers.sum();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that queryable states match the journal after a server or process is killed during a commit. */
 class StatesAgreeTest {
-    private static final int ROUNDS = Depth.scaled(20);
+    private static final int ROUNDS = Depth.of(1, 6, 400);
 
     private final Map<String, Integer> acknowledged = new ConcurrentHashMap<>();
 
