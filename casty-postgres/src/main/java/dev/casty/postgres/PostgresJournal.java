@@ -4,8 +4,10 @@ import dev.casty.journal.OpenJournal;
 import dev.casty.journal.OpenSharedJournal;
 import dev.casty.journal.QueryableStates;
 import dev.casty.journal.SharedJournal;
+import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.DataSources;
 import dev.casty.postgres.database.Database;
+import dev.casty.postgres.database.Purpose;
 import dev.casty.postgres.database.Schema;
 import dev.casty.postgres.database.Tables;
 import dev.casty.postgres.journal.OpenOptions;
@@ -14,8 +16,10 @@ import dev.casty.postgres.journal.SharedLog;
 import dev.casty.postgres.journal.StateRefresh;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +33,9 @@ import org.slf4j.LoggerFactory;
  * <p>While the database is unavailable, actors wait. After the {@link #timeout}, their changes fail with a
  * {@link dev.casty.journal.JournalUnavailableException}, and a full disk fails them with a
  * {@link dev.casty.journal.JournalFullException}. The journal recovers automatically in both cases.
+ *
+ * <p>Every connection is checked, at startup and after a reconnect: it must lead to a primary and to the database on
+ * which the journal was opened, and its user must have the privileges that the program needs.
  *
  * <p>If the database loses commits, as in a failover to a lagging standby, a cluster recovers all actors from what is
  * left. The journal of a single process stops instead, and the process must be restarted.
@@ -48,8 +55,8 @@ public final class PostgresJournal implements SharedJournal {
     private final boolean migrates;
     private final int readers;
 
-    /** Lets an outbox refuse a journal that its system doesn't use. */
-    private volatile boolean wasOpened;
+    /** Creates connectors to the database that was last opened; null until then. */
+    private volatile @Nullable Function<Purpose, Connector> connectors;
 
     private PostgresJournal(Database database, Duration lease, boolean migrates, int readers) {
         this.database = database;
@@ -188,7 +195,21 @@ public final class PostgresJournal implements SharedJournal {
     }
 
     boolean wasOpened() {
-        return wasOpened;
+        return connectors != null;
+    }
+
+    /**
+     * Returns a connector that accepts only the database on which this journal was last opened.
+     *
+     * @throws IllegalArgumentException if it was never opened
+     */
+    Connector connector(Purpose purpose) {
+        var opened = connectors;
+        if (opened == null) {
+            throw new IllegalArgumentException("journal must be the instance with which the system was started, but "
+                    + this + " was never opened");
+        }
+        return opened.apply(purpose);
     }
 
     private OpenOptions options() {
@@ -198,14 +219,16 @@ public final class PostgresJournal implements SharedJournal {
 
     @Override
     public OpenJournal open() {
-        wasOpened = true;
-        return PostgresLog.open(database, options());
+        var log = PostgresLog.open(database, options());
+        connectors = log::connector;
+        return log;
     }
 
     @Override
     public OpenSharedJournal openShared() {
-        wasOpened = true;
-        return SharedLog.open(database, options());
+        var log = SharedLog.open(database, options());
+        connectors = log::connector;
+        return log;
     }
 
     @Override

@@ -4,8 +4,10 @@ import static dev.casty.postgres.Ledger.append;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.journal.Entry.Kind;
+import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.DataSources;
 import dev.casty.postgres.database.Database;
+import dev.casty.postgres.database.Purpose;
 import dev.casty.postgres.database.Tables;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -48,8 +50,8 @@ class PlansTest {
         var tables = new Tables(TestDatabase.schema(), "casty_");
         PostgresJournal.at(TestDatabase.url()).schema(tables.schema()).open().close();
         List<String> plan;
-        try (var connection =
-                new Database(DataSources.of(TestDatabase.url()), tables, Duration.ofMinutes(1)).connect()) {
+        try (var connection = new Database(DataSources.of(TestDatabase.url()), tables, Duration.ofMinutes(1))
+                .connect(Purpose.onPrimary(), Connector.Step.NONE)) {
             plan = connection.query("EXPLAIN SELECT name FROM {writer} WHERE seen_at < now()", row -> row.getString(1));
         }
         assertThat(plan).anyMatch(each -> each.contains("Seq Scan")).noneMatch(each -> each.contains("JIT"));

@@ -3,6 +3,7 @@ package dev.casty.postgres.database;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -15,8 +16,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens the connections of one journal. The first connection resolves the schema, and every later one terminates the
- * backends of the connections that were abandoned before it. Thread-safe.
+ * The only source of {@link DatabaseConnection}s, and the one place that checks them. Thread-safe.
+ *
+ * <p>A data source may lead to another server each time, so every new connection must prove that it leads to a primary,
+ * to the same tables as the first connection, and that its user has the privileges of the {@link Purpose}. Behind a
+ * pooler the server may change with every transaction, so each transaction repeats the first two checks. The session
+ * settings need no check, because {@link TransactionStart} sets them for each transaction.
+ *
+ * <p>The first connection resolves the schema, and every later one terminates the backends of the connections that were
+ * abandoned before it.
  */
 public final class Connector {
     private static final Logger LOG = LoggerFactory.getLogger(Connector.class);
@@ -24,28 +32,146 @@ public final class Connector {
     /** For a data source without a timeout of its own. Longer than HikariCP's, whose error message is better. */
     private static final long MIN_CONNECT_MILLIS = 35_000;
 
+    /** The minimum timeout of a statement that may have to wait for another process's migration. */
+    private static final Duration MIGRATION_TIMEOUT = Migrator.MAX_WAIT.plusSeconds(10);
+
+    private static final String IS_PRIMARY = "NOT pg_is_in_recovery()";
+
     private final Database database;
+    private final Purpose purpose;
+    private final PrivilegeCheck privileges;
+    private final Step extraCheck;
     private final Set<Backend> abandoned = ConcurrentHashMap.newKeySet();
     private volatile @Nullable Tables resolved;
+    private volatile @Nullable TableIdentity identity;
+
+    /** Work on a connection that is being opened. It must not keep the connection. */
+    public interface Step {
+        Step NONE = connection -> {};
+
+        void run(DatabaseConnection connection) throws SQLException;
+    }
 
     public Connector(Database database) {
+        this(database, Purpose.onPrimary());
+    }
+
+    public Connector(Database database, Purpose purpose) {
+        this(database, purpose, Step.NONE);
+    }
+
+    private Connector(Database database, Purpose purpose, Step extraCheck) {
         this.database = database;
+        this.purpose = purpose;
+        this.extraCheck = extraCheck;
+        privileges = new PrivilegeCheck(purpose);
+    }
+
+    /**
+     * Returns a connector for another purpose, which accepts only the tables that this one has connected to.
+     *
+     * @param extraCheck a further check of each new connection
+     */
+    public Connector derive(Purpose other, Step extraCheck) {
+        var derived = new Connector(database, other, extraCheck);
+        derived.resolved = resolved;
+        derived.identity = identity;
+        return derived;
     }
 
     /** Opens a connection. Blocks, but not indefinitely. */
     public DatabaseConnection connect() throws SQLException {
+        return connect(Step.NONE);
+    }
+
+    /** Opens a connection, and runs a migration before it checks the privileges. */
+    public DatabaseConnection connect(Step migration) throws SQLException {
+        return admit(reachServer(), migration);
+    }
+
+    /** Like {@link #connect(Step)}, but waits up to the timeout for a server that is starting or being promoted. */
+    public DatabaseConnection connectWithRetries(Step migration) throws SQLException {
+        var attempts = new Reconnecting<>(this::reachServer);
+        DatabaseConnection connection;
+        try {
+            connection = attempts.get(System.nanoTime() + database.timeout().toNanos());
+        } catch (SQLException e) {
+            attempts.close();
+            throw e;
+        }
+        return admit(connection, migration);
+    }
+
+    private DatabaseConnection reachServer() throws SQLException {
         var connection = DatabaseConnection.wrap(borrow(), database.tables(), database.timeout(), abandoned::add);
         try {
-            var terminated = List.copyOf(abandoned);
-            if (!terminated.isEmpty()) {
-                Backend.terminate(connection, terminated);
-                terminated.forEach(abandoned::remove);
-            }
-            connection.use(resolve(connection));
+            requirePrimary(connection);
             return connection;
         } catch (SQLException | RuntimeException | Error e) {
-            connection.abandon();
+            reject(connection, e);
             throw e;
+        }
+    }
+
+    private void requirePrimary(DatabaseConnection connection) throws SQLException {
+        if (purpose.needsPrimary() && connection.queryLong("SELECT (" + IS_PRIMARY + ")::integer") == 0) {
+            throw SqlErrorKind.standby("a new connection leads to a standby, which may lack recent commits. Point the"
+                    + " URL or data source at the primary, or promote the standby");
+        }
+    }
+
+    private DatabaseConnection admit(DatabaseConnection connection, Step migration) throws SQLException {
+        try {
+            connection.use(resolve(connection));
+            PrivilegeCheck.requireUsage(connection);
+            var known = identity;
+            if (known != null) {
+                known.require(connection);
+            }
+            terminateAbandoned(connection);
+            migrate(connection, migration);
+            privileges.verify(connection);
+            if (known == null) {
+                identity = TableIdentity.read(connection).orElse(null);
+            }
+            connection.restrict(serverCondition());
+            extraCheck.run(connection);
+            return connection;
+        } catch (SQLException | RuntimeException | Error e) {
+            reject(connection, e);
+            throw e;
+        }
+    }
+
+    /**
+     * Aborts the connection, because a pool would otherwise hand it out again. After a failed check its backend is idle
+     * and exits by itself, so a misconfiguration that lasts for days doesn't fill {@link #abandoned}.
+     */
+    private static void reject(DatabaseConnection connection, Throwable cause) {
+        if (cause instanceof SQLException error && SqlErrorKind.isMisconfiguration(error)) {
+            connection.discard();
+        } else {
+            connection.abandon();
+        }
+    }
+
+    private String serverCondition() {
+        var known = identity;
+        return (purpose.needsPrimary() ? IS_PRIMARY : "true") + (known == null ? "" : " AND " + known.condition());
+    }
+
+    private void migrate(DatabaseConnection connection, Step migration) throws SQLException {
+        connection.withTimeoutOfAtLeast(MIGRATION_TIMEOUT, () -> {
+            migration.run(connection);
+            return true;
+        });
+    }
+
+    private void terminateAbandoned(DatabaseConnection connection) throws SQLException {
+        var terminated = List.copyOf(abandoned);
+        if (!terminated.isEmpty()) {
+            Backend.terminate(connection, terminated);
+            terminated.forEach(abandoned::remove);
         }
     }
 

@@ -13,6 +13,11 @@ import javax.sql.DataSource;
  */
 public record Database(DataSource source, Tables tables, Duration timeout) {
     /** Opens a single connection, for work that doesn't reconnect. */
+    public DatabaseConnection connect(Purpose purpose, Connector.Step migration) throws SQLException {
+        return new Connector(this, purpose).connect(migration);
+    }
+
+    /** Opens a single connection to the primary. */
     public DatabaseConnection connect() throws SQLException {
         return new Connector(this).connect();
     }

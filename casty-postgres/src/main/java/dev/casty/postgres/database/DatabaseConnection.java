@@ -19,7 +19,7 @@ import org.postgresql.PGStatement;
 
 /**
  * A long-lived connection that keeps no state in the server's session, apart from prepared statements where they are
- * safe. Not thread-safe.
+ * safe. Only a {@link Connector} creates one, and checks it first. Not thread-safe.
  *
  * <p>A statement outside of {@link #inTransaction} is sent as {@code BEGIN; settings; guard; statement; COMMIT} in one
  * round trip. Every round trip has a deadline, and every commit is checked for the warning that no standby confirmed
@@ -39,7 +39,8 @@ public final class DatabaseConnection implements ConnectionHolder {
     private boolean cachesPlans = true;
     private boolean originalAutoCommit;
     private int originalTimeoutMillis;
-    private String start = TransactionStart.SHORT;
+    private String serverCondition = "true";
+    private String start = TransactionStart.limited(serverCondition);
     private int startStatements = TransactionStart.STATEMENTS;
     private BooleanSupplier isCurrent = () -> true;
     private boolean isInTransaction;
@@ -115,18 +116,34 @@ public final class DatabaseConnection implements ConnectionHolder {
     }
 
     /** Sets the deadline of each later round trip. A connection that misses it is broken. */
-    public void timeout(Duration timeout) throws SQLException {
+    private void timeout(Duration timeout) throws SQLException {
         connection.setNetworkTimeout(Runnable::run, Math.toIntExact(timeout.toMillis()));
         this.timeout = timeout;
     }
 
+    /** Runs work whose statements may have to wait for another process. If it fails, close the connection. */
+    public <T> T withTimeoutOfAtLeast(Duration minimum, Work<T> work) throws SQLException {
+        var usual = timeout;
+        timeout(minimum.compareTo(usual) > 0 ? minimum : usual);
+        var result = work.run();
+        timeout(usual);
+        return result;
+    }
+
+    /** Makes every later transaction depend on the connector's condition, whatever {@link #guard} adds to it. */
+    void restrict(String condition) throws SQLException {
+        closeStatements();
+        serverCondition = condition;
+        start = TransactionStart.limited(condition);
+    }
+
     /**
-     * Makes every later transaction depend on a condition in the database and on one in this process. If either is
-     * false, the transaction does nothing and fails as if the connection were broken.
+     * Makes every later transaction depend on a further condition in the database and on one in this process. If either
+     * is false, the transaction does nothing and fails as if the connection were broken.
      */
     public void guard(String condition, BooleanSupplier isCurrent) throws SQLException {
         closeStatements();
-        start = TransactionStart.SHORT + ";" + TransactionStart.guard(condition);
+        start = TransactionStart.limited(serverCondition) + ";" + TransactionStart.guard(condition);
         startStatements = TransactionStart.STATEMENTS + 1;
         this.isCurrent = isCurrent;
     }
@@ -267,7 +284,7 @@ public final class DatabaseConnection implements ConnectionHolder {
      * @param mode the transaction mode, as in SQL's {@code BEGIN}
      */
     public void beginUnlimited(String mode) throws SQLException {
-        execute(TransactionStart.unlimited(mode));
+        execute(tables.expand(TransactionStart.unlimited(mode, serverCondition)));
         isInTransaction = true;
     }
 
@@ -328,7 +345,7 @@ public final class DatabaseConnection implements ConnectionHolder {
     }
 
     /** On another thread, because aborting a TLS connection blocks for as long as a write does. */
-    private void discard() {
+    void discard() {
         if (!isDiscarded) {
             isDiscarded = true;
             sender.close();

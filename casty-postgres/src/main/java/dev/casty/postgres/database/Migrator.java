@@ -129,7 +129,7 @@ public final class Migrator {
                 + ", and grant the journal's user all privileges on the table";
     }
 
-    private boolean exists(String table) throws SQLException {
+    boolean exists(String table) throws SQLException {
         return connection.queryLong(COUNT_TABLES, tables.schema(), tables.prefix() + table) > 0;
     }
 

@@ -20,6 +20,13 @@ public enum SqlErrorKind {
 
     private static final String DISK_FULL = "53100";
 
+    private static final String PERMISSION_DENIED = "42501";
+
+    /** Casty's own SQLSTATEs, in the class of connection errors. */
+    private static final String STANDBY = "08C01";
+
+    private static final String OTHER_DATABASE = "08C02";
+
     /** A smaller batch may succeed. */
     private static final String OUT_OF_MEMORY = "53200";
 
@@ -55,7 +62,32 @@ public enum SqlErrorKind {
     }
 
     public static boolean isPermissionDenied(SQLException error) {
-        return "42501".equals(error.getSQLState());
+        return PERMISSION_DENIED.equals(error.getSQLState());
+    }
+
+    static SQLException permissionDenied(String message) {
+        return new SQLException(message, PERMISSION_DENIED);
+    }
+
+    static SQLException standby(String message) {
+        return new SQLException(message, STANDBY);
+    }
+
+    /** Returns the error for a connection that leads to other tables than the process uses, or to a copy of them. */
+    public static SQLException otherDatabase(String message) {
+        return new SQLException(message, OTHER_DATABASE);
+    }
+
+    /** Returns whether the error may pass without an operator, as an outage or a failover does. */
+    public static boolean healsByWaiting(SQLException error) {
+        var state = String.valueOf(error.getSQLState());
+        // Class 28 is a refused login.
+        return !isPermissionDenied(error) && !state.equals(OTHER_DATABASE) && !state.startsWith("28");
+    }
+
+    /** Returns whether the connection works, but is not the one that was asked for. */
+    static boolean isMisconfiguration(SQLException error) {
+        return !healsByWaiting(error) || STANDBY.equals(error.getSQLState());
     }
 
     /** Returns whether the statement gave up waiting for a lock, or was the victim of a deadlock. */

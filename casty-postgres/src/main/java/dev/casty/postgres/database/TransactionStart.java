@@ -24,13 +24,7 @@ final class TransactionStart {
             set_config('synchronous_commit', coalesce(nullif(current_setting('synchronous_commit'), 'off'), 'on'), true),
         """;
 
-    /** Begins a short transaction. Its one parameter is the {@linkplain Backend#tag tag} of the connection. */
-    static final String SHORT =
-            "BEGIN ISOLATION LEVEL READ COMMITTED;" + SETTINGS + """
-                set_config('idle_in_transaction_session_timeout', '%s', true), pg_advisory_xact_lock_shared(%d, ?)
-                """.formatted(Backend.STALL_LIMIT, Backend.LOCK_CLASS);
-
-    /** The number of statements in {@link #SHORT}. */
+    /** The number of statements in {@link #limited}. */
     static final int STATEMENTS = 2;
 
     private static final String GUARD_FAILED = "casty: the database was restarted, replaced or restored";
@@ -38,19 +32,35 @@ final class TransactionStart {
     private TransactionStart() {}
 
     /**
+     * Begins a short transaction, which fails unless the condition holds. Its one parameter is the
+     * {@linkplain Backend#tag tag} of the connection.
+     */
+    static String limited(String condition) {
+        return "BEGIN ISOLATION LEVEL READ COMMITTED;" + SETTINGS
+                + """
+                set_config('idle_in_transaction_session_timeout', '%s', true), pg_advisory_xact_lock_shared(%d, ?), %s
+                """.formatted(Backend.STALL_LIMIT, Backend.LOCK_CLASS, assertion(condition));
+    }
+
+    /**
      * Begins a transaction that has no time limits and is never terminated as stalled. Sorting is disabled because such
      * a transaction pages through tables that may have no statistics yet, and would sort all keys for each page.
      */
-    static String unlimited(String mode) {
+    static String unlimited(String mode, String condition) {
         return "BEGIN " + mode + ";" + SETTINGS + """
             set_config('idle_in_transaction_session_timeout', '0', true), set_config('statement_timeout', '0', true),
-            set_config('lock_timeout', '0', true), set_config('enable_sort', 'off', true)
-            """;
+            set_config('lock_timeout', '0', true), set_config('enable_sort', 'off', true),
+            """ + assertion(condition);
     }
 
-    /** Returns a statement that fails unless the condition holds. Plain SQL can raise an error only by causing one. */
+    /** Returns a statement that fails unless the condition holds. It is separate so that the settings shape its plan. */
     static String guard(String condition) {
-        return "SELECT (CASE WHEN " + condition + " THEN '0' ELSE '" + GUARD_FAILED + "' END)::integer";
+        return "SELECT " + assertion(condition);
+    }
+
+    /** Plain SQL can raise an error only by causing one. */
+    private static String assertion(String condition) {
+        return "(CASE WHEN " + condition + " THEN '0' ELSE '" + GUARD_FAILED + "' END)::integer";
     }
 
     static boolean isGuardFailure(SQLException error) {

@@ -301,7 +301,7 @@ final class Committer implements AutoCloseable {
 
     private String describeOutage(SQLException error) {
         return "the tables " + tables + " can't be written: " + SqlErrorKind.describe(error)
-                + ". Durable actors wait, and resume when the database is available";
+                + WriterHealth.outlook(error);
     }
 
     private String describeFullDisk(SQLException error) {

@@ -6,7 +6,7 @@ import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.Database;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.Migrator;
-import dev.casty.postgres.database.Reconnecting;
+import dev.casty.postgres.database.Purpose;
 import dev.casty.postgres.database.Schema;
 import dev.casty.postgres.database.SearchPath;
 import dev.casty.postgres.database.SqlErrorKind;
@@ -23,10 +23,11 @@ import java.util.function.BiFunction;
 
 /** Creates the connections of an open journal, at startup and after failures. Thread-safe. */
 final class JournalConnections {
-    /** The minimum timeout during startup, when a statement may have to wait for another process's migration. */
+    /** The minimum timeout while the lease is acquired, when a statement may have to wait for another process. */
     private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(30);
 
     private final Database database;
+    private final OpenOptions options;
     private final Connector connector;
     private final boolean isShared;
 
@@ -36,10 +37,11 @@ final class JournalConnections {
     /** Created by the thread that opens the journal, whose class loader can see the application's actors. */
     private final QueryableStates states = new QueryableStates();
 
-    JournalConnections(Database database, boolean isShared) {
+    JournalConnections(Database database, OpenOptions options, boolean isShared) {
         this.database = database;
+        this.options = options;
         this.isShared = isShared;
-        connector = new Connector(database);
+        connector = new Connector(database, Purposes.journal(options.version(), isShared));
     }
 
     QueryableStates states() {
@@ -56,19 +58,19 @@ final class JournalConnections {
      *
      * @param others the number of connections in addition to the writer's
      */
-    <T> T open(OpenOptions options, int others, BiFunction<WriterSession, List<DatabaseConnection>, T> journal) {
+    <T> T open(int others, BiFunction<WriterSession, List<DatabaseConnection>, T> journal) {
         var opened = new ArrayList<DatabaseConnection>();
         try {
-            for (int i = 0; i <= others; i++) {
-                opened.add(connectWithRetries());
+            opened.add(connector.connectWithRetries(this::migrate));
+            for (int i = 0; i < others; i++) {
+                opened.add(connector.connectWithRetries(Connector.Step.NONE));
             }
-            var session = acquire(opened.getFirst(), options);
+            var writer = opened.getFirst();
+            var session = writer.withTimeoutOfAtLeast(STARTUP_TIMEOUT, () -> acquire(writer));
             var rest = List.copyOf(opened.subList(1, opened.size()));
-            for (var each : rest) {
-                if (isShared) {
+            if (isShared) {
+                for (var each : rest) {
                     generations.bind(each, session.generation());
-                } else {
-                    requirePrimary(each);
                 }
             }
             return journal.apply(session, rest);
@@ -82,50 +84,38 @@ final class JournalConnections {
         }
     }
 
-    private DatabaseConnection connectWithRetries() throws SQLException {
-        var attempts = new Reconnecting<>(connector::connect);
-        try {
-            return attempts.get(System.nanoTime() + database.timeout().toNanos());
-        } catch (SQLException e) {
-            attempts.close();
-            throw e;
-        }
-    }
-
-    private WriterSession acquire(DatabaseConnection connection, OpenOptions options) throws SQLException {
-        connection.timeout(STARTUP_TIMEOUT.compareTo(database.timeout()) > 0 ? STARTUP_TIMEOUT : database.timeout());
+    private void migrate(DatabaseConnection connection) throws SQLException {
         new Migrator(connection).require(options.version(), options.migrates());
         if (options.version() >= Schema.STATES) {
             KeyColumn.addIfWanted(connection, states, options.migrates());
         }
+    }
+
+    private WriterSession acquire(DatabaseConnection connection) throws SQLException {
         var session = isShared
                 ? WriterLease.acquireShared(connection, options.lease(), generations)
                 : WriterLease.acquireExclusive(connection, options.lease());
         if (!options.isTool()) {
             SearchPath.recordOwner(connection, database.tables());
         }
-        connection.timeout(database.timeout());
         return session;
     }
 
     /** Opens a connection for queries or registers. */
-    DatabaseConnection connect() throws SQLException {
+    DatabaseConnection connect(WriterLease lease) throws SQLException {
         return withNewConnection(connection -> {
             if (isShared) {
                 generations.join(connection);
             } else {
-                requirePrimary(connection);
+                lease.requireOwnCommits(connection);
             }
             return connection;
         });
     }
 
-    /**
-     * After a failover, a data source or a pooler may lead to a standby, where reads succeed but miss recent commits.
-     * In a cluster, the check of the generation excludes standbys too.
-     */
-    private static void requirePrimary(DatabaseConnection connection) throws SQLException {
-        connection.guard("NOT pg_is_in_recovery()", () -> true);
+    /** Returns a connector for other work on the journal's database. */
+    Connector derive(Purpose purpose, WriterLease lease) {
+        return connector.derive(purpose, lease::requireOwnCommits);
     }
 
     /** Opens a connection for the writer. */

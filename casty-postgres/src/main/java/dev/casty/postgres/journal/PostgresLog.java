@@ -9,11 +9,14 @@ import dev.casty.journal.Obstacle;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
+import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.Database;
 import dev.casty.postgres.database.DatabaseConnection;
+import dev.casty.postgres.database.Purpose;
 import dev.casty.postgres.database.Reconnecting;
 import dev.casty.postgres.journal.batch.EntryRun;
 import dev.casty.postgres.journal.batch.PendingEntry;
+import dev.casty.postgres.journal.lease.WriterLease;
 import dev.casty.postgres.journal.lease.WriterSession;
 import dev.casty.postgres.journal.query.CountQuery;
 import dev.casty.postgres.journal.query.DueQuery;
@@ -43,6 +46,8 @@ public final class PostgresLog implements OpenJournal {
     private static final int SNAPSHOT_THRESHOLD_BYTES = 512;
 
     private final JournalMetrics metrics = new JournalMetrics();
+    private final JournalConnections connections;
+    private final WriterLease lease;
     private final Query.Context context;
     private final WriterHealth health;
     private final ReaderPool readers;
@@ -51,11 +56,13 @@ public final class PostgresLog implements OpenJournal {
     private final Maintenance maintenance;
 
     PostgresLog(JournalConnections connections, WriterSession first, DatabaseConnection reader, OpenOptions options) {
+        this.connections = connections;
+        lease = first.lease();
         context = connections.context();
         var timeout = context.timeout();
         health = new WriterHealth(reader.tables().describe(), timeout);
-        readers = new ReaderPool(reader, connections::connect, options.readers(), timeout);
-        var sessions = new Reconnecting<>(first, () -> connections.renew(first.lease()));
+        readers = new ReaderPool(reader, () -> connections.connect(lease), options.readers(), timeout);
+        var sessions = new Reconnecting<>(first, () -> connections.renew(lease));
         committer = new Committer(first, sessions, health, timeout, connections.states());
         writer = new GroupCommitWriter(
                 committer, readers, metrics, health, options.lease().dividedBy(HEARTBEATS_PER_LEASE));
@@ -64,9 +71,14 @@ public final class PostgresLog implements OpenJournal {
 
     /** Opens the journal for this process alone. */
     public static PostgresLog open(Database database, OpenOptions options) {
-        var connections = new JournalConnections(database, false);
+        var connections = new JournalConnections(database, options, false);
         return connections.open(
-                options, 1, (session, others) -> new PostgresLog(connections, session, others.getFirst(), options));
+                1, (session, others) -> new PostgresLog(connections, session, others.getFirst(), options));
+    }
+
+    /** Returns a connector that accepts only this journal's database. */
+    public Connector connector(Purpose purpose) {
+        return connections.derive(purpose, lease);
     }
 
     @Override

@@ -10,7 +10,9 @@ import dev.casty.journal.Obstacle;
 import dev.casty.journal.OpenSharedJournal;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
+import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.Database;
+import dev.casty.postgres.database.Purpose;
 import dev.casty.postgres.database.Reconnecting;
 import dev.casty.postgres.journal.batch.PendingEntry;
 import dev.casty.postgres.journal.query.Query;
@@ -40,15 +42,21 @@ public final class SharedLog implements OpenSharedJournal {
 
     /** Opens the journal for one node. */
     public static SharedLog open(Database database, OpenOptions options) {
-        var connections = new JournalConnections(database, true);
+        var connections = new JournalConnections(database, options, true);
         var context = connections.context();
         return connections.open(
-                options,
                 2,
                 (session, others) -> new SharedLog(
                         new PostgresLog(connections, session, others.getFirst(), options),
-                        new RegisterWriter(new Reconnecting<>(others.getLast(), connections::connect), context),
+                        new RegisterWriter(
+                                new Reconnecting<>(others.getLast(), () -> connections.connect(session.lease())),
+                                context),
                         context));
+    }
+
+    /** See {@link PostgresLog#connector}. */
+    public Connector connector(Purpose purpose) {
+        return log.connector(purpose);
     }
 
     @Override

@@ -67,12 +67,11 @@ public final class StateRefresh {
 
     /** Returns the number of rows that were missing, outdated or obsolete. */
     public static long run(Database database, boolean migrates) {
-        try (var connection = database.connect()) {
-            connection.timeout(database.timeout().plus(Migrator.MAX_WAIT));
-            new Migrator(connection).require(Schema.STATES, migrates);
-            var states = new QueryableStates();
-            KeyColumn.addIfWanted(connection, states, migrates);
-            connection.timeout(database.timeout());
+        var states = new QueryableStates();
+        try (var connection = database.connect(Purposes.STATE_REFRESH, opening -> {
+            new Migrator(opening).require(Schema.STATES, migrates);
+            KeyColumn.addIfWanted(opening, states, migrates);
+        })) {
             return new StateRefresh(connection, states).run();
         } catch (SQLException e) {
             throw new JournalException(

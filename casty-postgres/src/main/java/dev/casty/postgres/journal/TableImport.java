@@ -57,8 +57,8 @@ public final class TableImport implements AutoCloseable {
     static TableImport begin(Database database, Duration lease) {
         DatabaseConnection connection = null;
         try {
-            connection = database.connect();
-            new Migrator(connection).require(Schema.ACTORS, true);
+            connection =
+                    database.connect(Purposes.IMPORT, opening -> new Migrator(opening).require(Schema.ACTORS, true));
             var session = WriterLease.acquireExclusive(connection, lease);
             connection.beginUnlimited("ISOLATION LEVEL READ COMMITTED");
             if (!session.lease().hold(connection)) {

@@ -2,6 +2,7 @@ package dev.casty.postgres.journal;
 
 import dev.casty.journal.JournalException;
 import dev.casty.journal.Stored;
+import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.Database;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.Migrator;
@@ -42,7 +43,7 @@ public final class TableSnapshot implements AutoCloseable {
     static TableSnapshot open(Database database, String location) {
         DatabaseConnection connection = null;
         try {
-            connection = database.connect();
+            connection = database.connect(Purposes.SNAPSHOT, Connector.Step.NONE);
             boolean exists = new Migrator(connection).version() > 0;
             if (!exists) {
                 throw new JournalException("there are no tables " + location
@@ -61,7 +62,7 @@ public final class TableSnapshot implements AutoCloseable {
     }
 
     static boolean exist(Database database, String location) {
-        try (var connection = database.connect()) {
+        try (var connection = database.connect(Purposes.SNAPSHOT, Connector.Step.NONE)) {
             return new Migrator(connection).version() > 0;
         } catch (SQLException e) {
             throw new JournalException("the tables " + location + " can't be read: " + SqlErrorKind.describe(e), e);

@@ -1,6 +1,8 @@
 package dev.casty.postgres.journal;
 
 import dev.casty.journal.Obstacle;
+import dev.casty.postgres.database.SqlErrorKind;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -30,6 +32,13 @@ final class WriterHealth {
     WriterHealth(String tables, Duration timeout) {
         this.tables = tables;
         this.timeout = timeout;
+    }
+
+    /** Returns the sentence that follows the description of an error, and tells an operator whether to act. */
+    static String outlook(SQLException error) {
+        return SqlErrorKind.healsByWaiting(error)
+                ? ". Durable actors wait, and resume when the database is available"
+                : ". This doesn't pass by itself: durable actors fail until it is corrected";
     }
 
     /** Reports a problem that may pass. During an outage, the latest error replaces the earlier ones. */

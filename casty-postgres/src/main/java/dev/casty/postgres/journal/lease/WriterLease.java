@@ -2,6 +2,7 @@ package dev.casty.postgres.journal.lease;
 
 import dev.casty.journal.JournalException;
 import dev.casty.postgres.database.DatabaseConnection;
+import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.journal.batch.BatchCounter;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -67,6 +68,7 @@ public final class WriterLease {
     private volatile long session;
     private volatile long generation;
     private volatile long confirmedBatches;
+    private volatile boolean isReleased;
 
     private record Row(boolean isFree, boolean isOwn, long session) {}
 
@@ -239,6 +241,19 @@ public final class WriterLease {
         confirmedBatches = batches;
     }
 
+    /**
+     * Fails if a connection other than the writer's lacks commits of this process. A copy of the database has the same
+     * identity as the original, and only this tells them apart. Any thread.
+     */
+    public void requireOwnCommits(DatabaseConnection connection) throws SQLException {
+        long confirmed = confirmedBatches;
+        if (counter.read(connection) < confirmed && !isReleased) {
+            throw SqlErrorKind.otherDatabase(
+                    "a new connection leads to tables that lack commits of this process. Unless the database was just"
+                            + " restored, check that the URL or data source doesn't lead to a copy");
+        }
+    }
+
     /** Returns the parameters of {@link BatchCounter#ADVANCE} for the next batch. */
     List<Object> nextBatch() {
         return counter.advanceTo(confirmedBatches + 1, session, holder);
@@ -265,6 +280,7 @@ public final class WriterLease {
 
     /** Gives up the lease when the current transaction commits. Returns false if it has been taken over. */
     public boolean releaseInTransaction(DatabaseConnection connection) throws SQLException {
+        isReleased = true;
         var sql = id == EXCLUSIVE
                 ? "UPDATE {writer} SET holder = NULL WHERE id = ? AND holder = ?"
                 : "DELETE FROM {writer} WHERE id = ? AND holder = ?";

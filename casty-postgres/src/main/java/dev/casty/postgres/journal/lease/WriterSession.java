@@ -15,9 +15,12 @@ public final class WriterSession implements ConnectionHolder {
     private static final String SKIP = """
         UPDATE {actor} a SET sequence = a.sequence + 1
         FROM unnest(?::text[], ?::bigint[], ?::integer[], ?::bigint[]) AS g (key, sequence, range, token)
-        WHERE a.key = g.key AND a.sequence = g.sequence AND (g.range = -1 OR g.token = (
-            SELECT token FROM {fence} f WHERE f.range = g.range FOR SHARE))
+        WHERE a.key = g.key AND a.sequence = g.sequence
         """;
+
+    /** Left out for a single process, which needs no privileges on the fence table. */
+    private static final String AND_STILL_OWNED =
+            "AND (g.range = -1 OR g.token = (SELECT token FROM {fence} f WHERE f.range = g.range FOR SHARE))";
 
     private final DatabaseConnection connection;
     private final WriterLease lease;
@@ -64,7 +67,7 @@ public final class WriterSession implements ConnectionHolder {
     /** Skips one sequence number after each run, so that entries that were queued behind it are refused. */
     public void skip(List<EntryRun> runs) throws SQLException {
         connection.update(
-                SKIP,
+                runs.stream().allMatch(each -> each.range() == -1) ? SKIP : SKIP + AND_STILL_OWNED,
                 runs.stream().map(EntryRun::key).toArray(String[]::new),
                 runs.stream().mapToLong(EntryRun::sequence).toArray(),
                 runs.stream().mapToInt(EntryRun::range).toArray(),

@@ -1,0 +1,2 @@
+/** Rules for all modules that connect to PostgreSQL. */
+package dev.casty.tests.database;
