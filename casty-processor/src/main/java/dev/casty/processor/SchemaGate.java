@@ -194,7 +194,7 @@ final class SchemaGate {
                     && !now.missingIn(NullMarks.unmarked(baseline.schema())).isEmpty()) {
                 addRemark(
                         Kind.NOTE,
-                        file.name() + " does not list all keys, messages and replies that journals may store, so"
+                        file.name() + " does not list all keys, routes, messages and replies, so"
                                 + " changing them would go unnoticed. Compile once with -A" + UPDATE + "=true");
             }
             return findings.omissions();

@@ -6,6 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import javax.tools.Diagnostic.Kind;
 
 /** A module with a schema file, whose single source file a test rewrites from release to release. */
 record SchemaModule(Path folder) {
@@ -33,17 +35,23 @@ record SchemaModule(Path folder) {
     }
 
     List<String> check(String source, String... options) {
+        return compile(source, options).errors();
+    }
+
+    /** Returns the text of the warnings and notes. */
+    List<String> remarks(String source, String... options) {
+        return compile(source, options).diagnostics().stream()
+                .filter(each -> each.getKind() != Kind.ERROR)
+                .map(each -> each.getKind() + ": " + each.getMessage(Locale.ROOT))
+                .toList();
+    }
+
+    private Compiled compile(String source, String... options) {
         var all = new ArrayList<>(List.of("-proc:only", "-Xlint:-auxiliaryclass"));
         all.addAll(List.of(options));
         var sources = new Sources(folder.resolve("src/main/java")).add("shop/Cart.java", HEAD + source);
-        return Compiler.JAVAC
-                .compile(
-                        sources.files(),
-                        folder.resolve("out"),
-                        Compiler.libraries(),
-                        List.of(new CastyProcessor()),
-                        all)
-                .errors();
+        return Compiler.JAVAC.compile(
+                sources.files(), folder.resolve("out"), Compiler.libraries(), List.of(new CastyProcessor()), all);
     }
 
     List<String> update(String source) {

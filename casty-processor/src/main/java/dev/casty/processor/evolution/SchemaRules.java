@@ -31,6 +31,7 @@ public final class SchemaRules {
         var risks = new ArrayList<Violation>();
         var types = new TypeComparison(evolution);
         new StateRule(evolution, types).check().forEach(incompatibilities::add);
+        new RouteRule(evolution).check().forEach(incompatibilities::add);
         ResultHandlerRule.check(evolution).forEach(incompatibilities::add);
         // An actor without facts has no messages or arguments that leave the process.
         if (evolution.current().hasSubject(evolution.subject())) {
@@ -42,8 +43,8 @@ public final class SchemaRules {
         new MigrationRule(evolution, incompatibilities, risks).check();
         var predecessors = new ActorRenameCheck(evolution, mayBeShared);
         predecessors.check().ifPresent(risks::add);
-        var required =
-                evolution.with(known, ActorFacts.required(original.actor(), original.isClustered()), original.file());
+        var required = evolution.with(
+                known, ActorFacts.required(original.actor(), original.isClustered(), known), original.file());
         return new Findings(
                 incompatibilities,
                 risks,

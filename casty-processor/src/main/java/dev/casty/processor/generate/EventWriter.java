@@ -138,7 +138,7 @@ final class EventWriter {
 
     private static CodeBlock argument(KeySource source) {
         return switch (source) {
-            case KeySource.Component(var accessor) -> CodeBlock.of(", matched.$L", accessor);
+            case KeySource.Component component -> CodeBlock.of(", matched.$L", component.accessor());
             case KeySource.EmitterKey(int index) -> CodeBlock.of(", part$L", index);
             case KeySource.Missing missing ->
                 throw new IllegalStateException("validation should have rejected " + missing);

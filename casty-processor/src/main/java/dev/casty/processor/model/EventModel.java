@@ -4,7 +4,9 @@ import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
 import dev.casty.processor.model.SupervisionModel.Value;
 import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.model.declaration.Parameter;
 import dev.casty.processor.model.declaration.Visibility;
+import dev.casty.processor.model.type.TypeShape;
 import java.util.List;
 
 /** The {@code @Emits} annotation of an actor class, if it has one. */
@@ -42,12 +44,14 @@ public sealed interface EventModel {
     /**
      * One value of {@code to}.
      *
+     * @param stableName the name that identifies the class in journals
      * @param problem why the class can't be a follower, or an empty string
      * @param routes the events that are delivered to it
      * @param unhandled the events that it neither handles nor ignores
      */
     record Follower(
             TypeName name,
+            String stableName,
             TypeName ref,
             Origin origin,
             String problem,
@@ -59,13 +63,17 @@ public sealed interface EventModel {
      *
      * @param message the type of the delivered message: the event's class, or {@code Emitted} with a type argument
      * @param key the source of each parameter of the follower's key
+     * @param unused the components that look as if they supplied the key, unless the warning is suppressed
      */
-    record Route(ClassName event, TypeName message, List<KeySource> key) {}
+    record Route(ClassName event, TypeName message, List<KeySource> key, List<UnusedComponent> unused) {}
+
+    /** A component that has or had the name of a parameter of a follower's key, but doesn't supply it. */
+    record UnusedComponent(TypeShape.Component component, Parameter part, KeySource source) {}
 
     /** Where a parameter of a follower's key comes from. */
     sealed interface KeySource {
         /** A component of the event, which {@code accessor} reads. */
-        record Component(String accessor) implements KeySource {}
+        record Component(String name, String stableName, String accessor) implements KeySource {}
 
         /** The parameter with this index in the emitter's key. */
         record EmitterKey(int index) implements KeySource {}

@@ -7,16 +7,19 @@ import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.EventModel.Follower;
 import dev.casty.processor.model.EventModel.KeySource;
 import dev.casty.processor.model.EventModel.Route;
+import dev.casty.processor.model.EventModel.UnusedComponent;
 import dev.casty.processor.model.Message;
 import dev.casty.processor.model.declaration.Constructor;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.declaration.Parameter;
 import dev.casty.processor.model.type.KotlinType;
 import dev.casty.processor.model.type.TypeShape;
+import dev.casty.processor.model.type.TypeShape.Component;
 import dev.casty.processor.model.type.TypeTable;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.KnownTypes;
+import dev.casty.processor.read.element.Suppressions;
 import dev.casty.processor.read.element.TypeHierarchy;
 import dev.casty.processor.read.type.TypeReader;
 import java.util.ArrayList;
@@ -24,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.TypeElement;
@@ -44,6 +48,7 @@ record FollowerReader(
         List<Constructor> constructors,
         Function<TypeElement, ActorModel> actors) {
     static final ClassName IGNORES = KnownTypes.annotation("Ignores");
+    private static final String UNUSED_COMPONENT = "CASTY-0747";
 
     private static final ClassName EMITTED = ClassName.get("dev.casty.stream", "Emitted");
 
@@ -67,7 +72,7 @@ record FollowerReader(
             followers.add(
                     problem.isEmpty()
                             ? follower(element.orElseThrow(), origin, events)
-                            : new Follower(name, name, origin, problem, List.of(), List.of()));
+                            : new Follower(name, "", name, origin, problem, List.of(), List.of()));
         }
         return followers;
     }
@@ -92,11 +97,11 @@ record FollowerReader(
             if (!ignores(type, hierarchy)) {
                 message(follower, name, hierarchy)
                         .ifPresentOrElse(
-                                message -> routes.add(new Route(name, message, key(follower, name))),
-                                () -> unhandled.add(name));
+                                message -> routes.add(route(follower, event, message)), () -> unhandled.add(name));
             }
         }
-        return new Follower(ClassName.get(type), follower.ref().name(), origin, "", routes, unhandled);
+        return new Follower(
+                ClassName.get(type), follower.stableName(), follower.ref().name(), origin, "", routes, unhandled);
     }
 
     private boolean ignores(TypeElement follower, TypeHierarchy event) {
@@ -121,30 +126,60 @@ record FollowerReader(
                         .findFirst();
     }
 
-    private List<KeySource> key(ActorModel follower, ClassName event) {
-        return keyOf(follower.constructors()).stream()
-                .map(part -> component(event, part)
-                        .or(() -> emitterKey(part))
-                        .orElseGet(() -> new KeySource.Missing(part.name(), part.type())))
-                .toList();
+    private Route route(ActorModel follower, TypeElement type, TypeName message) {
+        var event = ClassName.get(type);
+        var parts = keyOf(follower.constructors());
+        boolean isSuppressed =
+                Suppressions.covers(emitter, UNUSED_COMPONENT) || Suppressions.covers(type, UNUSED_COMPONENT);
+        return new Route(
+                event,
+                message,
+                parts.stream().map(part -> source(event, part)).toList(),
+                isSuppressed
+                        ? List.of()
+                        : parts.stream().flatMap(part -> unused(event, part)).toList());
+    }
+
+    /** A stable name comes last, because existing programs rely on the emitter's key in that case. */
+    private KeySource source(ClassName event, Parameter part) {
+        return component(event, part, Component::name)
+                .or(() -> emitterKey(part))
+                .or(() -> component(event, part, Component::stableName))
+                .orElseGet(() -> new KeySource.Missing(part.name(), part.type()));
+    }
+
+    private Stream<UnusedComponent> unused(ClassName event, Parameter part) {
+        var source = source(event, part);
+        return components(event)
+                .filter(each ->
+                        each.name().equals(part.name()) || each.stableName().equals(part.name()))
+                .filter(each -> !(source instanceof KeySource.Component used
+                        && used.name().equals(each.name())))
+                .map(each -> new UnusedComponent(each, part, source));
     }
 
     private static List<Parameter> keyOf(List<Constructor> constructors) {
         return constructors.isEmpty() ? List.of() : constructors.getFirst().arguments();
     }
 
-    private Optional<KeySource> component(ClassName event, Parameter part) {
-        if (!(table.shape(event) instanceof TypeShape.Product(var components))
-                || components.stream().noneMatch(each -> matches(part, each.name(), each.type()))) {
-            return Optional.empty();
-        }
-        var accessor = table.dataClass(event).stream()
+    private Stream<Component> components(ClassName event) {
+        return table.shape(event) instanceof TypeShape.Product(var components) ? components.stream() : Stream.empty();
+    }
+
+    private Optional<KeySource> component(ClassName event, Parameter part, Function<Component, String> naming) {
+        return components(event)
+                .filter(each -> matches(part, naming.apply(each), each.type()))
+                .findFirst()
+                .map(each -> new KeySource.Component(each.name(), each.stableName(), accessor(event, each)));
+    }
+
+    private String accessor(ClassName event, Component component) {
+        return table.dataClass(event).stream()
                 .flatMap(each -> each.properties().stream())
-                .filter(each -> each.component().name().equals(part.name()))
+                .filter(each -> each.component().name().equals(component.name()))
                 .map(KotlinType.Property::read)
                 .findFirst()
-                .orElse(part.name() + "()");
-        return Optional.of(new KeySource.Component(accessor));
+                .orElse(component.name() + "()");
     }
 
     private Optional<KeySource> emitterKey(Parameter part) {

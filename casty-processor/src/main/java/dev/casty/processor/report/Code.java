@@ -103,7 +103,9 @@ public enum Code {
     KEEP_OUT_OF_RANGE("0743", "The number of events to keep is out of range"),
     INVALID_FOLLOWER("0744", "A class cannot be a follower"),
     UNHANDLED_EVENT("0745", "A follower has no handler for an event"),
-    MISSING_FOLLOWER_KEY("0746", "An event cannot supply a follower's key");
+    MISSING_FOLLOWER_KEY("0746", "An event cannot supply a follower's key"),
+    UNUSED_KEY_COMPONENT("0747", "A follower's key doesn't come from the component with its name"),
+    CHANGED_ROUTE("0748", "The source of a follower's key has changed");
 
     private final String number;
     private final String title;

@@ -7,6 +7,7 @@ import com.palantir.javapoet.WildcardTypeName;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.CallModel;
 import dev.casty.processor.model.Durability.Durable;
+import dev.casty.processor.model.EventModel.Emits;
 import dev.casty.processor.model.KeyModel;
 import dev.casty.processor.model.Message;
 import dev.casty.processor.model.Migration;
@@ -64,12 +65,22 @@ public final class ActorFacts {
                 actor.key() instanceof KeyModel.Keyed || actor.calls().retention() != null;
         var facts = collect(actor, isClustered || isStored);
         facts.addKey();
+        facts.addRoutes();
         return new Schema(facts.facts);
     }
 
-    /** Returns the facts without which a file is out of date. The next update adds the others. */
-    public static Schema required(ActorModel actor, boolean isClustered) {
-        return new Schema(collect(actor, isClustered).facts);
+    /**
+     * Returns the facts without which a file is out of date. The next update adds the others. An emitter's routes are
+     * required once the file has any, because earlier releases didn't record them.
+     */
+    public static Schema required(ActorModel actor, boolean isClustered, Schema recorded) {
+        var facts = collect(actor, isClustered);
+        if (recorded.of(facts.subject).stream().anyMatch(each -> each.verb() == Verb.ROUTES)) {
+            facts.addRoutes();
+            // Removing the last follower adds nothing that needs protection.
+            facts.facts.remove(Fact.nothing(facts.subject, Verb.ROUTES));
+        }
+        return new Schema(facts.facts);
     }
 
     private static ActorFacts collect(ActorModel actor, boolean withProtocol) {
@@ -143,6 +154,25 @@ public final class ActorFacts {
                     addReply(each);
                 }
             }
+        }
+    }
+
+    // shop.Account routes shop.Account$Paid: shop.Ledger(event.owner)
+    private void addRoutes() {
+        if (!(actor.emits() instanceof Emits emits)) {
+            return;
+        }
+        int before = facts.size();
+        for (var event : emits.events()) {
+            for (var follower : emits.followers()) {
+                follower.routes().stream()
+                        .filter(each -> each.event().equals(event.name()))
+                        .map(each -> SchemaRoute.of(follower, each).toString())
+                        .forEach(each -> add(subject, Verb.ROUTES, event.stableName(), each));
+            }
+        }
+        if (facts.size() == before) {
+            facts.add(Fact.nothing(subject, Verb.ROUTES));
         }
     }
 

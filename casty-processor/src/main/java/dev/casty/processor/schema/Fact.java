@@ -47,6 +47,7 @@ public record Fact(String subject, Verb verb, String name, String type) implemen
         return switch (verb) {
             case VERSION -> type.matches(NUMBER);
             case HAD -> name.matches("v" + NUMBER) && parse(type).isPresent();
+            case ROUTES -> isNothing() || SchemaRoute.isWellFormed(type);
             default -> true;
         };
     }
@@ -80,7 +81,7 @@ public record Fact(String subject, Verb verb, String name, String type) implemen
     /** Returns the types in this line, including type arguments. An archived line mentions none. */
     public Stream<SchemaType> mentionedTypes() {
         var types = switch (verb) {
-            case HAD, VERSION, CALLS -> Stream.<String>empty();
+            case HAD, VERSION, CALLS, ROUTES -> Stream.<String>empty();
             case NEEDS ->
                 Stream.of(type.replaceAll("^\\(|\\)$", "").split(", ")).map(each -> each.replaceFirst(".*: ", ""));
             default -> Stream.of(type);

@@ -24,6 +24,8 @@ public enum Verb {
     CALLS,
     /** A durable actor emits an event. */
     EMITS,
+    /** An emitter delivers an event to a follower. The type is a {@link SchemaRoute}. */
+    ROUTES,
     /** An actor has a constructor. */
     NEEDS,
     /** A record has a component, or a behavior has a field. */

@@ -40,6 +40,7 @@ import dev.casty.processor.validate.state.MigrationMethodRule;
 import dev.casty.processor.validate.state.QueryableRule;
 import dev.casty.processor.validate.state.StableNameRule;
 import dev.casty.processor.validate.state.StateMethodRule;
+import dev.casty.processor.validate.state.UnusedKeyComponentRule;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -99,7 +100,8 @@ public final class ActorValidator {
 
     /** Returns the likely mistakes in a valid actor, which don't fail the build. */
     public List<Violation> warnings(ActorModel actor) {
-        return new NoHandlersRule().check(actor).toList();
+        return Stream.concat(new NoHandlersRule().check(actor), new UnusedKeyComponentRule().check(actor))
+                .toList();
     }
 
     private static List<Violation> check(List<Rule<ActorModel>> rules, ActorModel actor) {
