@@ -262,7 +262,7 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
     }
 
     /** Notifies the message listeners that the actor is about to answer with a failure. */
-    public final void reportRefusal(Throwable cause) {
+    public void reportRefusal(Throwable cause) {
         if (content instanceof ObservedMessage observed) {
             observed.refused(cause);
         }

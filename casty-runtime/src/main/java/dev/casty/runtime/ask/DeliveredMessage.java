@@ -121,6 +121,16 @@ public final class DeliveredMessage extends Ask {
         isRefused = true;
     }
 
+    /** A failed stage or {@code ReplyTo} doesn't fail the actor, so supervision doesn't log it. */
+    @Override
+    public void reportRefusal(Throwable cause) {
+        super.reportRefusal(cause);
+        var type = handledBy;
+        if (type != null && !isRefused) {
+            events.logFailedAttempt(asked().path(), type.actorClass(), message(), cause);
+        }
+    }
+
     public boolean hasSucceeded() {
         return isDone() && !isAbandoned() && failure() == null;
     }

@@ -7,6 +7,7 @@ import dev.casty.annotation.MultiChildStrategy;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalFullException;
 import dev.casty.journal.JournalUnavailableException;
+import dev.casty.runtime.event.RepeatedFailure;
 import dev.casty.runtime.host.StateLostException;
 import dev.casty.runtime.supervision.FailureHistory;
 import dev.casty.runtime.supervision.SupervisionDecision;
@@ -80,6 +81,7 @@ final class Supervisor {
     /** Handles a failure. A {@link VirtualMachineError} is rethrown afterward, for the thread's handler. */
     void fail(ActorFailure failure) {
         var cause = failure.cause();
+        boolean isStarting = cell.is(CellState.STARTING);
         lastFailure = failure;
         Lifecycle.rollBack(cell, cause);
         cell.enter(CellState.FAILED);
@@ -87,10 +89,26 @@ final class Supervisor {
             stateLost(failure);
             return;
         }
-        cell.publish(new SystemEvent.ActorFailed(cell.path(), cause, failure.message()));
+        report(failure, isStarting);
         decide(failure);
         if (cause instanceof VirtualMachineError error) {
             throw error;
+        }
+    }
+
+    private void report(ActorFailure failure, boolean isStarting) {
+        var event = new SystemEvent.ActorFailed(cell.path(), failure.cause(), failure.message());
+        var actorClass = cell.type().actorClass();
+        var events = cell.environment().eventBus();
+        if (isJournalBlocked(failure)) {
+            events.publishRepeated(event, actorClass, RepeatedFailure.JOURNAL);
+        } else if (isStarting) {
+            cell.environment().listeners().startFailures().add(cell.path(), actorClass);
+            events.publishRepeated(event, actorClass, RepeatedFailure.START);
+        } else if (failure.isRetried()) {
+            events.publishRepeated(event, actorClass, RepeatedFailure.ATTEMPT);
+        } else {
+            cell.publish(event);
         }
     }
 
@@ -116,7 +134,7 @@ final class Supervisor {
         if (cell.isRunning()) {
             fail(cell, cause);
         } else if (!(cause instanceof StateLostException) && (reported == null || reported.cause() != cause)) {
-            cell.publish(new SystemEvent.ActorFailed(cell.path(), cause, null));
+            of(cell).report(new ActorFailure(cause, null, false), false);
         }
     }
 

@@ -34,6 +34,9 @@ final class FailureRegistry {
     private final EventBus events;
     private final HandoverCache<Map<String, Failing>> histories;
     private final Set<FailureTracker> actors = new LinkedHashSet<>();
+    /** Changed only by {@link #report}, while {@link #check} is set. */
+    private final StuckEffectLog log;
+
     private @Nullable Cancellable check;
     private boolean isClosed;
 
@@ -42,6 +45,7 @@ final class FailureRegistry {
         this.scheduler = scheduler;
         this.callbacks = callbacks;
         this.events = events;
+        log = new StuckEffectLog(events);
         histories = new HandoverCache<>(clock);
     }
 
@@ -79,7 +83,7 @@ final class FailureRegistry {
     }
 
     private synchronized void scheduleCheck() {
-        if (check == null && !actors.isEmpty() && !isClosed) {
+        if (check == null && (!actors.isEmpty() || log.isOpen()) && !isClosed) {
             check = scheduler.schedule(CHECK_NANOS, () -> callbacks.execute(this::report));
         }
     }
@@ -88,12 +92,15 @@ final class FailureRegistry {
         long now = clock.nanoTime();
         for (var actor : snapshot()) {
             for (var each : actor.all()) {
+                var effect = describe(actor, each, now);
+                log.add(actor.actorClass(), effect);
                 if (now - each.attempts().sinceNanos() >= reportAge(each.reports())) {
                     actor.reported(each.subject().key());
-                    events.publishStuck(describe(actor, each, now), actor.actorClass());
+                    events.publishStuck(effect);
                 }
             }
         }
+        log.flush(now);
         synchronized (this) {
             check = null;
             scheduleCheck();
@@ -101,7 +108,7 @@ final class FailureRegistry {
     }
 
     /** Returns the age at which an effect is reported again: 1, 3, 7, 15 minutes, and so on. */
-    private static long reportAge(int reportsSoFar) {
+    static long reportAge(int reportsSoFar) {
         int doublings = Math.min(reportsSoFar, MAX_DOUBLINGS);
         return STUCK_NANOS * ((2L << doublings) - 1 + ((long) (reportsSoFar - doublings) << MAX_DOUBLINGS));
     }

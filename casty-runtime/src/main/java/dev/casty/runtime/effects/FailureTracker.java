@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * ends, the {@link FailureRegistry} keeps them for the next one, so that a stop does not reset a backoff. Thread-safe.
  */
 final class FailureTracker {
+    /** An exception's message may contain a whole response. */
+    private static final int MAX_CAUSE_LENGTH = 2_000;
+
     private final String path;
     private final Class<?> actorClass;
     private final SystemEffects system;
@@ -39,7 +42,7 @@ final class FailureTracker {
         }
     }
 
-    /** An effect with its history. {@code reports} counts the warnings that were logged for it. */
+    /** An effect with its history. {@code reports} counts how often listeners were told that it is stuck. */
     record Failing(Subject subject, AttemptHistory attempts, String lastCause, int reports) {}
 
     FailureTracker(String path, Class<?> actorClass, SystemEffects system) {
@@ -92,7 +95,11 @@ final class FailureTracker {
     private synchronized AttemptHistory update(Subject subject, String cause, UnaryOperator<AttemptHistory> change) {
         var known = find(subject.key());
         var attempts = change.apply(known == null ? AttemptHistory.none(now()) : known.attempts());
-        put(new Failing(subject, attempts, cause, known == null ? 0 : known.reports()));
+        put(new Failing(
+                subject,
+                attempts,
+                Descriptions.abbreviate(cause, MAX_CAUSE_LENGTH),
+                known == null ? 0 : known.reports()));
         return attempts;
     }
 
@@ -155,7 +162,7 @@ final class FailureTracker {
         return List.copyOf(failing.values());
     }
 
-    /** Notes that a warning was logged for an effect. */
+    /** Notes that an effect was reported as stuck. */
     synchronized void reported(String key) {
         failing.computeIfPresent(
                 key, (any, was) -> new Failing(was.subject(), was.attempts(), was.lastCause(), was.reports() + 1));

@@ -7,6 +7,7 @@ import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.telemetry.EffectCounters.Count;
 import dev.casty.runtime.telemetry.SystemListeners;
 import dev.casty.runtime.time.Clock;
+import dev.casty.runtime.time.Scheduler;
 import dev.casty.telemetry.StuckEffect;
 import java.util.List;
 import java.util.Objects;
@@ -24,18 +25,21 @@ public final class EventBus implements Events {
     private final List<Subscription<?>> subscriptions = new CopyOnWriteArrayList<>();
     private final Executor executor;
     private final SystemEventLog log;
+    private final Outages outages;
     private final SystemListeners listeners;
 
-    /** Creates a bus without listeners. */
+    /** Creates a bus for use without a system. It has no listeners, and logs every failure. */
     public EventBus(String system, Clock clock, Executor executor) {
-        this(system, clock, executor, new SystemListeners(clock, List.of()));
+        this(system, clock, null, executor, new SystemListeners(clock, List.of()));
     }
 
     /** Creates a bus that calls subscribers on {@code executor}, and listeners synchronously. */
-    public EventBus(String system, Clock clock, Executor executor, SystemListeners listeners) {
+    public EventBus(
+            String system, Clock clock, @Nullable Scheduler scheduler, Executor executor, SystemListeners listeners) {
         this.executor = executor;
         this.listeners = listeners;
-        this.log = new SystemEventLog(system, clock);
+        log = new SystemEventLog(system, clock);
+        outages = new Outages(clock, scheduler, summary -> executor.execute(() -> log(summary)));
     }
 
     public void publish(SystemEvent event) {
@@ -44,17 +48,43 @@ public final class EventBus implements Events {
 
     /** Publishes an event that concerns an actor of this class. */
     public void publish(SystemEvent event, @Nullable Class<?> actor) {
-        if (!listeners.anyLogsEvents()) {
-            log(event);
+        if (!outages.explains(event, actor)) {
+            log(event.path(), () -> log.log(event));
+        }
+        notify(event, actor);
+    }
+
+    /** Publishes a failure that is likely to repeat. Only the first of an outage is logged. */
+    public void publishRepeated(SystemEvent.ActorFailed event, Class<?> actor, RepeatedFailure kind) {
+        logRepeated(event, actor, kind);
+        notify(event, actor);
+    }
+
+    /** Logs an attempt that the receiver has answered with a failure. That is no event, since no actor has failed. */
+    public void logFailedAttempt(String path, Class<?> actor, Object message, Throwable cause) {
+        logRepeated(new SystemEvent.ActorFailed(path, cause, message), actor, RepeatedFailure.ATTEMPT);
+    }
+
+    private void logRepeated(SystemEvent.ActorFailed event, Class<?> actor, RepeatedFailure kind) {
+        long number = outages.count(actor, kind, FailureOrigin.of(event.cause()), Descriptions.describe(event.cause()));
+        if (number == 1 || number == 0 && log.admits(event)) {
+            log(event.path(), () -> log.logFirst(event, actor, kind));
+        }
+    }
+
+    /** Publishes that an attempt has found no handler. Only the first of an outage is logged. */
+    public void publishRepeated(SystemEvent.Unhandled event, Class<?> actor) {
+        var origin = new FailureOrigin(event.message().getClass(), "");
+        var cause = "no handler for " + Descriptions.name(event.message());
+        if (outages.count(actor, RepeatedFailure.ATTEMPT, origin, cause) <= 1) {
+            log(event.path(), () -> log.log(event));
         }
         notify(event, actor);
     }
 
     /** Publishes a dead letter that has only its receiver's network address, and logs it under the receiver's path. */
     public void publishAs(String path, SystemEvent.DeadLetter event) {
-        if (!listeners.anyLogsEvents()) {
-            log(new SystemEvent.DeadLetter(path, event.message(), event.reason()));
-        }
+        log(path, () -> log.log(new SystemEvent.DeadLetter(path, event.message(), event.reason())));
         notify(event, null);
     }
 
@@ -75,10 +105,14 @@ public final class EventBus implements Events {
         listeners.effectCounters().add(actor, count, amount);
     }
 
-    /** Reports an effect that is stuck in an actor of this class. */
-    public void publishStuck(StuckEffect effect, Class<?> actor) {
-        warn(actor, effect + ". It stays pending until the cause is fixed or its retry policy ends it");
+    /** Notifies the listeners of a stuck effect. */
+    public void publishStuck(StuckEffect effect) {
         listeners.effectStuck(effect);
+    }
+
+    /** Logs the end of a problem that was logged as a warning. */
+    public void info(String text) {
+        log.info(text);
     }
 
     /** Logs a warning. The rate is limited separately for each source, such as an actor class. */
@@ -94,18 +128,30 @@ public final class EventBus implements Events {
     }
 
     /** An exception whose {@code toString()} throws must not prevent supervision. */
-    private void log(SystemEvent event) {
+    private void log(String path, Runnable line) {
         try {
-            log.log(event);
+            if (!listeners.anyLogsEvents()) {
+                line.run();
+            }
         } catch (RuntimeException | Error e) {
             LoggerFactory.getLogger(EventBus.class)
                     .warn(
-                            "{} of {} could not be logged: a {} was thrown. Supervision is not affected."
+                            "An event of {} could not be logged: a {} was thrown. Supervision is not affected."
                                     + " Fix the toString() or getMessage() of the actor's exception",
-                            event.getClass().getSimpleName(),
-                            event.path(),
+                            path,
                             e.getClass().getName());
         }
+    }
+
+    private void log(Outages.Summary summary) {
+        if (!listeners.anyLogsEvents()) {
+            log.log(summary);
+        }
+    }
+
+    /** Logs the failures that no summary has covered yet. Later failures are logged one by one. */
+    public void close() {
+        outages.close().forEach(this::log);
     }
 
     @Override

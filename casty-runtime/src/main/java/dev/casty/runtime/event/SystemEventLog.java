@@ -32,15 +32,63 @@ final class SystemEventLog {
     }
 
     void log(SystemEvent event) {
+        if (admits(event)) {
+            write(event);
+        }
+    }
+
+    /** Counts an event toward the rate limit, and returns whether it may be logged. */
+    boolean admits(SystemEvent event) {
         var kind = event.getClass();
         int leftOut = limits.computeIfAbsent(kind, SystemEventLog::newLimit).take(clock.nanoTime());
-        if (leftOut < 0) {
-            return;
-        }
         if (leftOut > 0) {
             Log.LOG.info("{} more {} events were not logged", leftOut, kind.getSimpleName());
         }
-        write(event);
+        return leftOut >= 0;
+    }
+
+    /** Logs the failure that begins an outage. It is the only line with the stack trace. */
+    void logFirst(SystemEvent.ActorFailed event, Class<?> actor, RepeatedFailure kind) {
+        var advice = switch (kind) {
+            case ATTEMPT ->
+                during(event) + ". The message is retried as its retry policy allows, so an outage needs no action"
+                        + " here. If the cause is a bug, fix it";
+            case START -> " to start. Supervision decides whether it tries again. Fix the cause";
+            case JOURNAL -> during(event) + ", because its journal is blocked. Check the disk or the database";
+        };
+        Log.LOG.warn(
+                "{}: {} failed{}. Further failures of {} with this cause are summarized",
+                system,
+                oneLine(event.path()),
+                advice,
+                actor.getName(),
+                event.cause());
+    }
+
+    void log(Outages.Summary outage) {
+        var course = outage.failures() + " times in " + outage.duration().toSeconds() + " s";
+        var actor = outage.actor().getName();
+        var cause = oneLine(outage.lastCause());
+        if (outage.hasEnded()) {
+            Log.LOG.info(
+                    "{}: actors of {} have stopped failing: a minute has passed since they failed {}. Last cause: {}",
+                    system,
+                    actor,
+                    course,
+                    cause);
+        } else {
+            Log.LOG.warn(
+                    "{}: actors of {} have failed {}; the first failure was logged with its stack trace."
+                            + " Last cause: {}",
+                    system,
+                    actor,
+                    course,
+                    cause);
+        }
+    }
+
+    void info(String text) {
+        Log.LOG.info("{}: {}", system, oneLine(text));
     }
 
     /** Logs a warning, limited separately for each source, such as an actor class. */
@@ -75,17 +123,14 @@ final class SystemEventLog {
                         system,
                         path,
                         nameOf(e.message()));
-            case SystemEvent.ActorFailed e -> {
-                var message = e.message();
-                var during = message == null ? "" : " while handling " + nameOf(message);
+            case SystemEvent.ActorFailed e ->
                 Log.LOG.warn(
-                        "{}: {} failed{}. Supervision decides whether it restarts. Fix the cause, or "
-                                + "use ctx.refuse for an expected error",
+                        "{}: {} failed{}. Supervision decides whether it restarts. Fix the cause{}",
                         system,
                         path,
-                        during,
+                        during(e),
+                        e.message() == null ? "" : ", or use ctx.refuse for an expected error",
                         e.cause());
-            }
             case SystemEvent.ActorRestarted e
             when e.restarts() == 0 ->
                 Log.LOG.info("{}: {} was restarted, without counting toward its limit", system, path);
@@ -120,6 +165,11 @@ final class SystemEventLog {
                         path,
                         e.waiting());
         }
+    }
+
+    private static String during(SystemEvent.ActorFailed event) {
+        var message = event.message();
+        return message == null ? "" : " while handling " + nameOf(message);
     }
 
     /** The runtime substitutes a string for a message that it can't decode, so that class would be misleading. */

@@ -36,12 +36,17 @@ public final class Descriptions {
         if (text.contains(CAUSED_BY)) {
             return text; // added by the node that had the whole chain of causes
         }
+        var rootText = describe(rootCause(thrown));
+        return text.contains(rootText.substring(rootText.indexOf(':') + 1)) ? text : text + CAUSED_BY + rootText;
+    }
+
+    /** Returns the end of an exception's chain of causes, which may be the exception itself. */
+    public static Throwable rootCause(Throwable thrown) {
         var root = thrown;
         for (int depth = 0; depth < MAX_CAUSES; depth++) {
             root = Objects.requireNonNullElse(root.getCause(), root);
         }
-        var rootText = describe(root);
-        return text.contains(rootText.substring(rootText.indexOf(':') + 1)) ? text : text + CAUSED_BY + rootText;
+        return root;
     }
 
     /** Omits the middle of a long description, because its end has the root cause. */

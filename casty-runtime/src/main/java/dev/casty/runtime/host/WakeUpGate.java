@@ -1,8 +1,11 @@
 package dev.casty.runtime.host;
 
+import dev.casty.Health;
 import dev.casty.runtime.time.Clock;
 import java.time.Duration;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -85,11 +88,27 @@ public final class WakeUpGate {
 
     /** Returns the number of due actors whose reactivation has been failing for the {@link #QUIET_TIME}. */
     public long stranded() {
+        return strandedNanos().getCount();
+    }
+
+    /** Returns a warning if any actor is {@linkplain #stranded stranded}. */
+    public Optional<Health.Reason> health() {
+        var stranded = strandedNanos();
+        return stranded.getCount() == 0
+                ? Optional.empty()
+                : Optional.of(Health.Reason.warning(
+                        "actors with due work that can't be reactivated: " + stranded.getCount()
+                                + "; the log has the cause",
+                        clock.instant().minusNanos(stranded.getMax())));
+    }
+
+    private LongSummaryStatistics strandedNanos() {
         long now = clock.nanoTime();
         postponed.values().removeIf(each -> each.isOutdated(now));
         return postponed.values().stream()
-                .filter(each -> now - each.sinceNanos() >= QUIET_TIME.toNanos())
-                .count();
+                .mapToLong(each -> now - each.sinceNanos())
+                .filter(nanos -> nanos >= QUIET_TIME.toNanos())
+                .summaryStatistics();
     }
 
     public boolean isPostponed(String path) {

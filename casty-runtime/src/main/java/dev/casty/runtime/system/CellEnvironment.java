@@ -85,7 +85,7 @@ final class CellEnvironment implements Environment {
         this.journal = journal;
         this.host = host;
         dispatcher = platform.dispatcher();
-        events = new EventBus(config.name(), platform.clock(), platform.callbacks(), listeners);
+        events = new EventBus(config.name(), platform.clock(), platform.scheduler(), platform.callbacks(), listeners);
         shutdown = new SystemShutdown(config, platform, actors, listeners, journal, host == null);
         addresses = new LocalAddresses(this);
         spawner = new TopLevelSpawner(this, actors, shutdown);

@@ -205,7 +205,9 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
         return new Health(Stream.of(
                         environment.shutdown().reason(),
                         journalReason(),
-                        environment.effects().health())
+                        environment.effects().health(),
+                        listeners.startFailures().health(),
+                        environment.effects().wakeControl().health())
                 .flatMap(Optional::stream)
                 .toList());
     }
@@ -258,6 +260,7 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
     private void stopWakeUps() {
         operations.close();
         environment.effects().close();
+        environment.eventBus().close();
         environment.streams().close();
         var poller = ownWakeUpPoller();
         if (poller != null) {

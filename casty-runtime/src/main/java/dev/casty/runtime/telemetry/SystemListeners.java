@@ -34,6 +34,7 @@ public final class SystemListeners implements SystemListener {
     private final MessageCounters counters = new MessageCounters();
     private final ClassTags classTags = new ClassTags();
     private final EffectCounters effectCounters = new EffectCounters(classTags);
+    private final StartFailures startFailures;
     private volatile List<SystemListener> all = List.of();
     private volatile boolean logged;
     /** Null while there are no message listeners. Senders and actors read it for every message. */
@@ -51,6 +52,7 @@ public final class SystemListeners implements SystemListener {
             Clock clock, @Nullable Scheduler scheduler, Executor callbacks, List<SystemListener> initial) {
         this.clock = clock;
         this.scheduler = scheduler;
+        startFailures = new StartFailures(clock);
         notifications = new NotificationQueue(
                 callbacks,
                 dropped -> LoggerFactory.getLogger(SystemListeners.class)
@@ -84,9 +86,14 @@ public final class SystemListeners implements SystemListener {
         return effectCounters;
     }
 
-    /** Returns the counts of effects, and of the messages that were handled while a message listener was registered. */
+    public StartFailures startFailures() {
+        return startFailures;
+    }
+
+    /** Returns the counts. Messages are counted only while a message listener is registered. */
     public List<Figure> figures() {
-        return Stream.concat(counters.figures(classTags).stream(), effectCounters.figures().stream())
+        return Stream.of(counters.figures(classTags), effectCounters.figures(), List.of(startFailures.figure()))
+                .flatMap(List::stream)
                 .toList();
     }
 
@@ -209,6 +216,9 @@ public final class SystemListeners implements SystemListener {
 
     @Override
     public void actorStarted(ActorInfo actor) {
+        if (!startFailures.isEmpty()) {
+            startFailures.remove(actor.path());
+        }
         if (!all.isEmpty()) {
             notifyEach(each -> each.actorStarted(actor));
         }

@@ -1,0 +1,5 @@
+/** What an operator sees in the log and in the health report while an external service is down. */
+@NullMarked
+package dev.casty.tests.outage;
+
+import org.jspecify.annotations.NullMarked;
