@@ -150,9 +150,9 @@ public interface ActorContext<R extends ActorRef> {
      * this actor handles it exactly once, ahead of its mailbox. Use this to call an external system; see
      * {@link #deliveryId()}. The return value of a durable receiver is discarded.
      *
-     * <p>An actor takes no messages while it has more than 10,000 pending deliveries. If none of them completes for a
-     * second, it processes the messages that are then in its mailbox, so that actors that deliver to each other can't
-     * deadlock.
+     * <p>An actor takes no messages while it has more than 10,000 pending deliveries, or more than 16 MiB of them. If
+     * none of them completes for a second, it processes the messages that are then in its mailbox, so that actors that
+     * deliver to each other can't deadlock.
      *
      * @return a ref for use in this actor's handlers and hooks; it supports only {@code send}
      * @throws IllegalStateException if the actor is not durable
@@ -160,6 +160,38 @@ public interface ActorContext<R extends ActorRef> {
     default <C extends ActorRef> C deliverTo(C receiver) {
         throw new UnsupportedOperationException(
                 "deliverTo is not supported by " + getClass().getName());
+    }
+
+    /**
+     * Like {@link #deliverTo}, for a message that undoes an earlier step and therefore must never be given up:
+     *
+     * <pre>{@code
+     * ctx.compensate(hotel).send(new Hotel.Cancel(id));
+     * }</pre>
+     *
+     * <p>It is retried until it is handled or an operator drops it, whatever limits or excluded exceptions the handler's
+     * {@link dev.casty.annotation.Retry} has, and also after the receiver has stashed it. It shares its channel with
+     * this actor's other deliveries and calls to that receiver, so it never overtakes the step that it undoes.
+     *
+     * @return a ref for use in this actor's handlers and hooks; it supports only {@code send}
+     * @throws IllegalStateException if the actor is not durable
+     */
+    default <C extends ActorRef> C compensate(C receiver) {
+        throw new UnsupportedOperationException(
+                "compensate is not supported by " + getClass().getName());
+    }
+
+    /**
+     * Like {@link #deliverTo}, but never creates the receiver, so a mistyped key leaves no actor behind. If the receiver
+     * has no state when the message arrives, it is not retried, and stays in this actor's state as a dead letter.
+     *
+     * @return a ref for use in this actor's handlers and hooks; it supports only {@code send}
+     * @throws IllegalStateException if this actor is not durable
+     * @throws IllegalArgumentException if the receiver is not a durable keyed actor
+     */
+    default <C extends ActorRef> C deliverToExisting(C receiver) {
+        throw new UnsupportedOperationException(
+                "deliverToExisting is not supported by " + getClass().getName());
     }
 
     /** Like {@link #deliverTo}, for a generated union. Each member is a separate receiver. */

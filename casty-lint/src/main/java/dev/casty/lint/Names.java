@@ -37,10 +37,11 @@ final class Names {
         return member.getEnclosingElement() instanceof TypeElement owner && is(owner.asType(), type);
     }
 
-    /** Whether an element is one of the {@code deliverTo} methods of an actor's context. */
+    /** Whether an element is {@code deliverTo} or one of its variants, on an actor's context. */
     static boolean isDeliverTo(@Nullable Element element) {
         return element != null
-                && element.getSimpleName().toString().startsWith("deliverTo")
+                && (element.getSimpleName().toString().startsWith("deliverTo")
+                        || element.getSimpleName().contentEquals("compensate"))
                 && isMemberOf(element, CONTEXT);
     }
 

@@ -62,6 +62,16 @@ public interface ActorCell {
 
     <C extends ActorRef> C deliverTo(C receiver);
 
+    /** Returns a ref whose deliveries are never given up. A cell that never retries needn't tell them apart. */
+    default <C extends ActorRef> C compensate(C receiver) {
+        return deliverTo(receiver);
+    }
+
+    /** Returns a ref whose deliveries don't create their receiver. A cell that sends nothing needn't tell them apart. */
+    default <C extends ActorRef> C deliverToExisting(C receiver) {
+        return deliverTo(receiver);
+    }
+
     Optional<String> deliveryId();
 
     /** Makes a call, whose result goes to an {@code @OnResult} method. */

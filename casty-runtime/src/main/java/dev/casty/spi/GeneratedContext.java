@@ -89,6 +89,16 @@ public abstract class GeneratedContext<R extends ActorRef> implements ActorConte
     }
 
     @Override
+    public final <C extends ActorRef> C compensate(C receiver) {
+        return cell.compensate(receiver);
+    }
+
+    @Override
+    public final <C extends ActorRef> C deliverToExisting(C receiver) {
+        return cell.deliverToExisting(receiver);
+    }
+
+    @Override
     public final Optional<String> deliveryId() {
         return cell.deliveryId();
     }

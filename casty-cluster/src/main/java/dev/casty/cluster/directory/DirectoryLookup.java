@@ -1,7 +1,6 @@
 package dev.casty.cluster.directory;
 
 import dev.casty.ActorSpec;
-import dev.casty.ActorStoppedException;
 import dev.casty.AskException;
 import dev.casty.cluster.NodeUnreachableException;
 import dev.casty.cluster.OwnerUnavailableException;
@@ -22,6 +21,7 @@ import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.view.MembershipView;
 import dev.casty.cluster.wire.FailureCodec;
 import dev.casty.cluster.wire.Primitives;
+import dev.casty.runtime.host.MissingActor;
 import dev.casty.spi.Addresses;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
@@ -351,8 +351,8 @@ public final class DirectoryLookup implements ActorLocator {
                 ? new SpawnRequest(registered.encoded(), null, self)
                 : request;
         if (effective == null) {
-            return new Refused(() -> new ActorStoppedException(
-                    "there is no actor " + ActorPaths.pathOf(name) + ": it has stopped or was never spawned", null));
+            return new Refused(
+                    () -> MissingActor.failure(ActorPaths.pathOf(name) + ": it has stopped or was never spawned"));
         }
         long version = (registered == null ? directory.latest() : registered.version()) + 1;
         var registration =

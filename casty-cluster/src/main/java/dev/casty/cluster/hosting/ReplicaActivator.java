@@ -14,6 +14,7 @@ import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
+import dev.casty.runtime.host.MissingActor;
 import dev.casty.runtime.inspection.ReservedFields;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -220,8 +221,7 @@ public final class ReplicaActivator {
 
     /** Returns the failure for a message to an actor that has no state. */
     static ActorStoppedException noSuchActor(String key) {
-        return new ActorStoppedException(
-                "there is no actor " + key + " now: its state was deleted, or it was never spawned", null);
+        return MissingActor.failure(key + " now: its state was deleted, or it was never spawned");
     }
 
     /** Writes a snapshot with the actor's spec, which refs on other nodes lack, and then starts the actor from it. */

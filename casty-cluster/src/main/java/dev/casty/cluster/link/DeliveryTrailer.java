@@ -1,8 +1,14 @@
 package dev.casty.cluster.link;
 
+import dev.casty.codec.CodecException;
+import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.runtime.host.DeliveryPosition;
+import dev.casty.runtime.host.DeliveryTerms;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -19,18 +25,38 @@ public final class DeliveryTrailer {
 
     private static final int BYTES = 4 * Long.BYTES;
 
-    /** The trailer has a fixed size, so the generation is sent as a header, which earlier versions ignore. */
+    // The trailer has a fixed size, so further values are sent as headers, which earlier versions ignore.
     private static final String GENERATION = "casty-gen";
+    private static final String TERMS = "casty-terms";
+    private static final String PREVIOUS = "casty-prev";
+
+    /**
+     * A generation that matches no receiver, and a predecessor that none has handled. A delivery to an existing actor
+     * names it in the trailer and its real predecessor in a header, so a version that would ignore its terms rejects it
+     * as early instead.
+     */
+    private static final long UNREACHABLE = Long.MAX_VALUE;
+
+    private static final int USUAL_TERMS_BYTES = 16;
 
     private DeliveryTrailer() {}
 
-    /** Returns the headers to send with an ask, including the sender's journal generation if it is a delivery. */
+    /** Returns the headers to send with an ask, including the generation and the terms of a delivery. */
     public static Map<String, String> headers(Map<String, String> others, @Nullable DeliveryPosition delivery) {
-        if (delivery == null || delivery.generation() < 0) {
+        if (delivery == null || delivery.generation() < 0 && delivery.terms() == null) {
             return others;
         }
         var headers = new LinkedHashMap<String, String>();
-        headers.put(GENERATION, Long.toString(delivery.generation()));
+        if (delivery.generation() >= 0) {
+            headers.put(GENERATION, Long.toString(delivery.generation()));
+        }
+        var terms = delivery.terms();
+        if (terms != null) {
+            headers.put(TERMS, encode(terms));
+        }
+        if (delivery.isToExisting()) {
+            headers.put(PREVIOUS, Long.toString(delivery.previous()));
+        }
         others.forEach(headers::putIfAbsent);
         return headers;
     }
@@ -39,7 +65,7 @@ public final class DeliveryTrailer {
         if (delivery != null) {
             out.writeLong(delivery.sequence())
                     .writeLong(delivery.number())
-                    .writeLong(delivery.previous())
+                    .writeLong(delivery.isToExisting() ? UNREACHABLE : delivery.previous())
                     .writeLong(MAGIC);
         }
     }
@@ -51,14 +77,14 @@ public final class DeliveryTrailer {
         }
         int start = payload.writerIndex() - BYTES;
         if (isAt(start, payload)) {
-            return numberAt(start, payload, -1);
+            return positionAt(start, payload, Map.of());
         }
         if (!TypeExchange.hasTrailer(payload)) {
             return null;
         }
         var value = payload.slice();
         int end = endOfValue(value);
-        return isAt(end, value) ? numberAt(end, value, generationOf(payload)) : null;
+        return isAt(end, value) ? positionAt(end, value, TypeExchange.headers(payload)) : null;
     }
 
     /** Returns the bytes after the message and after this trailer, if present. */
@@ -79,20 +105,39 @@ public final class DeliveryTrailer {
         return start + BYTES <= bytes.writerIndex() && bytes.getLong(start + BYTES - Long.BYTES) == MAGIC;
     }
 
-    private static long generationOf(ByteBuf payload) {
-        var text = TypeExchange.headers(payload).get(GENERATION);
+    private static long numberIn(String header, long ifMalformed) {
         try {
-            return text == null ? -1 : Long.parseLong(text);
+            return Long.parseLong(header);
         } catch (NumberFormatException e) {
-            return Long.MAX_VALUE; // matches no receiver
+            return ifMalformed;
         }
     }
 
-    private static DeliveryPosition numberAt(int start, ByteBuf bytes, long generation) {
+    private static String encode(DeliveryTerms terms) {
+        var out = Unpooled.buffer(USUAL_TERMS_BYTES);
+        terms.write(new Packer(out));
+        return Base64.getEncoder().withoutPadding().encodeToString(ByteBufUtil.getBytes(out));
+    }
+
+    private static DeliveryTerms decode(String terms) {
+        try {
+            return DeliveryTerms.read(
+                    new Unpacker(Unpooled.wrappedBuffer(Base64.getDecoder().decode(terms))));
+        } catch (IllegalArgumentException e) {
+            throw new CodecException("the terms of a delivery are not Base64", e);
+        }
+    }
+
+    private static DeliveryPosition positionAt(int start, ByteBuf bytes, Map<String, String> headers) {
+        long previous = bytes.getLong(start + 2 * Long.BYTES);
+        var generation = headers.get(GENERATION);
+        var terms = headers.get(TERMS);
+        var hiddenPrevious = previous == UNREACHABLE && terms != null ? headers.get(PREVIOUS) : null;
         return new DeliveryPosition(
                 bytes.getLong(start),
                 bytes.getLong(start + Long.BYTES),
-                bytes.getLong(start + 2 * Long.BYTES),
-                generation);
+                hiddenPrevious == null ? previous : numberIn(hiddenPrevious, UNREACHABLE),
+                generation == null ? -1 : numberIn(generation, UNREACHABLE),
+                terms == null ? null : decode(terms));
     }
 }

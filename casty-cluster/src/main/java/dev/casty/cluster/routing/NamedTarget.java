@@ -265,7 +265,9 @@ public final class NamedTarget implements Target, ActorEndpoint, Watchable, Forw
             case PendingAsk ask
             when ask.message() instanceof EventRequest request ->
                 request instanceof EventRequest.Read read && read.createsActor();
-            case PendingAsk ask -> ask.delivery() == null || ask.delivery().number() != 0;
+            case PendingAsk ask ->
+                ask.delivery() == null
+                        || ask.delivery().number() != 0 && !ask.delivery().isToExisting();
             default -> true;
         };
     }

@@ -104,10 +104,7 @@ public final class DeliveredMessage extends Ask {
         return failure != null
                 && (isRefused
                         || hasFailedPermanently()
-                        || type != null
-                                && RetryPolicy.EXTERNAL
-                                        .forHandlerOf(message(), type)
-                                        .aborts(failure));
+                        || type != null && RetryPolicy.aborts(message(), type, failure));
     }
 
     // ---- the receiver's side

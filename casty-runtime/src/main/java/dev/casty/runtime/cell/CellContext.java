@@ -10,6 +10,7 @@ import dev.casty.runtime.ask.FutureAsk;
 import dev.casty.runtime.behavior.BehaviorStack;
 import dev.casty.runtime.effects.ActorEffects;
 import dev.casty.runtime.effects.EffectMessage;
+import dev.casty.runtime.host.DeliveryTerms;
 import dev.casty.runtime.host.StoredReplyTo;
 import dev.casty.runtime.spawn.SpawnRules;
 import dev.casty.runtime.timer.ReceiveTimeout;
@@ -278,10 +279,23 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // the new ref has the same actor type as the receiver
     default <C extends ActorRef> C deliverTo(C receiver) {
-        Objects.requireNonNull(receiver, "receiver");
-        return (C) CellEffects.deliveringRef(cell(), receiver);
+        return deliveringRef(receiver, DeliveryTerms.Kind.ORDINARY);
+    }
+
+    @Override
+    default <C extends ActorRef> C compensate(C receiver) {
+        return deliveringRef(receiver, DeliveryTerms.Kind.COMPENSATION);
+    }
+
+    @Override
+    default <C extends ActorRef> C deliverToExisting(C receiver) {
+        return deliveringRef(receiver, DeliveryTerms.Kind.TO_EXISTING);
+    }
+
+    @SuppressWarnings("unchecked") // the new ref has the same actor type as the receiver
+    private <C extends ActorRef> C deliveringRef(C receiver, DeliveryTerms.Kind kind) {
+        return (C) CellEffects.deliveringRef(cell(), Objects.requireNonNull(receiver, "receiver"), kind);
     }
 
     @Override

@@ -16,6 +16,7 @@ import dev.casty.runtime.effects.ReminderSchedule;
 import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.Barrier;
 import dev.casty.runtime.host.DeferredEffect;
+import dev.casty.runtime.host.DeliveryTerms;
 import dev.casty.runtime.host.HostedActor;
 import dev.casty.runtime.host.StoredReplyTo;
 import dev.casty.runtime.stream.EventReads;
@@ -62,14 +63,20 @@ final class CellEffects implements EffectHost {
     }
 
     /**
-     * Returns the ref for {@code deliverTo}.
+     * Returns the ref for {@code deliverTo} or one of its variants.
      *
      * @throws IllegalStateException if the sender is not durable
      */
-    static ActorRef deliveringRef(Cell sender, ActorRef receiver) {
+    static ActorRef deliveringRef(Cell sender, ActorRef receiver, DeliveryTerms.Kind kind) {
         forDelivery(sender);
         var ref = GeneratedRef.of(receiver);
-        return ref.actorType().ref(new DeliveryTarget(sender, ref));
+        var type = ref.actorType().standsFor();
+        if (kind == DeliveryTerms.Kind.TO_EXISTING && (type.key() == null || !type.durable())) {
+            throw new IllegalArgumentException(
+                    "the receiver of deliverToExisting must be a durable keyed actor, but was " + receiver
+                            + ": use deliverTo");
+        }
+        return ref.actorType().ref(new DeliveryTarget(sender, ref, kind));
     }
 
     static void call(Cell cell, ActorRef receiver, Object message, Duration timeout) {
@@ -339,8 +346,10 @@ final class CellEffects implements EffectHost {
     private static final class DeliveryTarget implements Target {
         private final Cell sender;
         private final GeneratedRef receiver;
+        private final DeliveryTerms.Kind kind;
 
-        DeliveryTarget(Cell sender, GeneratedRef receiver) {
+        DeliveryTarget(Cell sender, GeneratedRef receiver, DeliveryTerms.Kind kind) {
+            this.kind = kind;
             this.sender = sender;
             this.receiver = receiver;
         }
@@ -351,7 +360,7 @@ final class CellEffects implements EffectHost {
             if (!sender.isHolding()) {
                 throw new IllegalStateException(sender.path() + " must use deliverTo only in its handlers and hooks");
             }
-            effects.deliver(receiver, Objects.requireNonNull(message, "message"));
+            effects.deliver(receiver, Objects.requireNonNull(message, "message"), kind);
         }
 
         @Override

@@ -4,6 +4,7 @@ import dev.casty.inspect.EffectReport;
 import dev.casty.runtime.ask.DeliveredMessage;
 import dev.casty.runtime.ask.RequestAttempt;
 import dev.casty.runtime.durable.parts.StateParts;
+import dev.casty.runtime.host.DeliveryTerms;
 import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.host.StoredReplyTo;
 import dev.casty.runtime.host.WakeUpPoller;
@@ -74,12 +75,12 @@ public final class ActorEffects {
 
     // ---- for handlers
 
-    public void deliver(GeneratedRef to, Object message) {
-        sender().deliver(to, message, 0);
+    public void deliver(GeneratedRef to, Object message, DeliveryTerms.Kind kind) {
+        sender().deliver(to, message, kind, 0);
     }
 
     public void call(GeneratedRef to, Object message, Duration timeout) {
-        sender().deliver(to, message, CallSender.millisOf(timeout));
+        sender().deliver(to, message, DeliveryTerms.Kind.ORDINARY, CallSender.millisOf(timeout));
     }
 
     /** Stores the deferred reply to a {@code once} request or a call. */

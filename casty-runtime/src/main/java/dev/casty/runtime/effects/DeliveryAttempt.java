@@ -53,7 +53,8 @@ final class DeliveryAttempt implements DeferredEffect, DeliveredMessage.Sender, 
                 entry.sequence().id(),
                 entry.number(),
                 destination.channel.predecessorOf(delivery),
-                activation.generation);
+                activation.generation,
+                sender.terms().ofAttempt(destination, delivery, content));
         var receiver = resolve(destination.receiver);
         var own = ObservedMessage.followUp(content, receiver, ObservedMessage.unwrap(content));
         message = new DeliveredMessage(own, receiver, number, activation.system.events(), this)

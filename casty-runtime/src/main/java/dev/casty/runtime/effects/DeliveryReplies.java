@@ -3,6 +3,7 @@ package dev.casty.runtime.effects;
 import dev.casty.SystemEvent;
 import dev.casty.runtime.effects.FailureTracker.Subject;
 import dev.casty.runtime.host.DeferredEffect;
+import dev.casty.runtime.host.DeliveryTerms;
 import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.telemetry.ObservedMessage;
 import dev.casty.telemetry.ActorInfo;
@@ -111,6 +112,12 @@ final class DeliveryReplies {
             this.call = call;
         }
 
+        /** A compensation ends with its reply, so that reply is never given up either. */
+        private DeliveryTerms terms() {
+            var kind = call.storedKind().isNeverGivenUp() ? call.storedKind() : DeliveryTerms.Kind.ORDINARY;
+            return activation.ownTerms(kind, message()).onChannel(SenderTerms.channelOfReplies(from));
+        }
+
         Subject subject() {
             return new Subject(call.entry.id() + " reply", activation.path, Descriptions.name(message()));
         }
@@ -127,7 +134,7 @@ final class DeliveryReplies {
 
         @Override
         public EffectMessage stash() {
-            var kept = stashed.add(call.entry.id(), true, content());
+            var kept = stashed.add(call.entry.id(), true, content(), terms());
             complete(null);
             return kept;
         }
@@ -145,8 +152,7 @@ final class DeliveryReplies {
 
         @Override
         public void failed(Throwable cause) {
-            var policy = activation.ownPolicy().forHandlerOf(message(), activation.type());
-            var attempts = activation.failures.failed(subject(), policy, policy.aborts(cause), cause);
+            var attempts = activation.handlerFailed(subject(), terms(), message(), cause);
             if (attempts.isExhausted()) {
                 activation.failures.clear(subject().key());
                 call.finalFailure = cause;

@@ -6,9 +6,10 @@ import dev.casty.UnhandledMessageException;
 import dev.casty.codec.CodecException;
 import dev.casty.journal.JournalException;
 import dev.casty.runtime.effects.FailureTracker.Subject;
+import dev.casty.runtime.host.DeliveryTerms;
+import dev.casty.runtime.host.MissingActor;
 import dev.casty.runtime.retry.AttemptHistory;
 import dev.casty.runtime.retry.RetryPolicy;
-import dev.casty.runtime.telemetry.ObservedMessage;
 import java.util.Objects;
 
 /** Applies the retry policy to the failed attempts of an {@link OutboxSender}. Confined to the actor's thread. */
@@ -39,14 +40,14 @@ final class DeliveryRetries {
         destination.hasStopped |= failure instanceof ActorStoppedException;
         // Nothing can take the name of an actor that has none.
         boolean isGone = failure instanceof ActorStoppedException && !destination.receiver.hasLastingPath();
-        if (isGone || isHandlerFailure(failure)) {
-            var policy = policy(destination, delivery, failure);
-            if (delivery.entry.message().isCall() && !isUndecodable(failure)) {
-                policy = policy.withoutLimits(); // its deadline is the limit
-            }
-            var attempts = activation.isEvent(destination, delivery)
-                    ? activation.failures.failed(subject, policy.neverGivingUp(), false, failure)
-                    : activation.failures.failed(subject, policy, isPermanent || isGone, failure);
+        boolean isMissing =
+                delivery.storedKind() == DeliveryTerms.Kind.TO_EXISTING && MissingActor.isReportedBy(failure);
+        if (isGone || isMissing || isHandlerFailure(failure)) {
+            var terms = sender.terms().of(destination, delivery);
+            boolean isLast =
+                    (isPermanent || isGone || isMissing) && !terms.kind().isNeverGivenUp();
+            var attempts =
+                    activation.failures.failed(subject, policy(destination, delivery, terms, failure), isLast, failure);
             if (attempts.isExhausted()) {
                 delivery.finalFailure = failure;
                 delivery.attempts = attempts.total();
@@ -75,16 +76,13 @@ final class DeliveryRetries {
         return failure instanceof CodecException || failure.getCause() instanceof CodecException;
     }
 
-    private RetryPolicy policy(Destination destination, PendingDelivery delivery, Throwable failure) {
-        var defaults = destination.channel.isPipelined() || isUndecodable(failure)
-                ? RetryPolicy.durable(activation
-                        .host
-                        .receivers()
-                        .planOf(destination.receiver, destination.type)
-                        .supervision())
-                : RetryPolicy.EXTERNAL;
-        var content = delivery.content;
-        return content == null ? defaults : defaults.forHandlerOf(ObservedMessage.unwrap(content), destination.type);
+    private RetryPolicy policy(
+            Destination destination, PendingDelivery delivery, DeliveryTerms terms, Throwable failure) {
+        if (isUndecodable(failure)) {
+            return RetryPolicy.of(sender.terms().whenUndecodable(destination, terms));
+        }
+        var policy = RetryPolicy.of(terms);
+        return delivery.entry.message().isCall() ? policy.withoutLimits() : policy; // a call's deadline is its limit
     }
 
     private void backOff(Destination destination, long nanos) {

@@ -4,8 +4,10 @@ import dev.casty.ActorFailedException;
 import dev.casty.UnhandledMessageException;
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.ask.DeliveredMessage;
+import dev.casty.runtime.ask.FailureReply;
 import dev.casty.runtime.durable.parts.DeduplicationTable;
 import dev.casty.runtime.host.Descriptions;
+import dev.casty.runtime.host.MissingActor;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -39,10 +41,24 @@ final class DurableReceiver {
             activation.host.persistence().effects().whenDurable(delivered.replyEffect(null));
         } else if (delivered.previous() > last || stashed.holdsBack(delivered.delivery())) {
             delivered.rejectAsEarly();
+        } else if (delivered.delivery().isToExisting() && !exists()) {
+            // After earlier changes, because a deletion that isn't durable yet may still be undone.
+            activation
+                    .host
+                    .persistence()
+                    .effects()
+                    .whenDurable(new FailureReply(
+                            delivered,
+                            () -> MissingActor.failure(activation.path + ", and deliverToExisting doesn't create it")));
         } else {
             return new Incoming(delivered);
         }
         return null;
+    }
+
+    private boolean exists() {
+        var persistence = activation.host.persistence();
+        return persistence.isStored() && !persistence.isTombstone();
     }
 
     void removeExpiredMarks() {
@@ -84,7 +100,12 @@ final class DurableReceiver {
 
         @Override
         public EffectMessage stash() {
-            var kept = stashed.add(delivered.delivery().id(), false, content());
+            var terms = delivered.delivery().terms();
+            var kept = stashed.add(
+                    delivered.delivery().id(),
+                    false,
+                    content(),
+                    terms != null ? terms : stashed.assumedTerms(message()));
             complete(null);
             return kept;
         }

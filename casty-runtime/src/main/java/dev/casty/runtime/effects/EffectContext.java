@@ -7,13 +7,14 @@ import dev.casty.runtime.durable.parts.DeliverySequence;
 import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.durable.parts.StoredMessage;
 import dev.casty.runtime.host.DeferredEffect;
+import dev.casty.runtime.host.DeliveryTerms;
 import dev.casty.runtime.host.Descriptions;
+import dev.casty.runtime.retry.AttemptHistory;
 import dev.casty.runtime.retry.RetryPolicy;
 import dev.casty.runtime.telemetry.EffectCounters.Count;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Addresses;
 import dev.casty.spi.GeneratedRef;
-import dev.casty.stream.Emitted;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -168,19 +169,19 @@ final class EffectContext {
         return new StoredMessage(codecs.stableName(number), codecs.signature(number), bytes);
     }
 
-    /** Whether a delivery takes one of this actor's events to a follower. */
-    boolean isEvent(Destination destination, PendingDelivery delivery) {
-        var events = type().events();
-        var message = delivery.entry.message().type();
-        return events != null
-                && events.followers().contains(destination.type.actorClass())
-                && (message.equals(Emitted.class.getName())
-                        || events.protocol().codecs().numberOf(message) >= 0);
+    /** Decides the terms of an effect that this actor handles itself: a reply, a reminder or a stashed message. */
+    DeliveryTerms ownTerms(DeliveryTerms.Kind kind, Object message) {
+        return new DeliveryTerms(kind, ownAttempts(), RetryPolicy.settingsOf(message, type()), 0);
     }
 
-    /** Returns the policy for a delivery or a reply that this actor handles. */
-    RetryPolicy ownPolicy() {
-        return RetryPolicy.durable(host.plan().supervision());
+    int ownAttempts() {
+        return RetryPolicy.defaultAttempts(host.plan().supervision());
+    }
+
+    /** Records a failure of this actor's handler for a reply or a stashed message. */
+    AttemptHistory handlerFailed(FailureTracker.Subject subject, DeliveryTerms terms, Object message, Throwable cause) {
+        boolean isLast = !terms.kind().isNeverGivenUp() && RetryPolicy.aborts(message, type(), cause);
+        return failures.failed(subject, RetryPolicy.of(terms), isLast, cause);
     }
 
     /**

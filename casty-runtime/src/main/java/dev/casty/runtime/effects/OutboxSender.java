@@ -8,6 +8,7 @@ import dev.casty.runtime.durable.parts.StoredMessage;
 import dev.casty.runtime.effects.DeliveryAttempt.Result;
 import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.DeferredEffect;
+import dev.casty.runtime.host.DeliveryTerms;
 import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.host.RequestTag;
 import dev.casty.runtime.telemetry.ObservedMessage;
@@ -39,6 +40,7 @@ final class OutboxSender {
     private final Outbox outbox;
     private final ReceiverLocator receivers;
     private final Map<Object, Destination> destinations = new LinkedHashMap<>();
+    private final SenderTerms terms;
     private final DeliveryRetries retries;
     private final DeliveryReplies replies;
     private final SequenceCloser closer;
@@ -58,6 +60,7 @@ final class OutboxSender {
         this.endActivation = endActivation;
         outbox = activation.parts.outbox();
         receivers = activation.host.receivers();
+        terms = new SenderTerms(activation);
         retries = new DeliveryRetries(activation, this);
         replies = new DeliveryReplies(activation, this, stashed);
         closer = new SequenceCloser(activation);
@@ -101,7 +104,7 @@ final class OutboxSender {
     // ---- sending
 
     /** Adds a delivery to the running handler's change. It is a call unless the timeout is zero. */
-    void deliver(GeneratedRef to, Object message, long timeoutMillis) {
+    void deliver(GeneratedRef to, Object message, DeliveryTerms.Kind kind, long timeoutMillis) {
         StoredMessage stored;
         try {
             stored = activation.encode(message, to.actorType());
@@ -110,8 +113,10 @@ final class OutboxSender {
                     Descriptions.name(message) + " can't be delivered to " + to + ": " + e.getMessage(), e);
         }
         var destination = destinationOf(to);
-        var delivery = new PendingDelivery(
-                outbox.add(sequenceOf(destination, to), timeoutMillis == 0 ? stored : stored.asCall()));
+        var promised = timeoutMillis == 0
+                ? stored.withTerms(terms.ofDelivery(destination, message, kind))
+                : stored.withTerms(terms.decide(destination, message, kind)).asCall();
+        var delivery = new PendingDelivery(outbox.add(sequenceOf(destination, to), promised));
         var content = receivers.observe(destination.receiver, message);
         if (timeoutMillis > 0) {
             calls().add(delivery.entry, stored, content, timeoutMillis);
@@ -213,6 +218,10 @@ final class OutboxSender {
         return content;
     }
 
+    SenderTerms terms() {
+        return terms;
+    }
+
     // ---- outcomes
 
     /** Thread-safe. Also runs after the activation has ended, since the next one may be waiting for the outcome. */
@@ -238,7 +247,7 @@ final class OutboxSender {
         } else if (reply != null
                 && delivery == destination.channel.head()
                 && replies.accepts(destination, reply)
-                && !activation.isEvent(destination, delivery)) {
+                && terms.of(destination, delivery).kind() != DeliveryTerms.Kind.EVENT) {
             replies.received(destination, delivery, reply);
         } else {
             boolean isCurrentRound = destination.channel.attemptEnded(attempt.round);

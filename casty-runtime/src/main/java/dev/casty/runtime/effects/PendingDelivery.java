@@ -1,6 +1,7 @@
 package dev.casty.runtime.effects;
 
 import dev.casty.runtime.durable.parts.OutboxEntry;
+import dev.casty.runtime.host.DeliveryTerms;
 import org.jspecify.annotations.Nullable;
 
 /** An unconfirmed outbox entry, with its in-memory sending state. Confined to the sender's thread. */
@@ -33,5 +34,11 @@ final class PendingDelivery {
 
     PendingDelivery(OutboxEntry entry) {
         this.entry = entry;
+    }
+
+    /** Returns the stored kind. A delivery that an older version has stored may be an event nonetheless. */
+    DeliveryTerms.Kind storedKind() {
+        var terms = entry.message().terms();
+        return terms == null ? DeliveryTerms.Kind.ORDINARY : terms.kind();
     }
 }

@@ -215,8 +215,11 @@ final class ReminderRunner {
 
         @Override
         public void failed(Throwable cause) {
-            var policy = RetryPolicy.REMINDER.forHandlerOf(message(), activation.type());
-            var attempts = activation.failures.failed(subjectOf(reminder), policy, policy.aborts(cause), cause);
+            var terms = reminder.message().terms();
+            var policy = RetryPolicy.REMINDER.with(
+                    terms != null ? terms.retry() : RetryPolicy.settingsOf(message(), activation.type()));
+            boolean isLast = RetryPolicy.aborts(message(), activation.type(), cause);
+            var attempts = activation.failures.failed(subjectOf(reminder), policy, isLast, cause);
             if (attempts.isExhausted()) {
                 deadLetter(Descriptions.withRootCause(cause), attempts.total());
             }

@@ -5,6 +5,7 @@ import dev.casty.runtime.durable.parts.Reminder;
 import dev.casty.runtime.durable.parts.Reminders;
 import dev.casty.runtime.durable.parts.StoredMessage;
 import dev.casty.runtime.host.DeferredEffect;
+import dev.casty.runtime.host.DeliveryTerms;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -56,7 +57,11 @@ public final class ReminderSchedule {
             throw new IllegalArgumentException(
                     "a reminder's interval must be at least a millisecond, but was " + interval);
         }
-        var stored = encode(name, message);
+        var encoded = encode(name, message);
+        // A series has no terms, or a corrected @Retry would never reach it: each tick schedules the next one.
+        var stored = intervalMillis > 0
+                ? encoded
+                : encoded.withTerms(activation.ownTerms(DeliveryTerms.Kind.ORDINARY, message));
         long due = dueMillis;
         var existing = reminders.get(name);
         if (activation.host.status() != EffectHost.Status.STARTING) {

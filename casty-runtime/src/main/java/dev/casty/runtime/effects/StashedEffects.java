@@ -4,9 +4,10 @@ import dev.casty.codec.CodecException;
 import dev.casty.runtime.durable.parts.DurableStash.Item;
 import dev.casty.runtime.effects.FailureTracker.Subject;
 import dev.casty.runtime.host.DeliveryPosition;
+import dev.casty.runtime.host.DeliveryTerms;
 import dev.casty.runtime.host.Descriptions;
-import dev.casty.runtime.retry.RetryPolicy;
 import dev.casty.runtime.telemetry.ObservedMessage;
+import dev.casty.stream.Emitted;
 import dev.casty.telemetry.MessageInfo;
 import java.util.HashSet;
 import java.util.Optional;
@@ -15,16 +16,24 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Redelivers the deliveries and replies that a durable actor has stashed. They are stored in its state, and each new
- * instance is offered them again, in order, before its mailbox. Their senders are done with them, so the retry policy
- * is applied here. Confined to the actor's thread.
+ * instance is offered them again, in order, before its mailbox. Their senders are done with them, so their stored
+ * terms are applied here. Confined to the actor's thread.
  */
 final class StashedEffects {
+    private static final long MIN_LIMIT_BYTES = 64 << 20;
+
+    /** With the default capacity, this yields about the minimum. */
+    private static final long BYTES_PER_CAPACITY = 6 << 10;
+
     private final EffectContext activation;
     private final ActivationTimer retry;
     /** The ids of the messages that the current instance has in its stash, or is about to be offered. */
     private final Set<String> inMemory = new HashSet<>();
-    /** The sequences with a message that waits for its retry, which later ones must not overtake. */
-    private final Set<String> heldBack = new HashSet<>();
+    /**
+     * The channels with a message that waits for its retry, which later ones must not overtake. It also contains the
+     * ids of their sequences, which are all that is known about a message without terms.
+     */
+    private final Set<Long> heldBack = new HashSet<>();
 
     StashedEffects(EffectContext activation) {
         this.activation = activation;
@@ -32,21 +41,38 @@ final class StashedEffects {
     }
 
     /** Stores a message with the running handler's change. */
-    EffectMessage add(String id, boolean isReply, Object content) {
+    EffectMessage add(String id, boolean isReply, Object content, DeliveryTerms terms) {
         var message = ObservedMessage.unwrap(content);
         Item item;
         try {
-            item = new Item(id, isReply, activation.encode(message, activation.type()));
+            item = new Item(
+                    id, isReply, activation.encode(message, activation.type()).withTerms(terms));
         } catch (CodecException e) {
             throw new IllegalArgumentException(
                     activation.path + " can't stash " + Descriptions.name(message) + ", because a stashed delivery or"
                             + " reply is stored, and this one is not serializable: " + e.getMessage(),
                     e);
         }
+        requireCapacity(item);
         activation.parts.stash().add(item);
         activation.storeSpec();
         inMemory.add(id);
         return new Stashed(item, content);
+    }
+
+    private void requireCapacity(Item item) {
+        long limit = Math.max(MIN_LIMIT_BYTES, activation.host.plan().stashCapacity() * BYTES_PER_CAPACITY);
+        if (activation.parts.stash().bytes() + item.message().bytes().length > limit) {
+            throw new IllegalStateException(activation.path + " can't stash "
+                    + item.message().simpleName() + ": its stashed deliveries and replies must not exceed " + limit
+                    + " bytes. Unstash them sooner, or raise its spec's stashCapacity");
+        }
+    }
+
+    /** Returns the terms for a message that an older version has sent or stashed without any. */
+    DeliveryTerms assumedTerms(Object message) {
+        return activation.ownTerms(
+                message instanceof Emitted<?> ? DeliveryTerms.Kind.EVENT : DeliveryTerms.Kind.ORDINARY, message);
     }
 
     /** A restart has discarded the in-memory copies. */
@@ -56,18 +82,35 @@ final class StashedEffects {
 
     /** Whether a delivery has to wait for the retry of a stashed one. */
     boolean holdsBack(DeliveryPosition delivery) {
-        return !heldBack.isEmpty() && heldBack.contains(sequenceOf(delivery.id()));
+        return !heldBack.isEmpty() && isHeldBack(delivery.sequence(), delivery.terms());
     }
 
-    /** Offers the stored messages that are not in memory, in each sequence up to the first that is backing off. */
+    private boolean isHeldBack(Item item) {
+        return !heldBack.isEmpty()
+                && isHeldBack(sequenceOf(item), item.message().terms());
+    }
+
+    private boolean isHeldBack(long sequence, @Nullable DeliveryTerms terms) {
+        return heldBack.contains(sequence) || terms != null && heldBack.contains(terms.channel());
+    }
+
+    private void holdBack(Item item) {
+        heldBack.add(sequenceOf(item));
+        var terms = item.message().terms();
+        if (terms != null && terms.channel() != 0) {
+            heldBack.add(terms.channel());
+        }
+    }
+
+    /** Offers the stored messages that are not in memory, in each channel up to the first that is backing off. */
     void offer() {
         if (!activation.parts.hasStash() || !activation.canHandle()) {
             return;
         }
         heldBack.clear();
         for (var item : activation.parts.stash().items()) {
-            if (!inMemory.contains(item.id()) && !heldBack.contains(sequenceOf(item.id())) && !offer(item)) {
-                heldBack.add(sequenceOf(item.id()));
+            if (!inMemory.contains(item.id()) && !isHeldBack(item) && !offer(item)) {
+                holdBack(item);
             }
         }
     }
@@ -85,20 +128,21 @@ final class StashedEffects {
             activation.host.enqueueFirst(new Stashed(item, activation.host.observe(MessageInfo.Kind.MESSAGE, message)));
             return inMemory.add(item.id());
         } catch (RuntimeException e) { // from a codec, or from the constructor of the message
-            failed(item, item.message().type(), activation.ownPolicy(), e);
+            failed(item, item.message().type(), e);
             return false;
         }
     }
 
-    private static String sequenceOf(String deliveryId) {
-        return deliveryId.substring(0, deliveryId.indexOf('-'));
+    private static long sequenceOf(Item item) {
+        return Long.parseUnsignedLong(item.id(), 0, item.id().indexOf('-'), 16);
     }
 
-    private void failed(Item item, Object message, RetryPolicy policy, Throwable cause) {
+    private void failed(Item item, Object message, Throwable cause) {
         var subject = new Subject(keyOf(item), activation.path, item.message().simpleName());
-        var attempts = activation.failures.failed(subject, policy, policy.aborts(cause), cause);
+        var terms = item.message().terms();
+        var attempts = activation.handlerFailed(subject, terms != null ? terms : assumedTerms(message), message, cause);
         inMemory.remove(item.id());
-        heldBack.add(sequenceOf(item.id()));
+        holdBack(item);
         if (attempts.isExhausted()) {
             activation.failures.clear(subject.key());
             activation.parts.stash().remove(item);
@@ -144,7 +188,7 @@ final class StashedEffects {
 
         @Override
         public boolean begin() {
-            if (heldBack.contains(sequenceOf(item.id()))) {
+            if (isHeldBack(item)) {
                 inMemory.remove(item.id());
                 return false;
             }
@@ -171,8 +215,7 @@ final class StashedEffects {
 
         @Override
         public void failed(Throwable cause) {
-            StashedEffects.this.failed(
-                    item, message(), activation.ownPolicy().forHandlerOf(message(), activation.type()), cause);
+            StashedEffects.this.failed(item, message(), cause);
         }
 
         @Override

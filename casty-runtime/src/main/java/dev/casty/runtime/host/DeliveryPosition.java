@@ -1,5 +1,7 @@
 package dev.casty.runtime.host;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The position of a delivery, by which its receiver recognizes duplicates and gaps.
  *
@@ -8,8 +10,22 @@ package dev.casty.runtime.host;
  * @param previous the number that must have been handled first, or 0 if there is none. For a resent dead letter it is
  *     the negated number that the delivery had at first
  * @param generation the journal generation in which the sender read its state; negative if it has none
+ * @param terms null if an older version has sent the delivery, or if it never reaches a handler
  */
-public record DeliveryPosition(long sequence, long number, long previous, long generation) {
+public record DeliveryPosition(
+        long sequence,
+        long number,
+        long previous,
+        long generation,
+        @Nullable DeliveryTerms terms) {
+    public DeliveryPosition(long sequence, long number, long previous, long generation) {
+        this(sequence, number, previous, generation, null);
+    }
+
+    /** Whether the receiver must not be created for this delivery. */
+    public boolean isToExisting() {
+        return terms != null && terms.kind() == DeliveryTerms.Kind.TO_EXISTING;
+    }
     /** Returns the position of the request to close a sequence. */
     public static DeliveryPosition closing(long sequence, long generation) {
         return new DeliveryPosition(sequence, 0, 0, generation);

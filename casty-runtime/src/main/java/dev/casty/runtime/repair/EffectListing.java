@@ -12,6 +12,7 @@ import dev.casty.runtime.durable.parts.DeadLetterNote;
 import dev.casty.runtime.durable.parts.DeliverySequence;
 import dev.casty.runtime.durable.parts.OutboxEntry;
 import dev.casty.runtime.durable.parts.StateParts;
+import dev.casty.runtime.host.DeliveryTerms;
 import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.inspection.StoredDeliveries;
 import dev.casty.spi.ActorType;
@@ -205,6 +206,10 @@ public final class EffectListing {
     private Kind kindOf(OutboxEntry entry, Receiver receiver) {
         if (!failures.isEmpty() && failures.containsKey(entry.id() + EffectIds.REPLY)) {
             return Kind.REPLY;
+        }
+        var terms = entry.message().terms();
+        if (terms != null) {
+            return terms.kind() == DeliveryTerms.Kind.EVENT ? Kind.EVENT : Kind.DELIVERY;
         }
         var events = type == null ? null : type.events();
         var message = entry.message().type();

@@ -2,6 +2,7 @@ package dev.casty.runtime.retry;
 
 import dev.casty.ActorFailedException;
 import dev.casty.Supervision;
+import dev.casty.runtime.host.DeliveryTerms;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.RetrySettings;
 import java.time.Duration;
@@ -45,17 +46,36 @@ public record RetryPolicy(
         return new RetryPolicy(UNLIMITED, nanos(initialBackoff), nanos(maxBackoff), 2, FOREVER, List.of());
     }
 
-    /** Returns the default for a durable actor: as many attempts as its supervision allows restarts. */
-    public static RetryPolicy durable(Supervision supervision) {
-        return EXTERNAL.with(RetrySettings.builder()
-                .maxAttempts(Math.clamp(supervision.maxRestarts(), 1, MAX_DEFAULT_ATTEMPTS))
-                .build());
+    /** Returns the default number of attempts for a durable actor: as many as its supervision allows restarts. */
+    public static int defaultAttempts(Supervision supervision) {
+        return Math.clamp(supervision.maxRestarts(), 1, MAX_DEFAULT_ATTEMPTS);
+    }
+
+    /** Returns the policy of a delivery or a reply with these terms. */
+    public static RetryPolicy of(DeliveryTerms terms) {
+        var defaults = terms.defaultAttempts() == 0
+                ? EXTERNAL
+                : EXTERNAL.with(RetrySettings.builder()
+                        .maxAttempts(terms.defaultAttempts())
+                        .build());
+        var policy = defaults.with(terms.retry());
+        return terms.kind().isNeverGivenUp() ? policy.withoutLimits() : policy;
+    }
+
+    /** Returns the {@code @Retry} settings of an actor type's handler for a message. */
+    public static RetrySettings settingsOf(Object message, ActorType<?, ?> type) {
+        int number = type.messages().indexOf(message.getClass());
+        return number < 0 ? RetrySettings.NONE : type.standsFor().retry(number);
+    }
+
+    /** Whether the {@code @Retry} annotation of the running code excludes a retry after this failure. */
+    public static boolean aborts(Object message, ActorType<?, ?> type, Throwable failure) {
+        return EXTERNAL.forHandlerOf(message, type).aborts(failure);
     }
 
     /** Returns this policy with the {@code @Retry} settings of an actor type's handler for a message. */
     public RetryPolicy forHandlerOf(Object message, ActorType<?, ?> type) {
-        int number = type.messages().indexOf(message.getClass());
-        return number < 0 ? this : with(type.standsFor().retry(number));
+        return with(settingsOf(message, type));
     }
 
     /** Returns this policy with its backoff, but without a limit of attempts or time. */
@@ -63,12 +83,7 @@ public record RetryPolicy(
         return new RetryPolicy(UNLIMITED, initialBackoffNanos, maxBackoffNanos, multiplier, FOREVER, abortOn);
     }
 
-    /** Returns a policy with the same backoff that never gives up. */
-    public RetryPolicy neverGivingUp() {
-        return new RetryPolicy(UNLIMITED, initialBackoffNanos, maxBackoffNanos, multiplier, FOREVER, List.of());
-    }
-
-    RetryPolicy with(RetrySettings settings) {
+    public RetryPolicy with(RetrySettings settings) {
         long max = settings.maxBackoff().map(RetryPolicy::nanos).orElse(maxBackoffNanos);
         long initial = settings.initialBackoff().map(RetryPolicy::nanos).orElse(Math.min(initialBackoffNanos, max));
         return new RetryPolicy(

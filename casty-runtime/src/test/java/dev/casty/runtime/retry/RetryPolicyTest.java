@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.ActorFailedException;
 import dev.casty.Supervision;
+import dev.casty.runtime.host.DeliveryTerms;
 import dev.casty.spi.RetrySettings;
 import java.io.IOException;
 import java.util.List;
@@ -42,15 +43,14 @@ class RetryPolicyTest {
     @Test
     void aDurableActorGetsBetweenOneAndNineAttempts() {
         assertThat(IntStream.of(0, 3, 100)
-                        .map(restarts -> RetryPolicy.durable(
-                                        Supervision.restart().maxRestarts(restarts))
-                                .maxAttempts()))
+                        .map(restarts -> RetryPolicy.defaultAttempts(
+                                Supervision.restart().maxRestarts(restarts))))
                 .containsExactly(1, 3, 9);
     }
 
     @Test
     void aTimeLimitReplacesTheDefaultNumberOfAttempts() {
-        var defaults = RetryPolicy.durable(Supervision.DEFAULT);
+        var defaults = RetryPolicy.of(new DeliveryTerms(DeliveryTerms.Kind.ORDINARY, 3, RetrySettings.NONE, 0));
         var settings = RetrySettings.builder().timeLimit(ofHours(1));
 
         assertThat(defaults.with(settings.build()).maxAttempts()).isEqualTo(Integer.MAX_VALUE);

@@ -20,6 +20,8 @@ public final class FormatGuard {
 
     private static final String TOMBSTONES = "(Casty with tombstones and stashed deliveries)";
     private static final String CALLS_AND_EVENTS = "(Casty with calls and events)";
+    private static final String DELIVERY_TERMS = "(Casty with compensations and calls without a deadline)";
+
     /** Follows the fields of a versioned state, which versions without migrations would misread. */
     private static final String VERSIONED = "(Casty with state migrations)";
 
@@ -29,6 +31,7 @@ public final class FormatGuard {
     private static final byte[] NONE = {};
     private static final byte[] TOMBSTONES_BYTES = encode(TOMBSTONES, false);
     private static final byte[] CALLS_AND_EVENTS_BYTES = encode(CALLS_AND_EVENTS, true);
+    private static final byte[] DELIVERY_TERMS_BYTES = encode(DELIVERY_TERMS, true);
 
     private FormatGuard() {}
 
@@ -37,12 +40,15 @@ public final class FormatGuard {
         return type.equals(WakeTime.AUTHOR)
                 || type.equals(TOMBSTONES)
                 || type.equals(VERSIONED)
-                || type.equals(CALLS_AND_EVENTS);
+                || type.equals(CALLS_AND_EVENTS)
+                || type.equals(DELIVERY_TERMS);
     }
 
     /** Whether an entry has a marker after its wake time. */
     public static boolean isIn(byte[] payload) {
-        return has(payload, TOMBSTONES_BYTES) || has(payload, CALLS_AND_EVENTS_BYTES);
+        return has(payload, TOMBSTONES_BYTES)
+                || has(payload, CALLS_AND_EVENTS_BYTES)
+                || has(payload, DELIVERY_TERMS_BYTES);
     }
 
     private static boolean has(byte[] payload, byte[] marker) {
@@ -54,9 +60,11 @@ public final class FormatGuard {
      * Returns a snapshot with the wake time and the marker that it needs, if any.
      *
      * @param parts indexed like {@link EntryWriter#PART_KEYS}; null for a part that the snapshot lacks
+     * @param needsNewestMarker whether a part has an element that versions without that marker would misread
      */
-    public static byte[] withPrefix(byte[] snapshot, long wakeMillis, @Nullable Object[] parts) {
-        var marker = markerFor(parts);
+    public static byte[] withPrefix(
+            byte[] snapshot, long wakeMillis, @Nullable Object[] parts, boolean needsNewestMarker) {
+        var marker = markerFor(parts, needsNewestMarker);
         if (marker.length == 0 && wakeMillis == WakeTime.NEVER) {
             return snapshot;
         }
@@ -65,7 +73,10 @@ public final class FormatGuard {
     }
 
     /** Returns the encoded marker for an entry with these parts, which is empty if none is needed. */
-    static byte[] markerFor(@Nullable Object[] parts) {
+    static byte[] markerFor(@Nullable Object[] parts, boolean needsNewestMarker) {
+        if (needsNewestMarker) {
+            return DELIVERY_TERMS_BYTES;
+        }
         for (int part = parts.length - 1; part >= FIRST_TOMBSTONES_PART; part--) {
             if (parts[part] != null) {
                 return part >= FIRST_CALLS_AND_EVENTS_PART ? CALLS_AND_EVENTS_BYTES : TOMBSTONES_BYTES;

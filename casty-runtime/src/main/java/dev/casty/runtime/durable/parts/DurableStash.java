@@ -25,6 +25,9 @@ public final class DurableStash implements StatePart {
 
     private final List<Item> removed = new ArrayList<>();
 
+    private long bytes;
+    private int needingTerms;
+
     /**
      * A stashed message.
      *
@@ -37,7 +40,7 @@ public final class DurableStash implements StatePart {
             out.packBoolean(isReply);
             out.packString(message.type());
             out.packString(message.signature());
-            out.packBinary(message.bytes());
+            out.packBinary(message.bytesWithTerms());
         }
 
         private void writeRemoved(Packer out) {
@@ -67,9 +70,32 @@ public final class DurableStash implements StatePart {
     }
 
     public void add(Item item) {
-        if (items.putIfAbsent(item.id(), item) == null) {
+        if (!items.containsKey(item.id())) {
+            put(item);
             added.add(item);
         }
+    }
+
+    private void put(Item item) {
+        items.put(item.id(), item);
+        count(item, 1);
+    }
+
+    private void drop(String id) {
+        var item = items.remove(id);
+        if (item != null) {
+            count(item, -1);
+        }
+    }
+
+    private void count(Item item, int sign) {
+        bytes += (long) sign * item.message().bytes().length;
+        needingTerms += item.message().needsTerms() ? sign : 0;
+    }
+
+    /** Returns the size of the stashed messages. */
+    public long bytes() {
+        return bytes;
     }
 
     public void remove(Item item) {
@@ -88,9 +114,11 @@ public final class DurableStash implements StatePart {
         boolean isRemoved = in.unpackArrayHeader() == REMOVED;
         var id = in.unpackString();
         if (isRemoved) {
-            items.remove(id);
+            drop(id);
         } else {
-            items.put(id, new Item(id, in.unpackBoolean(), StoredMessage.read(in)));
+            var item = new Item(id, in.unpackBoolean(), StoredMessage.readWithTerms(in));
+            drop(id);
+            put(item);
         }
     }
 
@@ -106,6 +134,11 @@ public final class DurableStash implements StatePart {
     }
 
     @Override
+    public boolean needsNewestMarker() {
+        return needingTerms > 0;
+    }
+
+    @Override
     public void accept() {
         finishChange(removed);
     }
@@ -116,7 +149,7 @@ public final class DurableStash implements StatePart {
     }
 
     private void finishChange(List<Item> dropped) {
-        dropped.forEach(each -> items.remove(each.id()));
+        dropped.forEach(each -> drop(each.id()));
         added.clear();
         removed.clear();
     }

@@ -36,6 +36,7 @@ public final class Outbox implements StatePart {
     private final List<DeliverySequence> progressed = new ArrayList<>();
     private final List<Edit> edits = new ArrayList<>();
     private boolean isUrgent;
+    private boolean needsNewestMarker;
 
     /** One element of the running handler's change, and its inverse. */
     private record Edit(Consumer<Packer> element, Runnable undo) {}
@@ -86,6 +87,7 @@ public final class Outbox implements StatePart {
         entry.shareHeader(sequence.pending.isEmpty() ? sequence.lastConfirmed : sequence.pending.getLast());
         sequence.pending.addLast(entry);
         sequence.lastNumber = entry.number();
+        needsNewestMarker |= entry.message().needsTerms();
         updateCounts(sequence);
         edits.add(new Edit(entry::write, () -> {
             entry.rollBack();
@@ -347,7 +349,8 @@ public final class Outbox implements StatePart {
                 restateProgress(sequence);
             }
         } else {
-            var message = StoredMessage.read(in);
+            var message = StoredMessage.readWithTerms(in);
+            needsNewestMarker |= message.needsTerms();
             long firstNumber = kind == OutboxFormat.RESENT ? in.unpackLong() : number;
             if (number == OutboxFormat.NEXT_NUMBER) {
                 sequence.resend(firstNumber, message);
@@ -402,7 +405,13 @@ public final class Outbox implements StatePart {
     }
 
     @Override
+    public boolean needsNewestMarker() {
+        return needsNewestMarker;
+    }
+
+    @Override
     public byte @Nullable [] snapshot(StateEncoder encoder) {
+        needsNewestMarker = needsNewestMarker && sequences.values().stream().anyMatch(DeliverySequence::needsTerms);
         return encoder.encodeAll(sequences.values().stream()
                 .flatMap(each -> OutboxFormat.elementsOf(each).stream())
                 .toList());

@@ -89,7 +89,7 @@ public final class OutboxEntry {
         out.packLong(sequence.id());
         out.packLong(number);
         writeHeader(out);
-        out.packBinary(message.bytes());
+        out.packBinary(message.bytesWithTerms());
         if (isResent()) {
             out.packLong(firstNumber);
         }

@@ -72,7 +72,7 @@ public record Reminder(
     }
 
     void write(Packer out) {
-        var bytes = message.bytes();
+        var bytes = message.bytesWithTerms();
         if (isTicking) {
             bytes = Arrays.copyOf(bytes, bytes.length + 1);
             bytes[bytes.length - 1] = TICKING;
@@ -99,7 +99,7 @@ public record Reminder(
     public static Reminder read(String name, Unpacker in, long number) {
         long dueMillis = in.unpackLong();
         long intervalMillis = in.unpackLong();
-        var stored = StoredMessage.read(in);
+        var stored = StoredMessage.readWithTerms(in);
         var bytes = stored.bytes();
         boolean isTicking = intervalMillis > 0 && endsWithMarker(bytes);
         var message = isTicking

@@ -230,7 +230,16 @@ public final class StateParts {
 
     /** Returns a snapshot that contains these parts, with the wake time and the format marker that they need. */
     public byte[] withPrefix(byte[] snapshot) {
-        return FormatGuard.withPrefix(snapshot, wakeMillis(), all);
+        return FormatGuard.withPrefix(snapshot, wakeMillis(), all, needsNewestMarker());
+    }
+
+    private boolean needsNewestMarker() {
+        for (var part : all) {
+            if (part != null && part.needsNewestMarker()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Reads the value of a key. Returns false, having read nothing, if the key is not that of a part. */
@@ -290,7 +299,7 @@ public final class StateParts {
     }
 
     private @Nullable PartChanges unlessEmpty(byte[] @Nullable [] values, boolean needsEntry) {
-        var changes = new PartChanges(values, wakeMillis(), needsEntry);
+        var changes = new PartChanges(values, wakeMillis(), needsEntry, needsNewestMarker());
         return changes.count() > 0 || changes.wakeMillis() != WakeTime.NEVER ? changes : null;
     }
 

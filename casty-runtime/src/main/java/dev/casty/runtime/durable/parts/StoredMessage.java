@@ -1,12 +1,17 @@
 package dev.casty.runtime.durable.parts;
 
 import dev.casty.codec.CodecException;
+import dev.casty.codec.Packer;
 import dev.casty.codec.Surroundings;
 import dev.casty.codec.Unpacker;
+import dev.casty.runtime.host.DeliveryTerms;
 import dev.casty.runtime.signature.Signatures;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.MessageCodecs;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A message in the form in which an actor's state stores it.
@@ -14,15 +19,39 @@ import io.netty.buffer.Unpooled;
  * @param type the stable name of the message's class
  * @param signature the signature of the type that was written
  * @param bytes the encoded message
+ * @param terms the terms of the effect that carries the message; null for any other message, for a repeating reminder,
+ *     and if an older version has stored the effect
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record StoredMessage(String type, String signature, byte[] bytes) {
+public record StoredMessage(
+        String type,
+        String signature,
+        byte[] bytes,
+        @Nullable DeliveryTerms terms) {
     /** Precedes the type of a call in the outbox, so that older versions can't send it as a plain delivery. */
     private static final String CALL = "@call:";
 
+    /** Precedes the terms, which follow the message where older versions ignore them. No value begins with this byte. */
+    private static final byte TERMS = (byte) 0xc1;
+
+    private static final int USUAL_TERMS_BYTES = 4;
+
+    public StoredMessage(String type, String signature, byte[] bytes) {
+        this(type, signature, bytes, null);
+    }
+
+    public StoredMessage withTerms(DeliveryTerms decided) {
+        return new StoredMessage(type, signature, bytes, decided);
+    }
+
+    /** Whether older versions must refuse a state that contains this message. */
+    boolean needsTerms() {
+        return terms != null && terms.kind().needsTerms();
+    }
+
     /** Returns this message as the outbox stores a call. */
     public StoredMessage asCall() {
-        return new StoredMessage(CALL + type, signature, bytes);
+        return new StoredMessage(CALL + type, signature, bytes, terms);
     }
 
     public boolean isCall() {
@@ -52,5 +81,39 @@ public record StoredMessage(String type, String signature, byte[] bytes) {
 
     static StoredMessage read(Unpacker in) {
         return new StoredMessage(in.unpackString(), in.unpackString(), in.unpackBinary());
+    }
+
+    /** Returns the message's bytes followed by its terms, if it has any. */
+    byte[] bytesWithTerms() {
+        if (terms == null) {
+            return bytes;
+        }
+        var out = Unpooled.buffer(bytes.length + USUAL_TERMS_BYTES)
+                .writeBytes(bytes)
+                .writeByte(TERMS);
+        terms.write(new Packer(out));
+        return ByteBufUtil.getBytes(out);
+    }
+
+    /** Reads a message whose bytes were written by {@link #bytesWithTerms}. */
+    static StoredMessage readWithTerms(Unpacker in) {
+        var stored = read(in);
+        var all = stored.bytes;
+        int end = endOfValue(all);
+        if (end == all.length || all[end] != TERMS) {
+            return stored;
+        }
+        var terms = DeliveryTerms.read(new Unpacker(Unpooled.wrappedBuffer(all, end + 1, all.length - end - 1)));
+        return new StoredMessage(stored.type, stored.signature, Arrays.copyOf(all, end), terms);
+    }
+
+    private static int endOfValue(byte[] bytes) {
+        var in = new Unpacker(Unpooled.wrappedBuffer(bytes));
+        try {
+            in.skip();
+            return in.offset();
+        } catch (CodecException malformed) {
+            return bytes.length; // fails this effect when it is decoded, rather than the whole state now
+        }
     }
 }

@@ -17,7 +17,7 @@ class FormatGuardTest {
         for (var key : keys) {
             parts[EntryWriter.partIndex(key)] = key;
         }
-        return FormatGuard.withPrefix(EMPTY_MAP, wakeMillis, parts);
+        return FormatGuard.withPrefix(EMPTY_MAP, wakeMillis, parts, false);
     }
 
     private static String text(byte[] entry) {
@@ -51,6 +51,16 @@ class FormatGuardTest {
     @Test
     void theMarkerForCallsAndEventsHasAKeyThatOlderVersionsTakeForAField() {
         assertThat(text(entry(WakeTime.NEVER, "@requests"))).containsSubsequence("calls and events)", "@guard");
+    }
+
+    @Test
+    void aPartCanRequestTheNewestMarkerWhateverItsKey() {
+        var guarded = FormatGuard.withPrefix(EMPTY_MAP, WakeTime.NEVER, new Object[0], true);
+
+        assertThat(FormatGuard.isIn(guarded)).isTrue();
+        assertThat(text(guarded))
+                .containsSubsequence("(Casty with compensations and calls without a deadline)", "@guard");
+        assertThat(new StoredState().add(guarded)).isEmpty();
     }
 
     @Test
