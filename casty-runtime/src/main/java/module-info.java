@@ -1,5 +1,5 @@
 /** The Casty runtime: actor systems, supervision, serialization, journals and monitoring within one process. */
-@SuppressWarnings("module") // dev.casty.testkit and dev.casty.journal.tool are built after this module
+@SuppressWarnings("module") // the modules in qualified exports are built after this module
 module dev.casty {
     requires transitive dev.casty.annotation;
     requires static transitive org.jspecify;
@@ -21,6 +21,7 @@ module dev.casty {
             dev.casty.testkit;
     exports dev.casty.runtime.host to
             dev.casty.cluster,
+            dev.casty.postgres,
             dev.casty.testkit;
     exports dev.casty.runtime.inspection to
             dev.casty.cluster,

@@ -14,6 +14,7 @@ import dev.casty.cluster.transport.Transport;
 import dev.casty.cluster.transport.netty.NettyTransport;
 import dev.casty.cluster.transport.netty.TransportSettings;
 import dev.casty.inspect.Inspector;
+import dev.casty.runtime.host.HealthChecks;
 import dev.casty.runtime.host.Platform;
 import dev.casty.runtime.host.SystemConfig;
 import dev.casty.runtime.spec.DependencyCheck;
@@ -34,10 +35,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Flow;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The implementation of {@link ClusterSystem}, which creates a {@link ClusterNode} from the configuration and joins it. */
-public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, EventSource {
+public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, EventSource, HealthChecks {
     /** How long to wait for the members' actor constructors. A member that has just failed never sends them. */
     private static final int COMPATIBILITY_WAIT_PERIODS = 5;
 
@@ -308,6 +310,11 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
     @Override
     public Health health() {
         return health.health();
+    }
+
+    @Override
+    public Cancellable addHealthCheck(Supplier<List<Health.Reason>> check) {
+        return node.local().addHealthCheck(check);
     }
 
     /** A second call waits for the first, because leaving again would wait for nodes that have already moved on. */

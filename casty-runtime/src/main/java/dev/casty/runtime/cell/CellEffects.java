@@ -16,6 +16,7 @@ import dev.casty.runtime.effects.ReminderSchedule;
 import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.Barrier;
 import dev.casty.runtime.host.DeferredEffect;
+import dev.casty.runtime.host.DeliveryBacklog;
 import dev.casty.runtime.host.DeliveryTerms;
 import dev.casty.runtime.host.HostedActor;
 import dev.casty.runtime.host.StoredReplyTo;
@@ -343,7 +344,7 @@ final class CellEffects implements EffectHost {
     }
 
     /** The target of a {@code deliverTo} ref, which puts each message into the sender's outbox. */
-    private static final class DeliveryTarget implements Target {
+    private static final class DeliveryTarget implements Target, DeliveryBacklog.Source {
         private final Cell sender;
         private final GeneratedRef receiver;
         private final DeliveryTerms.Kind kind;
@@ -352,6 +353,11 @@ final class CellEffects implements EffectHost {
             this.kind = kind;
             this.sender = sender;
             this.receiver = receiver;
+        }
+
+        @Override
+        public DeliveryBacklog backlog() {
+            return forDelivery(sender).backlog();
         }
 
         @Override

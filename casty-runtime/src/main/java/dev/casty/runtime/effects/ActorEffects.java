@@ -4,6 +4,7 @@ import dev.casty.inspect.EffectReport;
 import dev.casty.runtime.ask.DeliveredMessage;
 import dev.casty.runtime.ask.RequestAttempt;
 import dev.casty.runtime.durable.parts.StateParts;
+import dev.casty.runtime.host.DeliveryBacklog;
 import dev.casty.runtime.host.DeliveryTerms;
 import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.host.StoredReplyTo;
@@ -77,6 +78,10 @@ public final class ActorEffects {
 
     public void deliver(GeneratedRef to, Object message, DeliveryTerms.Kind kind) {
         sender().deliver(to, message, kind, 0);
+    }
+
+    public DeliveryBacklog backlog() {
+        return sender().backlog();
     }
 
     public void call(GeneratedRef to, Object message, Duration timeout) {

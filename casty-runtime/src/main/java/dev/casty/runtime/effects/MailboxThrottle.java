@@ -1,6 +1,7 @@
 package dev.casty.runtime.effects;
 
 import dev.casty.runtime.host.Barrier;
+import dev.casty.runtime.host.DeliveryBacklog;
 import java.util.function.BooleanSupplier;
 
 /** Pauses and resumes a sender's mailbox as its {@link DeliveryBackpressure} decides. Confined to the actor's thread. */
@@ -9,17 +10,20 @@ final class MailboxThrottle {
     private final BooleanSupplier hasQueuedReplies;
     private final DeliveryBackpressure backpressure = new DeliveryBackpressure();
     private final ActivationTimer stall;
+    private final boolean isExempt;
 
     MailboxThrottle(EffectContext activation, BooleanSupplier hasQueuedReplies) {
         this.activation = activation;
         this.hasQueuedReplies = hasQueuedReplies;
         stall = new ActivationTimer(activation, this::checkForStall);
+        isExempt = DeliveryBacklog.SelfLimiting.class.isAssignableFrom(
+                activation.type().actorClass());
     }
 
     /** Called whenever the number of pending deliveries or queued replies may have changed. */
     void update() {
         int pending = activation.parts.outbox().pending();
-        if (backpressure.canSkipUpdate(pending)) {
+        if (isExempt || backpressure.canSkipUpdate(pending)) {
             return;
         }
         backpressure.update(pending, activation.nanoTime());

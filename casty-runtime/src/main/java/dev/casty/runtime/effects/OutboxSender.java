@@ -8,6 +8,7 @@ import dev.casty.runtime.durable.parts.StoredMessage;
 import dev.casty.runtime.effects.DeliveryAttempt.Result;
 import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.DeferredEffect;
+import dev.casty.runtime.host.DeliveryBacklog;
 import dev.casty.runtime.host.DeliveryTerms;
 import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.host.RequestTag;
@@ -49,6 +50,7 @@ final class OutboxSender {
     private final Runnable endActivation;
 
     private @Nullable Destination recent;
+    private @Nullable BacklogLedger backlog;
 
     private @Nullable CallSender calls;
     /** The destinations with deliveries of an earlier activation, until background work may start. */
@@ -71,6 +73,13 @@ final class OutboxSender {
 
     int pending() {
         return outbox.pending();
+    }
+
+    DeliveryBacklog backlog() {
+        if (backlog == null) {
+            backlog = new BacklogLedger(activation, () -> closeIdle(0));
+        }
+        return backlog;
     }
 
     /** Whether the actor may be passivated. */
@@ -407,11 +416,14 @@ final class OutboxSender {
 
     /** Writes the confirmations, closes idle sequences, and notices unanswered attempts. */
     private void sweep() {
+        destinations.values().forEach(retries::checkUnanswered);
+        closeIdle(SWEEP_NANOS);
+    }
+
+    private void closeIdle(long idleNanos) {
         var closings = new ArrayList<Runnable>();
         for (var destination : destinations.values()) {
-            retries.checkUnanswered(destination);
-            if (activation.nanoTime() - destination.lastUsedNanos >= SWEEP_NANOS
-                    && destination.channel.head() == null) {
+            if (activation.nanoTime() - destination.lastUsedNanos >= idleNanos && destination.channel.head() == null) {
                 destination.current = null;
             }
             destination.sequences.removeIf(each -> {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * The local actor system inside a cluster node, with the extra operations that the node ({@link SystemHost}) needs.
  * Thread-safe.
  */
-public interface HostedSystem extends ActorSystem, EventSource {
+public interface HostedSystem extends ActorSystem, EventSource, HealthChecks {
     /** Starts the local system of a node. */
     static HostedSystem start(SystemConfig config, Platform platform, SystemHost host) {
         return HostedLocalSystem.start(config, platform, host);

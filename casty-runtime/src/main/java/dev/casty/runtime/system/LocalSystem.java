@@ -15,6 +15,7 @@ import dev.casty.runtime.cell.Environment;
 import dev.casty.runtime.cell.PathTarget;
 import dev.casty.runtime.cell.TopLevelActors;
 import dev.casty.runtime.dispatch.Runner;
+import dev.casty.runtime.host.HealthChecks;
 import dev.casty.runtime.host.Platform;
 import dev.casty.runtime.host.ScopedSpecAdapter;
 import dev.casty.runtime.host.SystemConfig;
@@ -42,7 +43,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Flow;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +53,8 @@ import org.jspecify.annotations.Nullable;
  * The single-process actor system that {@link ActorSystem#create} returns. This class implements the public API; the
  * services for its actors are in {@link CellEnvironment}.
  */
-public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource permits HostedLocalSystem {
+public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource, HealthChecks
+        permits HostedLocalSystem {
     private static final Measure STALLED = Measure.level(
             "casty.journal.stalled", "seconds", "How long the journal has been stalled, full or unreachable.");
 
@@ -63,6 +67,7 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
     private final CellEnvironment environment;
     private final LocalKeyedActors keyed;
     private final SystemOperations operations;
+    private final List<Supplier<List<Health.Reason>>> healthChecks = new CopyOnWriteArrayList<>();
     /** Null unless the system accepts scoped specs. Set before any actor runs. */
     private @Nullable ScopedSpecAdapter scopedSpecs;
 
@@ -202,14 +207,21 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
 
     @Override
     public final Health health() {
-        return new Health(Stream.of(
+        var own = Stream.of(
                         environment.shutdown().reason(),
                         journalReason(),
                         environment.effects().health(),
                         listeners.startFailures().health(),
                         environment.effects().wakeControl().health())
-                .flatMap(Optional::stream)
-                .toList());
+                .flatMap(Optional::stream);
+        var added = healthChecks.stream().flatMap(each -> each.get().stream());
+        return new Health(Stream.concat(own, added).toList());
+    }
+
+    @Override
+    public final Cancellable addHealthCheck(Supplier<List<Health.Reason>> check) {
+        healthChecks.add(check);
+        return () -> healthChecks.remove(check);
     }
 
     private Optional<Health.Reason> journalReason() {

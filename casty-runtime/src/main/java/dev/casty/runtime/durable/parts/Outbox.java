@@ -37,6 +37,7 @@ public final class Outbox implements StatePart {
     private final List<Edit> edits = new ArrayList<>();
     private boolean isUrgent;
     private boolean needsNewestMarker;
+    private @Nullable Consumer<DeliverySequence> watcher;
 
     /** One element of the running handler's change, and its inverse. */
     private record Edit(Consumer<Packer> element, Runnable undo) {}
@@ -66,6 +67,11 @@ public final class Outbox implements StatePart {
     /** Whether a delivery is pending or a sequence has yet to be closed. */
     public boolean hasUnfinishedWork() {
         return unfinished > 0;
+    }
+
+    /** Sets the one listener that is notified whenever the contents of a sequence have changed. */
+    public void watch(Consumer<DeliverySequence> listener) {
+        watcher = listener;
     }
 
     // ---- part of the handler's change
@@ -272,6 +278,9 @@ public final class Outbox implements StatePart {
         unfinished += (isUnfinished ? 1 : 0) - (sequence.isCountedUnfinished ? 1 : 0);
         sequence.countedPending = size;
         sequence.isCountedUnfinished = isUnfinished;
+        if (watcher != null) {
+            watcher.accept(sequence);
+        }
     }
 
     // ---- an operator's repairs, which are outcomes too
