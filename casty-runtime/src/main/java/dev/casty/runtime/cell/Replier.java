@@ -35,7 +35,12 @@ final class Replier {
             Cell cell, @Nullable Object outcome, Handlers<?> handlers, Object message, @Nullable Ask ask) {
         // Error texts are built here, because the asker's thread, which creates the exception, must not read the actor.
         if (outcome == Outcome.UNHANDLED) {
-            cell.publish(new SystemEvent.Unhandled(cell.path(), message));
+            var event = new SystemEvent.Unhandled(cell.path(), message);
+            if (ask instanceof DeliveredMessage || cell.isMarked(Marks.EFFECT)) {
+                cell.environment().eventBus().publishRepeated(event, cell.type().actorClass());
+            } else {
+                cell.publish(event);
+            }
             if (ask != null) {
                 failUnhandled(cell, ask, unhandledText(cell, handlers, message));
             }
