@@ -1,4 +1,5 @@
 casty:
+  strict: true # a misspelled casty.* property fails startup
   postgres:
     enabled: true
     url: jdbc:postgresql://localhost:5432/wallets?user=wallets&password=secret

@@ -7,6 +7,7 @@ spring:
 server.address: 127.0.0.1 # the sample has no authentication
 management.endpoints.web.exposure.include: health, prometheus
 casty:
+  strict: true
   ask-timeout: 30s # longer than a failover
   dashboard.enabled: true
 logging.level:

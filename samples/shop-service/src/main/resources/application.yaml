@@ -2,6 +2,7 @@ spring:
   application:
     name: shop
 casty:
+  strict: true # a misspelled casty.* property fails startup
   journal: ${JOURNAL:shop-states} # each instance needs its own directory
   cluster:
     enabled: true

@@ -25,6 +25,9 @@
       <directory>src/test/java</directory>
     </fileSet>
     <fileSet>
+      <directory>src/main/resources</directory>
+    </fileSet>
+    <fileSet>
       <directory/>
       <includes>
         <include>README.md</include>

@@ -1,6 +1,7 @@
 bank:
   limit: 1000
 casty:
+  strict: true
   require-provided: true
   ask-timeout: 30s
   postgres:

@@ -24,7 +24,7 @@ import org.springframework.context.annotation.DependsOn;
  *
  * <p>The system starts when its bean is created, but holds back reminders, pending deliveries and shard ownership until
  * the context has been refreshed. On shutdown, it is closed after web requests and scheduled and asynchronous tasks
- * have finished, and before any bean is destroyed.
+ * have finished. The beans that call actors are destroyed before that, and the beans that actors use afterward.
  *
  * @see SystemCustomizer
  * @see ClusterCustomizer
@@ -60,6 +60,12 @@ public final class CastyAutoConfiguration {
     }
 
     @Bean
+    static CallerDestruction castyCallerDestruction(
+            CastyProperties properties, ConfigurableApplicationContext context) {
+        return new CallerDestruction(context, properties.destroyCallersFirst());
+    }
+
+    @Bean
     static ThreadPoolDrain castyThreadPoolDrain(ConfigurableApplicationContext context) {
         return new ThreadPoolDrain(context);
     }
@@ -80,9 +86,9 @@ public final class CastyAutoConfiguration {
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnBooleanProperty(name = "casty.cluster.enabled", havingValue = false, matchIfMissing = true)
+    @ConditionalOnMissingBean(ActorSystem.class)
     static class Alone {
         @Bean
-        @ConditionalOnMissingBean(ActorSystem.class)
         ActorSystem actorSystem(SystemFactory factory, ObjectProvider<Journal> journal) {
             return factory.startLocal(journal.getIfAvailable());
         }
@@ -90,9 +96,9 @@ public final class CastyAutoConfiguration {
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnBooleanProperty("casty.cluster.enabled")
+    @ConditionalOnMissingBean(ActorSystem.class)
     static class InCluster {
         @Bean
-        @ConditionalOnMissingBean(ActorSystem.class)
         ClusterSystem actorSystem(SystemFactory factory, ObjectProvider<Journal> journal) {
             return factory.startNode(journal.getIfAvailable());
         }

@@ -23,6 +23,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     bean.
  * @param requireProvided Whether to fail at startup if any actor class has a provided constructor parameter for which
  *     there is no bean.
+ * @param strict Whether an unknown property that begins with "casty." fails startup instead of causing a warning.
+ * @param destroyCallersFirst Whether beans that depend on the actor system, and that no actor receives in its
+ *     constructor, are destroyed before the system closes, so that their destroy methods can call actors.
  */
 @ConfigurationProperties("casty")
 record CastyProperties(
@@ -32,6 +35,8 @@ record CastyProperties(
         @DefaultValue("10s") Duration shutdownTimeout,
         @Nullable Path journal,
         @DefaultValue("false") boolean requireProvided,
+        @DefaultValue("false") boolean strict,
+        @DefaultValue("true") boolean destroyCallersFirst,
         @DefaultValue Cluster cluster,
         @DefaultValue Postgres postgres,
         @DefaultValue Dashboard dashboard,

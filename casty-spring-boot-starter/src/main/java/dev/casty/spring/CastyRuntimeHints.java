@@ -1,14 +1,6 @@
 package dev.casty.spring;
 
 import dev.casty.spi.ActorConstructor;
-import dev.casty.spi.ActorType;
-import dev.casty.spi.ModuleAccess;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.lang.invoke.MethodHandles;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,8 +9,6 @@ import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.aot.hint.TypeReference;
 import org.springframework.beans.factory.annotation.Qualifier;
-import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
-import org.springframework.util.ClassUtils;
 
 /** AOT hints for the constructors that Spring autowires, and for the resources that Casty reads. */
 final class CastyRuntimeHints implements RuntimeHintsRegistrar {
@@ -33,7 +23,7 @@ final class CastyRuntimeHints implements RuntimeHintsRegistrar {
                 .registerPattern("dev/casty/dashboard/page/*")
                 .registerPattern("META-INF/resources/webjars/preact/*/dist/preact.module.js");
         hints.proxies().registerJdkProxy(Qualifier.class);
-        for (var type : actorTypes(loader)) {
+        for (var type : ActorIndex.types(loader, CastyRuntimeHints::warn)) {
             type.injectedConstructors().forEach(each -> register(hints, each));
         }
     }
@@ -45,28 +35,11 @@ final class CastyRuntimeHints implements RuntimeHintsRegistrar {
                         constructor.actorClass(), type -> type.withConstructor(parameters, ExecutableMode.INVOKE));
     }
 
-    private static List<ActorType<?, ?>> actorTypes(@Nullable ClassLoader loader) {
-        var access = new ModuleAccess(MethodHandles.lookup()) {};
-        var types = new ArrayList<ActorType<?, ?>>();
-        try {
-            var listings =
-                    new PathMatchingResourcePatternResolver(loader).getResources("classpath*:META-INF/casty/actors/*");
-            for (var listing : listings) {
-                var generated =
-                        listing.getContentAsString(StandardCharsets.UTF_8).strip();
-                try {
-                    types.add(access.typeOf(ClassUtils.forName(generated, loader)));
-                } catch (ReflectiveOperationException | LinkageError e) {
-                    LOG.warn(
-                            "No AOT hints are registered for {}, because it can't be loaded: {}. Its actor may be"
-                                    + " missing from a native image. Rebuild the application from scratch",
-                            generated,
-                            e.toString());
-                }
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("Can't read the actor index in META-INF/casty/actors", e);
-        }
-        return types;
+    private static void warn(String generated, Throwable cause) {
+        LOG.warn(
+                "No AOT hints are registered for {}, because it can't be loaded: {}. Its actor may be missing from a"
+                        + " native image. Rebuild the application from scratch",
+                generated,
+                cause.toString());
     }
 }

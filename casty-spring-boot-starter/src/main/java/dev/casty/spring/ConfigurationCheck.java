@@ -1,22 +1,11 @@
 package dev.casty.spring;
 
 import dev.casty.journal.Journal;
-import java.util.List;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.InitializingBean;
-import org.springframework.boot.context.properties.bind.BindException;
-import org.springframework.boot.context.properties.bind.BindHandler;
-import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;
-import org.springframework.boot.context.properties.bind.handler.NoUnboundElementsBindHandler;
-import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
-import org.springframework.boot.context.properties.source.ConfigurationPropertyState;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
-import org.springframework.boot.context.properties.source.UnboundElementsSourceFilter;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.ClassUtils;
 
@@ -32,10 +21,12 @@ final class ConfigurationCheck implements InitializingBean {
 
     private final CastyProperties properties;
     private final ConfigurableApplicationContext context;
+    private final UnknownProperties unknown;
 
     ConfigurationCheck(CastyProperties properties, ConfigurableApplicationContext context) {
         this.properties = properties;
         this.context = context;
+        unknown = new UnknownProperties(properties, context.getEnvironment());
     }
 
     static InvalidConfigurationPropertyValueException notApplied(String property, boolean value) {
@@ -55,12 +46,12 @@ final class ConfigurationCheck implements InitializingBean {
 
     @Override
     public void afterPropertiesSet() {
+        checkSpelling();
         checkPostgres();
         checkDashboard();
         checkRepair();
         Stream.of("casty.cluster", "casty.postgres", "casty.dashboard", "casty.repair")
                 .forEach(this::warnIfNeverEnabled);
-        warnAboutUnknownProperties();
         warnAboutUnusedCustomizers();
     }
 
@@ -140,7 +131,7 @@ final class ConfigurationCheck implements InitializingBean {
 
     /** Only a warning, because another profile may enable the feature. */
     private void warnIfNeverEnabled(String prefix) {
-        if (!isSet(prefix + ".enabled") && isSet(prefix)) {
+        if (!unknown.isSet(prefix + ".enabled") && unknown.isSet(prefix)) {
             LOG.warn(
                     "The {}.* properties have no effect, because {}.enabled is not set. Set it to true, or to false to"
                             + " suppress this warning",
@@ -149,38 +140,11 @@ final class ConfigurationCheck implements InitializingBean {
         }
     }
 
-    private boolean isSet(String name) {
-        var parsed = ConfigurationPropertyName.of(name);
-        for (var source : ConfigurationPropertySources.get(context.getEnvironment())) {
-            if (source.getConfigurationProperty(parsed) != null
-                    || source.containsDescendantOf(parsed) == ConfigurationPropertyState.PRESENT) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** Only a warning, because the application may read such a property itself, for example in a customizer. */
-    private void warnAboutUnknownProperties() {
-        var unknown = unknownProperties();
-        if (!unknown.isEmpty()) {
-            LOG.warn("Casty ignores the unknown properties {}. Check their spelling", unknown);
-        }
-    }
-
-    private List<String> unknownProperties() {
-        var handler = new NoUnboundElementsBindHandler(BindHandler.DEFAULT, new UnboundElementsSourceFilter());
-        try {
-            Binder.get(context.getEnvironment()).bind("casty", Bindable.of(CastyProperties.class), handler);
-            return List.of();
-        } catch (BindException e) {
-            // Any other failure is due to a converter that this binder lacks, since the properties were bound before.
-            return e.getCause() instanceof UnboundConfigurationPropertiesException unbound
-                    ? unbound.getUnboundProperties().stream()
-                            .map(each -> each.getName().toString())
-                            .toList()
-                    : List.of();
-        }
+    private void checkSpelling() {
+        boolean hasOwnJournal = hasBean(Journal.class) && !context.containsBeanDefinition("castyJournal");
+        boolean hasOwnSystem = !context.containsBeanDefinition(CastyAutoConfiguration.Alone.class.getName())
+                && !context.containsBeanDefinition(CastyAutoConfiguration.InCluster.class.getName());
+        unknown.check(!hasOwnJournal, !hasOwnSystem);
     }
 
     private void warnAboutUnusedCustomizers() {

@@ -33,6 +33,7 @@ final class ProbeGroups implements BeanFactoryPostProcessor {
     }
 
     private static boolean has(ConfigurableListableBeanFactory beans, String indicator) {
-        return beans.containsBeanDefinition(indicator + "HealthIndicator");
+        return beans.containsBeanDefinition(indicator + "HealthIndicator")
+                || beans.containsBeanDefinition(indicator + "HealthContributor");
     }
 }

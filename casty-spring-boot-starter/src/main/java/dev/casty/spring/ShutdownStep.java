@@ -49,7 +49,7 @@ abstract class ShutdownStep implements SmartLifecycle {
 
     /** Uses a separate thread, because Spring's timeout applies only to asynchronous stops. */
     @Override
-    public final void stop(Runnable callback) {
+    public void stop(Runnable callback) {
         Thread.ofVirtual().name("casty-shutdown").start(() -> {
             try {
                 stop();

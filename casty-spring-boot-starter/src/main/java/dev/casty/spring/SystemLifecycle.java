@@ -10,7 +10,7 @@ import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
 
 /**
  * Starts the system's background work when the context has been refreshed, as Spring does for {@code @Scheduled}
- * methods, and closes the system before any bean is destroyed.
+ * methods, and closes the system before the beans that actors use are stopped or destroyed.
  */
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class SystemLifecycle extends ShutdownStep implements ApplicationListener<ContextRefreshedEvent> {

@@ -17,11 +17,14 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.LivenessState;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
 import org.springframework.boot.health.autoconfigure.actuate.endpoint.AvailabilityProbesAutoConfiguration;
 import org.springframework.boot.health.autoconfigure.actuate.endpoint.HealthEndpointAutoConfiguration;
 import org.springframework.boot.health.autoconfigure.registry.HealthContributorRegistryAutoConfiguration;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -179,6 +182,23 @@ class ConfigurationTest {
         withHealth(contexts)
                 .withPropertyValues("management.health.casty.enabled=false")
                 .run(context -> assertThat(context).hasSingleBean(HealthEndpoint.class));
+    }
+
+    @Test
+    void theApplicationsOwnCastyContributorCountsForReadiness() {
+        withHealth(contexts)
+                .withBean(
+                        "castyHealthContributor",
+                        HealthIndicator.class,
+                        () -> () -> Health.down().build())
+                .run(context -> {
+                    AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
+
+                    assertThat(context.getBean(HealthEndpoint.class)
+                                    .healthForPath("readiness")
+                                    .getStatus())
+                            .isEqualTo(Status.DOWN);
+                });
     }
 
     @Test

@@ -135,17 +135,30 @@ class LifecycleTest {
     }
 
     @Test
-    void aBeanCanAskWhenTheContextStartsToCloseButNotWhenItIsDestroyed() {
+    void aBeanCanAskWhenTheContextStartsToCloseAndWhenItIsDestroyed() {
         contexts.withBean(Farewell.class).run(context -> {
             var farewell = context.getBean(Farewell.class);
 
             context.getSourceApplicationContext().close();
 
             assertThat(farewell.whenClosing).isCompletedWithValue("paid");
-            assertThat(farewell.whenDestroyed.exceptionNow())
-                    .isInstanceOf(ActorStoppedException.class)
-                    .hasMessageContaining("has stopped and did not handle");
+            assertThat(farewell.whenDestroyed).isCompletedWithValue("paid");
         });
+    }
+
+    @Test
+    void theSystemCanBeClosedBeforeAnyBeanIsDestroyed() {
+        contexts.withBean(Farewell.class)
+                .withPropertyValues("casty.destroy-callers-first=false")
+                .run(context -> {
+                    var farewell = context.getBean(Farewell.class);
+
+                    context.getSourceApplicationContext().close();
+
+                    assertThat(farewell.whenDestroyed.exceptionNow())
+                            .isInstanceOf(ActorStoppedException.class)
+                            .hasMessageContaining("has stopped and did not handle");
+                });
     }
 
     @Test
