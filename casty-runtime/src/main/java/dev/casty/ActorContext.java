@@ -218,6 +218,17 @@ public interface ActorContext<R extends ActorRef> {
     }
 
     /**
+     * Returns the id of the current message if it was sent with {@code once}, and an empty optional otherwise. For
+     * {@code once(source, number)}, it is the source, a colon and the number. The caller chooses the id, and it is unique
+     * only within this actor, so combine it with the actor's key before you use it as an idempotency key elsewhere.
+     *
+     * @throws IllegalStateException if no message is being handled
+     */
+    default Optional<String> requestId() {
+        return Optional.empty();
+    }
+
+    /**
      * Cancels the reminder that was set under this name with {@code remind} or {@code remindEvery}. The cancellation is
      * committed with the handler's other changes, so the reminder remains if the handler fails.
      *

@@ -9,6 +9,7 @@ import dev.casty.ReplyTo;
 import dev.casty.stream.EventPosition;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -77,6 +78,16 @@ public interface ActorCell {
     /** Makes a call, whose result goes to an {@code @OnResult} method. */
     default void call(ActorRef receiver, Object message, Duration timeout) {
         throw new UnsupportedOperationException(getClass().getName() + " does not support calls");
+    }
+
+    /** Makes a call without a deadline. */
+    default void call(ActorRef receiver, Object message) {
+        call(receiver, message, ChronoUnit.FOREVER.getDuration());
+    }
+
+    /** Implements {@link dev.casty.ActorContext#requestId}. */
+    default Optional<String> requestId() {
+        return Optional.empty();
     }
 
     void receiveTimeout(Duration timeout, Object message);

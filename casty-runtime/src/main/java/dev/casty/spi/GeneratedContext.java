@@ -104,6 +104,11 @@ public abstract class GeneratedContext<R extends ActorRef> implements ActorConte
     }
 
     @Override
+    public final Optional<String> requestId() {
+        return cell.requestId();
+    }
+
+    @Override
     public final void unwatch(ActorRef ref) {
         cell.unwatch(ref);
     }
@@ -172,6 +177,11 @@ public abstract class GeneratedContext<R extends ActorRef> implements ActorConte
     /** Implements {@code call}: delivers a message, and passes its result to an {@code @OnResult} method. */
     protected final void callActor(ActorRef receiver, Object message, Duration timeout) {
         cell.call(Objects.requireNonNull(receiver, "receiver"), Objects.requireNonNull(message, "message"), timeout);
+    }
+
+    /** Implements {@code call} without a deadline. */
+    protected final void callActor(ActorRef receiver, Object message) {
+        cell.call(Objects.requireNonNull(receiver, "receiver"), Objects.requireNonNull(message, "message"));
     }
 
     /** Implements {@code schedule}: starts a one-shot timer. */

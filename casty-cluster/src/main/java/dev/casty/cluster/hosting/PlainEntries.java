@@ -6,7 +6,6 @@ import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.journal.Entry;
 import dev.casty.journal.WakeTime;
-import dev.casty.runtime.inspection.ReservedFields;
 import dev.casty.runtime.inspection.StoredReminders;
 import dev.casty.runtime.inspection.StoredState;
 import io.netty.buffer.ByteBufUtil;
@@ -25,23 +24,13 @@ public final class PlainEntries {
 
     private PlainEntries() {}
 
-    /** Returns the actor's type, or null if the first entry does not name it. */
+    /** Returns the actor's type, or null if no entry names it. */
     public static @Nullable String type(List<Entry> entries) {
-        if (entries.isEmpty()) {
-            return null;
+        var state = new StoredState();
+        for (var each = entries.iterator(); each.hasNext() && state.type().isEmpty(); ) {
+            state.add(each.next().payload());
         }
-        var in = new Unpacker(Unpooled.wrappedBuffer(entries.getFirst().payload()));
-        while (in.hasRemaining()) {
-            for (int remaining = in.unpackMapHeader(); remaining > 0; remaining--) {
-                var type = in.unpackKey().equals(TYPE) ? in.unpackString() : null;
-                if (type == null) {
-                    in.skip();
-                } else if (!ReservedFields.isFormatMarker(type)) {
-                    return type;
-                }
-            }
-        }
-        return null;
+        return state.type().isEmpty() ? null : state.type();
     }
 
     /**

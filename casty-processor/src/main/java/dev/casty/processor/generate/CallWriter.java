@@ -26,6 +26,10 @@ final class CallWriter {
     // public void call(HotelRef receiver, Hotel.Book message, Duration timeout) {
     //     callActor(receiver, message, timeout);
     // }
+    //
+    // public void call(HotelRef receiver, Hotel.Book message) {
+    //     callActor(receiver, message);
+    // }
     static void addCalls(ActorModel actor, TypeSpec.Builder context) {
         var signatures = new HashSet<List<ClassName>>();
         for (var each : actor.calls().results()) {
@@ -38,15 +42,22 @@ final class CallWriter {
             }
             var visibility =
                     message.visibility().narrower(receiver.declaration().effectiveVisibility());
-            context.addMethod(MethodSpec.methodBuilder("call")
+            var call = MethodSpec.methodBuilder("call")
                     .addJavadoc(
-                            "Delivers a message, and passes its result to {@code $L}; unknown after the timeout.\n",
+                            "Delivers a message, and passes its result to {@code $L}",
                             each.method().name())
                     .addModifiers(MethodModifiers.method(actor.declaration().effectiveVisibility(), visibility))
                     .addParameter(receiver.ref(), "receiver")
                     .addParameter(message.type(), "message")
+                    .build();
+            context.addMethod(call.toBuilder()
+                    .addJavadoc("; unknown after the timeout.\n")
                     .addParameter(RuntimeTypes.DURATION, "timeout")
                     .addStatement("callActor(receiver, message, timeout)")
+                    .build());
+            context.addMethod(call.toBuilder()
+                    .addJavadoc(", however long that takes.\n")
+                    .addStatement("callActor(receiver, message)")
                     .build());
         }
     }

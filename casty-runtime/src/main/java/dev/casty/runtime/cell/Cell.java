@@ -504,6 +504,11 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
     }
 
     @Override
+    public boolean existsOnlyByState() {
+        return isKeyed() && Children.list(this).isEmpty();
+    }
+
+    @Override
     public void beforeTombstone() {
         cold().leavesTombstone = true;
         environment().leavesTombstone(this);

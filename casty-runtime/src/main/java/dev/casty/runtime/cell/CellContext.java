@@ -10,6 +10,7 @@ import dev.casty.runtime.ask.FutureAsk;
 import dev.casty.runtime.behavior.BehaviorStack;
 import dev.casty.runtime.effects.ActorEffects;
 import dev.casty.runtime.effects.EffectMessage;
+import dev.casty.runtime.effects.RequestMessage;
 import dev.casty.runtime.host.DeliveryTerms;
 import dev.casty.runtime.host.StoredReplyTo;
 import dev.casty.runtime.spawn.SpawnRules;
@@ -323,6 +324,12 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
             case DeliveredMessage delivered -> Optional.of(delivered.delivery().id());
             case null, default -> Optional.empty();
         };
+    }
+
+    @Override
+    default Optional<String> requestId() {
+        cell().currentMessage("requestId");
+        return cell().element() instanceof RequestMessage request ? request.requestId() : Optional.empty();
     }
 
     @Override

@@ -137,6 +137,9 @@ final class Passivation {
             Lifecycle.terminate(cell);
             return;
         }
+        if (cell.isKeyed() && cold.persistence != null && cold.persistence.isTombstone()) {
+            stayDormant(cell);
+        }
         Lifecycle.reset(cell);
         cell.enter(CellState.PASSIVATED);
         if (cold.persistence != null) {
@@ -194,9 +197,13 @@ final class Passivation {
         }
         DeathWatch.terminate(cell);
         if (cold.leavesTombstone || cold.persistence != null && cold.persistence.isDeleted()) {
-            // Bookkeeping also wakes the cell, but only a message may start the next incarnation.
-            cold.reactivation = Reactivation.placeholder(cell.type()).orKeyed(cell.name());
+            stayDormant(cell);
         }
+    }
+
+    /** Bookkeeping also wakes the cell, but only a message may start the next incarnation. */
+    private static void stayDormant(Cell cell) {
+        cell.cold().reactivation = Reactivation.placeholder(cell.type()).orKeyed(cell.name());
     }
 
     private static void rejectStash(Cell cell) {

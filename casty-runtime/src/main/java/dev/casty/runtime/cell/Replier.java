@@ -113,6 +113,7 @@ final class Replier {
             request.refuse(cause);
         } else if (cell.isMarked(Marks.EFFECT)) {
             Objects.requireNonNull(cell.cold().effects, "effects").reportRejected(message, cause);
+            Objects.requireNonNull(cell.persistence(), "persistence").refused();
         }
     }
 

@@ -52,6 +52,9 @@ public final class Persistence {
     /** Whether the running hook is the last one before passivation. */
     private boolean passivating;
 
+    /** Whether the running handler, or the next commit, records the refusal of a message. */
+    private boolean isRefusal;
+
     private boolean isAwaitedByStop;
 
     public Persistence(PersistentActor actor, OpenJournal journal, StateType<Object> type, Dispatcher dispatcher) {
@@ -145,6 +148,12 @@ public final class Persistence {
         return writer.isStored();
     }
 
+    /** Whether the actor has a state of its own, rather than a tombstone or the cluster's record of its spec. */
+    public boolean exists() {
+        var current = state.tracker();
+        return current != null && current.namesClass() && !current.isDeleted();
+    }
+
     /** Whether the last recovery failed because of the state's content, so that a retry would fail too. */
     public boolean isUnreadable() {
         return unreadable;
@@ -185,6 +194,7 @@ public final class Persistence {
         } else {
             write(instance);
         }
+        isRefusal = false;
         effects.end(state.tracker() != null);
     }
 
@@ -192,12 +202,24 @@ public final class Persistence {
         var current = state.tracker();
         // The stop hook after a failed handler sees that handler's changes, which must not be written.
         if (current != null && !rolledBack && state.hasDurableState()) {
-            writer.write(current, instance, effects);
+            writer.write(current, instance, effects, avoidsCreation());
             if (passivating) {
                 writer.compact(current, instance);
             }
         }
         passivating = false;
+    }
+
+    /**
+     * Notes that the running handler, or the next commit, records the refusal of a message. If nothing else changes, a
+     * keyed actor without a state keeps that record as a tombstone, which expires.
+     */
+    public void refused() {
+        isRefusal = true;
+    }
+
+    private boolean avoidsCreation() {
+        return isRefusal && !exists() && actor.existsOnlyByState();
     }
 
     private void delete() {
@@ -241,10 +263,15 @@ public final class Persistence {
         }
         var current = state.tracker();
         if (current != null && (instance == null || rolledBack || current.isDeleted())) {
-            writer.writeParts(current);
+            if (avoidsCreation()) {
+                writer.writeAsTombstone(current);
+            } else if (isStored() || isRefusal) {
+                writer.writeParts(current);
+            }
         } else if (instance != null) {
             write(instance);
         }
+        isRefusal = false;
         effects.end(current != null);
     }
 
@@ -264,6 +291,7 @@ public final class Persistence {
 
     private void discard(Throwable cause) {
         deleting = false;
+        isRefusal = false;
         state.rollBack();
         effects.discard(cause);
     }

@@ -23,6 +23,11 @@ public interface PersistentActor {
 
     void requestStop();
 
+    /** Whether the actor is keyed, so that it exists only through its state, and has no children that depend on it. */
+    default boolean existsOnlyByState() {
+        return false;
+    }
+
     /** Returns the simple class name of the message that is being handled, or an empty string. */
     String messageName();
 

@@ -44,11 +44,15 @@ final class StateWriter {
      * Writes the handler's changes, if there are any.
      *
      * @param effects the handler's effects; simple ones are attached to the entry if no earlier effect is waiting
+     * @param avoidsCreation whether deduplication marks and stored replies alone are written as a tombstone
      */
-    void write(StateTracker<Object> state, Object instance, DeferredEffects effects) {
+    void write(StateTracker<Object> state, Object instance, DeferredEffects effects, boolean avoidsCreation) {
         var pending = appender.pendingChanges();
-        var changes = state.changes(instance, actor.behaviors(), pending);
+        var changes = state.changes(instance, actor.behaviors(), pending, avoidsCreation);
         if (changes == null) {
+            if (avoidsCreation) {
+                writeAsTombstone(state);
+            }
             return;
         }
         if (state.isDeleted()) {
@@ -78,15 +82,20 @@ final class StateWriter {
         replace(state, state.snapshot(instance).get(), first.queryable());
     }
 
-    /** Writes the changes of the parts, without checking the fields. */
+    /** Writes the changes of the parts for an actor that has no state, and must not get one. */
+    void writeAsTombstone(StateTracker<Object> state) {
+        if (state.isDeleted()) {
+            writeParts(state);
+        } else {
+            state.parts().accept();
+            state.parts().delete(false, null);
+            writeTombstone(state, false);
+        }
+    }
+
+    /** Writes the changes of the parts, without checking the fields. The first entry also names the class. */
     void writeParts(StateTracker<Object> state) {
-        // The refusal of a call must be stored even if it is the first thing that the actor does.
-        var payload = stored
-                        || state.partsIfAny() != null
-                                && state.parts().hasRequests()
-                                && !state.parts().requests().isEmpty()
-                ? state.partChanges()
-                : null;
+        var payload = state.partChanges(!stored);
         if (payload == null) {
             return;
         }

@@ -41,7 +41,8 @@ final class DurableReceiver {
             activation.host.persistence().effects().whenDurable(delivered.replyEffect(null));
         } else if (delivered.previous() > last || stashed.holdsBack(delivered.delivery())) {
             delivered.rejectAsEarly();
-        } else if (delivered.delivery().isToExisting() && !exists()) {
+        } else if (delivered.delivery().isToExisting()
+                && !activation.host.persistence().exists()) {
             // After earlier changes, because a deletion that isn't durable yet may still be undone.
             activation
                     .host
@@ -54,11 +55,6 @@ final class DurableReceiver {
             return new Incoming(delivered);
         }
         return null;
-    }
-
-    private boolean exists() {
-        var persistence = activation.host.persistence();
-        return persistence.isStored() && !persistence.isTombstone();
     }
 
     void removeExpiredMarks() {

@@ -125,6 +125,12 @@ final class EffectContext {
         host.commit(then);
     }
 
+    /** Like {@link #commit}, for the record of a message that has had no effect. It doesn't create a keyed actor. */
+    void commitRefusal(@Nullable DeferredEffect then) {
+        host.persistence().refused();
+        commit(then);
+    }
+
     /** Stores the spec from which the actor is reactivated, if it can be encoded and is not stored yet. */
     void storeSpec() {
         if (parts.activationRecord().bytes() == null) {

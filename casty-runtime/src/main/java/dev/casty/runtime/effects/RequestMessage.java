@@ -64,6 +64,20 @@ public final class RequestMessage extends EffectMessage {
 
     // ---- for the handler
 
+    /** Whether this is a call rather than a {@code once} request. */
+    public boolean isCall() {
+        return ask instanceof DeliveredMessage;
+    }
+
+    /** Implements {@link dev.casty.ActorContext#requestId}. */
+    public Optional<String> requestId() {
+        return switch (tag.kind()) {
+            case ID -> Optional.of(tag.name());
+            case SOURCE -> Optional.of(tag.name() + ":" + tag.number());
+            default -> Optional.empty();
+        };
+    }
+
     /** Sets the reply, unless there already is one. */
     public void reply(@Nullable Object reply) {
         answer(new RequestReceiver.Answer(reply, null));
@@ -151,6 +165,9 @@ public final class RequestMessage extends EffectMessage {
     @Override
     public void complete(@Nullable Object result) {
         isHandling = false;
+        if (answer != null && answer.failure() != null) {
+            activation.host.persistence().refused();
+        }
         store(answer == null && stamp == 0 ? new RequestReceiver.Answer(result, null) : answer);
     }
 
@@ -176,6 +193,12 @@ public final class RequestMessage extends EffectMessage {
     @Override
     public void afterCommit() {
         receiver.handling(null);
+        if (tag.kind() == RequestTag.Kind.SOURCE
+                && activation.isCurrent()
+                && activation.host.persistence().isTombstone()) {
+            receiver.deleted(); // the request was refused, so its mark must expire
+            activation.commit();
+        }
     }
 
     @Override
@@ -185,7 +208,7 @@ public final class RequestMessage extends EffectMessage {
         if (ask instanceof DeliveredMessage && !ask.isDone() && activation.isCurrent() && aborts(cause)) {
             // The refusal is committed, or another copy of the call could succeed after its sender was told otherwise.
             store(new RequestReceiver.Answer(null, cause));
-            activation.commit();
+            activation.commitRefusal(null);
             return;
         }
         var text = activation.path + " failed while handling " + Descriptions.name(message()) + ": "

@@ -151,7 +151,7 @@ final class RequestReceiver {
             call.rejectAsAbandoned(); // bookkeeping must not create a state
         } else {
             activation.parts.marks().mark(call.sequence(), call.number());
-            activation.commit(call.replyEffect(noReply(call.message(), "the call was withdrawn")));
+            activation.commitRefusal(call.replyEffect(noReply(call.message(), "the call was withdrawn")));
         }
         return false;
     }

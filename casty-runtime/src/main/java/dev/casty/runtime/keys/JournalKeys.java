@@ -3,7 +3,7 @@ package dev.casty.runtime.keys;
 import dev.casty.journal.Entry;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.inspection.ReservedFields;
-import dev.casty.runtime.inspection.StoredState;
+import dev.casty.runtime.repair.ActorClasses;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.KeyType;
 import java.util.List;
@@ -35,12 +35,7 @@ public record JournalKeys(
     }
 
     private static boolean isStateOf(ActorType<?, ?> type, List<Entry> entries) {
-        if (entries.isEmpty() || ReservedFields.isTombstone(entries)) {
-            return false;
-        }
-        var state = new StoredState();
-        state.add(entries.getFirst().payload());
-        return type.stableName().equals(state.type());
+        return !ReservedFields.isTombstone(entries) && type.stableName().equals(ActorClasses.storedName(entries));
     }
 
     @Override

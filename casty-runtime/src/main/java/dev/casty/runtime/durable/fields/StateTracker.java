@@ -53,6 +53,7 @@ public final class StateTracker<A> {
     private String behaviorSignature = Signatures.UNKNOWN;
 
     private boolean isTypeStored;
+    private boolean namesClass;
 
     /** Present only for a versioned state, from loading until the journal has it in the class's version. */
     private @Nullable StateMigration migration;
@@ -184,6 +185,7 @@ public final class StateTracker<A> {
             return type.name();
         }
         isTypeStored = true;
+        namesClass = true;
         return stored;
     }
 
@@ -277,9 +279,15 @@ public final class StateTracker<A> {
      * @throws CodecException if a value can't be encoded, in which case the baseline is unchanged
      */
     public @Nullable ChangeEntry changes(A actor, List<Behavior> stack, @Nullable ChangeEntry pending) {
+        return changes(actor, stack, pending, false);
+    }
+
+    /** With {@code ignoresReceipts}, new deduplication marks and stored replies alone don't count as a change. */
+    public @Nullable ChangeEntry changes(
+            A actor, List<Behavior> stack, @Nullable ChangeEntry pending, boolean ignoresReceipts) {
         var changed = detect(actor);
         var newBehaviors = encodeIfChanged(stack);
-        var partChanges = parts == null ? null : parts.changes(encoder);
+        var partChanges = parts == null ? null : parts.changes(encoder, ignoresReceipts);
         if (!isMigrated()
                 && changed == null
                 && newBehaviors == null
@@ -294,6 +302,7 @@ public final class StateTracker<A> {
         var all = coalesced == null ? own : coalesced;
         var changes = new ChangeEntry(own, all, EntryWriter.write(type, all, encoder), queryable(actor));
         isTypeStored = true;
+        namesClass = true;
         if (newBehaviors != null) {
             behaviors = newBehaviors;
             behaviorSignature = type.behaviorSignature();
@@ -332,19 +341,24 @@ public final class StateTracker<A> {
         parts = previous.parts;
     }
 
+    /** Whether an entry names the actor's class, as its first change and every snapshot do. */
+    public boolean namesClass() {
+        return namesClass;
+    }
+
     /** Whether the entries are a tombstone. */
     public boolean isDeleted() {
         return parts != null && parts.isDeleted();
     }
 
     /** Returns an entry with the changes of the parts alone, or null if there are none. Needs no instance. */
-    public byte @Nullable [] partChanges() {
+    public byte @Nullable [] partChanges(boolean hasType) {
         var changes = parts().changes(encoder);
         if (changes == null || changes.count() == 0) {
             return null;
         }
         parts().accept();
-        return withoutFields(false, changes);
+        return withoutFields(hasType, changes);
     }
 
     /** Returns the snapshot of a deleted state. */

@@ -267,13 +267,19 @@ public final class StateParts {
 
     /** Returns the changes for the next entry, or null if there are none. */
     public @Nullable PartChanges changes(StateEncoder encoder) {
+        return changes(encoder, false);
+    }
+
+    /** With {@code ignoresReceipts}, deduplication marks and stored replies don't need an entry of their own. */
+    public @Nullable PartChanges changes(StateEncoder encoder, boolean ignoresReceipts) {
         var values = new byte[all.length] @Nullable [];
         boolean needsEntry = false;
         for (int index = 0; index < all.length; index++) {
             var part = all[index];
             if (part != null) {
                 values[index] = part.change(encoder);
-                needsEntry |= values[index] != null && !part.canWait();
+                boolean isIgnored = ignoresReceipts && (index == MARKS || index == REQUESTS);
+                needsEntry |= values[index] != null && !part.canWait() && !isIgnored;
             }
         }
         return unlessEmpty(values, needsEntry);
