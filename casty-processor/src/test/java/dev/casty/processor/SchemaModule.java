@@ -10,7 +10,7 @@ import java.util.Locale;
 import javax.tools.Diagnostic.Kind;
 
 /** A module with a schema file, whose single source file a test rewrites from release to release. */
-record SchemaModule(Path folder) {
+record SchemaModule(Path folder, boolean isClustered) {
     static final String UPDATE = "-Acasty.schema.update=true";
 
     private static final String HEAD = """
@@ -22,6 +22,15 @@ record SchemaModule(Path folder) {
 
     SchemaModule {
         write(folder, "");
+    }
+
+    SchemaModule(Path folder) {
+        this(folder, false);
+    }
+
+    /** Returns an empty module that has the class by which the processor detects {@code casty-cluster}. */
+    SchemaModule clustered() {
+        return new SchemaModule(folder, true);
     }
 
     /** Returns the source of a durable actor {@code Cart}. */
@@ -50,6 +59,9 @@ record SchemaModule(Path folder) {
         var all = new ArrayList<>(List.of("-proc:only", "-Xlint:-auxiliaryclass"));
         all.addAll(List.of(options));
         var sources = new Sources(folder.resolve("src/main/java")).add("shop/Cart.java", HEAD + source);
+        if (isClustered) {
+            sources.add("dev/casty/cluster/ClusterScope.java", "package dev.casty.cluster; class ClusterScope {}");
+        }
         return Compiler.JAVAC.compile(
                 sources.files(), folder.resolve("out"), Compiler.libraries(), List.of(new CastyProcessor()), all);
     }

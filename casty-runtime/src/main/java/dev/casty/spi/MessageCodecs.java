@@ -26,8 +26,10 @@ public final class MessageCodecs {
     private final List<Entry> entries;
     private final List<ExceptionType<?>> exceptions;
     private final Map<String, Integer> numbers = new HashMap<>();
+    private final Map<String, Integer> aliases;
 
-    private MessageCodecs(List<Entry> entries, List<ExceptionType<?>> exceptions) {
+    private MessageCodecs(List<Entry> entries, List<ExceptionType<?>> exceptions, Map<String, Integer> aliases) {
+        this.aliases = Map.copyOf(aliases);
         this.entries = List.copyOf(entries);
         this.exceptions = List.copyOf(exceptions);
         for (int number = 0; number < entries.size(); number++) {
@@ -53,24 +55,40 @@ public final class MessageCodecs {
     /**
      * Returns the number of the message that a journal stored under this name, or -1 if the actor has no such message.
      *
-     * <p>Renaming an actor also changes the binary names of the messages nested in it. If no message has the stored
-     * name as its stable name, a message nested in an actor with a {@code @StableName} is therefore matched by two
-     * aliases: its binary name ({@code shop.Basket$Expire}), and the same name with the actor's stable name in place of
-     * the actor's class ({@code shop.Cart$Expire}). Aliases are only read, never written. The processor's schema check
-     * applies the same rule.
+     * <p>Renaming an actor also changes the binary names of the messages and events nested in it. If no message has the
+     * stored name as its stable name, it is therefore matched with their {@linkplain Builder#alias aliases}, which are
+     * only read, never written.
      */
     public static int numberOfStored(ActorType<?, ?> type, String storedName) {
         int number = type.codecs().numberOf(storedName);
-        return number >= 0 ? number : numberOfAlias(type.standsFor(), storedName);
+        return number >= 0
+                ? number
+                : numberOfAlias(type.standsFor(), type.standsFor().protocol(), storedName);
     }
 
-    private static int numberOfAlias(ActorType<?, ?> type, String storedName) {
+    /** Like {@link #numberOfStored}, for the events that an actor emits. */
+    public static int numberOfStoredEvent(ActorType<?, ?> type, String storedName) {
+        var events = type.events();
+        if (events == null) {
+            return -1;
+        }
+        int number = events.protocol().codecs().numberOf(storedName);
+        return number >= 0 ? number : numberOfAlias(type.standsFor(), events.protocol(), storedName);
+    }
+
+    private static int numberOfAlias(ActorType<?, ?> type, Protocol protocol, String storedName) {
+        var number = protocol.codecs().aliases.get(storedName);
+        return number != null ? number : numberOfNested(type, protocol.messages(), storedName);
+    }
+
+    /** Derives the aliases of an actor's own nested classes, for code that an older annotation processor generated. */
+    private static int numberOfNested(ActorType<?, ?> type, MessageSet messages, String storedName) {
         var className = type.actorClass().getName();
         if (className.equals(type.stableName())) {
             return -1;
         }
-        for (int number = 0; number < type.codecs().entries.size(); number++) {
-            var binaryName = type.messages().classOf(number).getName();
+        for (int number = 0; number < messages.size(); number++) {
+            var binaryName = messages.classOf(number).getName();
             if (binaryName.startsWith(className + "$")
                     && (storedName.equals(binaryName)
                             || storedName.equals(type.stableName() + binaryName.substring(className.length())))) {
@@ -153,6 +171,7 @@ public final class MessageCodecs {
     public static final class Builder {
         private final List<Entry> entries = new ArrayList<>();
         private final List<ExceptionType<?>> exceptions = new ArrayList<>();
+        private final Map<String, Integer> aliases = new HashMap<>();
 
         private Builder() {}
 
@@ -168,6 +187,12 @@ public final class MessageCodecs {
             return message(stableName, message, StateType.UNKNOWN, reply, StateType.UNKNOWN);
         }
 
+        /** Adds a name under which journals may have stored the last message before a rename. */
+        public Builder alias(String storedName) {
+            aliases.putIfAbsent(storedName, entries.size() - 1);
+            return this;
+        }
+
         /** Adds an exception that the actor may throw. */
         public <E extends Throwable> Builder exception(Class<E> type, String stableName, ExceptionCodec<E> codec) {
             exceptions.add(new ExceptionType<>(type, stableName, codec));
@@ -176,7 +201,7 @@ public final class MessageCodecs {
 
         /** Builds the immutable set of codecs. */
         public MessageCodecs build() {
-            return new MessageCodecs(entries, exceptions);
+            return new MessageCodecs(entries, exceptions, aliases);
         }
     }
 }

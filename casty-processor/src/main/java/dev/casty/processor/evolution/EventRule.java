@@ -26,7 +26,8 @@ final class EventRule {
     private Stream<Violation> check(Fact known) {
         var subject = evolution.subject();
         var label = SchemaType.parse(known.name()).label();
-        var current = evolution.current().part(subject, Verb.EMITS, known.name());
+        var name = evolution.currentName(known, evolution.actor().emits().events());
+        var current = evolution.current().part(subject, Verb.EMITS, name);
         if (current.isEmpty()) {
             return Stream.of(RemovalError.of(
                     evolution,

@@ -1,6 +1,7 @@
 package dev.casty.processor.evolution;
 
 import dev.casty.processor.model.ActorModel;
+import dev.casty.processor.model.StoredType;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.schema.ActorFacts;
 import dev.casty.processor.schema.Fact;
@@ -79,6 +80,22 @@ public record Evolution(
         return part.verb() == Verb.PERMITS
                 ? origin(part.type())
                 : declarations.find(part.subject(), part.name()).orElseGet(() -> origin(part.subject()));
+    }
+
+    /**
+     * Returns the current name of the message or event that a line names. Aliases apply only to journals: in a cluster,
+     * the stable name identifies the class and must not change.
+     */
+    String currentName(Fact known, List<? extends StoredType> types) {
+        var name = Fact.unescaped(known.name());
+        if (isClustered || types.stream().anyMatch(each -> each.stableName().equals(name))) {
+            return known.name();
+        }
+        return types.stream()
+                .filter(each -> each.aliases().contains(name))
+                .map(each -> Fact.escaped(each.stableName()))
+                .findFirst()
+                .orElse(known.name());
     }
 
     /** Returns the parts that have been removed. */

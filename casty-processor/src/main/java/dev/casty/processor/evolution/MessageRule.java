@@ -31,29 +31,13 @@ final class MessageRule {
 
     private Stream<Violation> check(Fact known) {
         var subject = evolution.subject();
-        var name = currentName(known);
+        var name = evolution.currentName(known, evolution.actor().protocol().messages());
         var accepted = evolution.current().part(subject, Verb.TAKES, name);
         if (accepted.isEmpty()) {
             return Stream.of(removed(known));
         }
         accepted.forEach(now -> types.compare(known, now.type(), label(known), origin(name), use));
         return reply(known, name);
-    }
-
-    /** Aliases apply only to journals. In a cluster the stable name identifies a message and must not change. */
-    private String currentName(Fact known) {
-        var actor = evolution.actor();
-        var messages = actor.protocol().messages();
-        if (evolution.isClustered()
-                || messages.stream()
-                        .anyMatch(each -> Fact.escaped(each.stableName()).equals(known.name()))) {
-            return known.name();
-        }
-        return messages.stream()
-                .filter(each -> actor.aliases(each).stream().map(Fact::escaped).anyMatch(known.name()::equals))
-                .map(each -> Fact.escaped(each.stableName()))
-                .findFirst()
-                .orElse(known.name());
     }
 
     private Violation removed(Fact known) {

@@ -1,6 +1,7 @@
 package dev.casty.processor.evolution;
 
 import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.model.type.SubtypeNames;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.schema.Fact;
@@ -36,17 +37,28 @@ final class RemovalError {
 
     static Violation of(
             Evolution evolution, Fact removed, List<Fact> added, Origin origin, String fact, String... reasons) {
-        var renameAdvice = added.size() == 1
-                ? "if it was renamed to "
-                        + SchemaType.parse(added.get(0).name()).label() + ", add @StableName(\"" + removed.name()
-                        + "\") to it;"
-                : "if it was renamed, add @StableName(\"" + removed.name() + "\") to it;";
         return Violation.of(Code.REMOVED, origin, fact)
                 .because(reasons)
                 .because(evolution.quoted(removed))
                 .help(
-                        renameAdvice,
+                        renameAdvice(removed, added),
                         "otherwise keep it until no data contains it, and then delete the line from "
                                 + evolution.file());
+    }
+
+    private static String renameAdvice(Fact removed, List<Fact> added) {
+        var qualified = added.stream()
+                .map(Fact::name)
+                .filter(each -> removed.verb() == Verb.PERMITS
+                        && SubtypeNames.simple(each).equals(removed.name()))
+                .toList();
+        if (qualified.size() == 1) {
+            return "to keep both of its names, use @StableName(value = \"" + qualified.getFirst() + "\", subtype = \""
+                    + removed.name() + "\");";
+        }
+        var target = added.size() == 1
+                ? " to " + SchemaType.parse(added.getFirst().name()).label()
+                : "";
+        return "if it was renamed" + target + ", add @StableName(\"" + removed.name() + "\") to it;";
     }
 }

@@ -13,8 +13,16 @@ final class ResultHandlerRule {
 
     static Stream<Violation> check(Evolution evolution) {
         return evolution.recorded().parts(evolution.subject(), Verb.CALLS).stream()
-                .filter(each -> !evolution.current().facts().contains(each))
+                .filter(each -> !isHandled(evolution, each))
                 .map(each -> removed(evolution, each));
+    }
+
+    private static boolean isHandled(Evolution evolution, Fact call) {
+        var messages = evolution.actor().calls().results().stream()
+                .flatMap(each -> each.message().stream())
+                .toList();
+        return evolution.current().part(call.subject(), Verb.CALLS, evolution.currentName(call, messages)).stream()
+                .anyMatch(each -> each.type().equals(call.type()));
     }
 
     private static Violation removed(Evolution evolution, Fact call) {

@@ -28,7 +28,8 @@ final class RouteRule {
     /** A route may disappear, because a pending event is stored with its destination. */
     private Stream<Violation> checkKey(Fact known) {
         var before = SchemaRoute.of(known);
-        return evolution.current().part(evolution.subject(), Verb.ROUTES, known.name()).stream()
+        var event = evolution.currentName(known, evolution.actor().emits().events());
+        return evolution.current().part(evolution.subject(), Verb.ROUTES, event).stream()
                 .map(SchemaRoute::of)
                 .filter(now -> now.follower().equals(before.follower()) && !now.equals(before))
                 .map(now -> rerouted(known, before, now));

@@ -1,6 +1,7 @@
 package dev.casty.processor.evolution;
 
 import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.model.type.SubtypeNames;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.schema.Fact;
@@ -217,7 +218,8 @@ final class TypeComparison {
 
     private void compareParts(Pair pair) {
         for (var verb : List.of(Verb.HAS, Verb.IS, Verb.PERMITS)) {
-            var gone = evolution.removed(pair.written(), pair.read(), verb);
+            var gone = evolution.removed(pair.written(), pair.read(), verb).stream()
+                    .filter(each -> readers(pair, each).isEmpty());
             if (verb != Verb.HAS || pair.use().isKey()) {
                 gone.forEach(each -> found.add(RemovalError.of(evolution, each, pair.read())));
             }
@@ -225,7 +227,7 @@ final class TypeComparison {
         var components = new FieldChanges(evolution, pair.written(), pair.read(), Verb.HAS);
         components.checkLosses(migration).or(components::checkDefaults).ifPresent(risks::add);
         for (var written : evolution.recorded().of(pair.written())) {
-            for (var read : evolution.current().part(pair.read(), written.verb(), written.name())) {
+            for (var read : readers(pair, written)) {
                 if (!read.type().isEmpty()) {
                     var what = written.name() + " of "
                             + SchemaType.parse(pair.read()).label();
@@ -234,5 +236,18 @@ final class TypeComparison {
                 }
             }
         }
+    }
+
+    /** Returns the current parts that read a stored part. Older nodes can't read a subtype under a new name. */
+    private List<Fact> readers(Pair pair, Fact written) {
+        var sameName = evolution.current().part(pair.read(), written.verb(), written.name());
+        if (!sameName.isEmpty() || written.verb() != Verb.PERMITS || pair.use().isSent()) {
+            return sameName;
+        }
+        var subtypes = evolution.current().parts(pair.read(), Verb.PERMITS);
+        var names = subtypes.stream().map(Fact::name).toList();
+        return subtypes.stream()
+                .filter(each -> SubtypeNames.alias(each.name(), names).equals(Optional.of(written.name())))
+                .toList();
     }
 }

@@ -117,6 +117,7 @@ final class ErrorRecovery {
                 : new Message(
                         message.name(),
                         message.stableName(),
+                        message.aliases(),
                         message.type(),
                         TypeName.VOID,
                         ReplySource.NONE,

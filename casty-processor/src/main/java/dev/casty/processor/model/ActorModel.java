@@ -100,18 +100,6 @@ public record ActorModel(
                 .toList();
     }
 
-    /**
-     * The names besides its stable name under which a stored message is still recognized after this actor was renamed.
-     * Must agree with {@code MessageCodecs.numberOfStored} in the runtime.
-     */
-    public List<String> aliases(Message message) {
-        var className = declaration.name().reflectionName();
-        var binaryName = message.name().reflectionName();
-        return !className.equals(stableName) && binaryName.startsWith(className + "$")
-                ? List.of(binaryName, stableName + binaryName.substring(className.length()))
-                : List.of();
-    }
-
     /** Returns the hooks of one kind. A valid actor has at most one. */
     public List<Hook> hooks(Hook.Kind kind) {
         return hooks.stream().filter(each -> each.kind() == kind).toList();

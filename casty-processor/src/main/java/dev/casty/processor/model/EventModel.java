@@ -39,7 +39,7 @@ public sealed interface EventModel {
     }
 
     /** An event class, and the name under which journals store it. */
-    record Event(ClassName name, String stableName) {}
+    record Event(ClassName name, String stableName, List<String> aliases) implements StoredType {}
 
     /**
      * One value of {@code to}.

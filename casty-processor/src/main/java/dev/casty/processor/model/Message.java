@@ -5,6 +5,7 @@ import com.palantir.javapoet.TypeName;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.declaration.Visibility;
+import java.util.List;
 
 /**
  * Describes a message class that an actor accepts, and its reply type.
@@ -20,12 +21,14 @@ import dev.casty.processor.model.declaration.Visibility;
 public record Message(
         ClassName name,
         String stableName,
+        List<String> aliases,
         TypeName type,
         TypeName reply,
         ReplySource replySource,
         Visibility visibility,
         Visibility replyVisibility,
-        Origin origin) {
+        Origin origin)
+        implements StoredType {
 
     /** The declaration that determines a message's reply type. */
     public enum ReplySource {

@@ -76,7 +76,7 @@ final class EventReader {
 
     private static Event event(TypeElement leaf) {
         var name = ClassName.get(leaf);
-        return new Event(name, StableNames.of(leaf, name.reflectionName()));
+        return new Event(name, StableNames.of(leaf, name.reflectionName()), StableNames.aliases(leaf));
     }
 
     private Value<Integer> keep(AnnotationMirror annotation) {

@@ -7,6 +7,7 @@ import dev.casty.runtime.durable.parts.LogPosition;
 import dev.casty.runtime.durable.parts.StoredMessage;
 import dev.casty.runtime.signature.Signatures;
 import dev.casty.spi.ActorType;
+import dev.casty.spi.MessageCodecs;
 import dev.casty.stream.Emitted;
 import io.netty.buffer.Unpooled;
 import java.util.Objects;
@@ -15,7 +16,7 @@ import java.util.Objects;
 record EventDecoder(String path, ActorType<?, ?> type, Surroundings surroundings) {
     Emitted<Object> decode(LogPosition position, StoredMessage event) {
         var codecs = Objects.requireNonNull(type.events(), "events").protocol().codecs();
-        int number = codecs.numberOf(event.type());
+        int number = MessageCodecs.numberOfStoredEvent(type, event.type());
         if (number < 0) {
             throw new CodecException("event " + position.number() + " of " + path + " is a " + event.type()
                     + ", which this version of " + type.name() + " does not emit");

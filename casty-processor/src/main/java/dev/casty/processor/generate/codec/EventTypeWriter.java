@@ -43,6 +43,7 @@ public final class EventTypeWriter {
                     SignatureWriter.of(actor.types(), each.name()),
                     RuntimeTypes.MESSAGE_CODECS,
                     SignatureWriter.UNKNOWN);
+            code.add(MessageCodecsWriter.aliases(each));
         }
         code.add("\n.build(),$<$<\n$L", emits.keep().value());
         emits.followers().forEach(each -> code.add(",\n$T.class", each.name()));

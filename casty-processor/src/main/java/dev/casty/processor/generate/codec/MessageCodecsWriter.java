@@ -7,6 +7,7 @@ import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Message;
+import dev.casty.processor.model.StoredType;
 import dev.casty.processor.model.type.SerializabilityCheck;
 
 /**
@@ -55,8 +56,16 @@ public final class MessageCodecsWriter {
                     signature(each.type()),
                     reply(each),
                     replySignature(each));
+            code.add(aliases(each));
         }
         return code.add(exceptions).add("\n.build()$<$<").build();
+    }
+
+    // .alias("demo.Basket$AddItem")
+    static CodeBlock aliases(StoredType type) {
+        return type.aliases().stream()
+                .map(each -> CodeBlock.of("\n.alias($S)", each))
+                .collect(CodeBlock.joining(""));
     }
 
     private CodeBlock reply(Message message) {

@@ -12,9 +12,13 @@ import dev.casty.processor.generate.output.Erasure;
 import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.declaration.TypeNames;
+import dev.casty.processor.model.type.SubtypeNames;
+import dev.casty.processor.model.type.TypeShape.Alternative;
 import dev.casty.processor.model.type.TypeShape.Sum;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -27,8 +31,8 @@ final class SumCodecWriter {
     private final TypeName type;
     private final List<Case> cases = new ArrayList<>();
 
-    /** A permitted subtype with its stable name and the constant that holds its key. */
-    private record Case(TypeName type, String label, String constant) {
+    /** A permitted subtype with its stable name, the constant that holds its key, and the keys that it reads. */
+    private record Case(TypeName type, String label, String constant, Map<String, String> keys) {
         /** Returns the type argument of the subtype's codec. */
         TypeName plain() {
             return CodecNames.plain(type);
@@ -51,10 +55,14 @@ final class SumCodecWriter {
         this.name = name;
         this.type = type;
         var constants = new NameAllocator();
+        var labels = sum.alternatives().stream().map(Alternative::stableName).toList();
         for (var each : sum.alternatives()) {
             var raw = (ClassName) Erasure.of(each.type());
             var constant = constants.newName(CodecNames.constant(raw.simpleName()));
-            cases.add(new Case(each.type(), each.stableName(), constant));
+            var keys = new LinkedHashMap<>(Map.of(constant, each.stableName()));
+            SubtypeNames.alias(each.stableName(), labels)
+                    .ifPresent(alias -> keys.put(constants.newName(constant + "_ALIAS"), alias));
+            cases.add(new Case(each.type(), each.stableName(), constant, keys));
         }
     }
 
@@ -67,9 +75,9 @@ final class SumCodecWriter {
     private TypeSpec write() {
         var codec = SourceFile.nestedClass(name).addSuperinterface(ParameterizedTypeName.get(RuntimeTypes.CODEC, type));
         for (var each : cases) {
-            codec.addField(SourceFile.constant(RuntimeTypes.KEY, each.constant())
-                    .initializer("$T.of($S)", RuntimeTypes.KEY, each.label())
-                    .build());
+            each.keys()
+                    .forEach((constant, key) -> codec.addField(SourceFile.constant(
+                            RuntimeTypes.KEY, constant, CodeBlock.of("$T.of($S)", RuntimeTypes.KEY, key))));
         }
         return codec.addMethod(writeMethod()).addMethod(readMethod()).build();
     }
@@ -149,7 +157,9 @@ final class SumCodecWriter {
         }
         for (int number = 0; number < cases.size(); number++) {
             var each = cases.get(number);
-            var condition = CodeBlock.of("if (in.tryKey($L))", each.constant());
+            var condition = each.keys().keySet().stream()
+                    .map(key -> CodeBlock.of("in.tryKey($L)", key))
+                    .collect(CodeBlock.joining(" || ", "if (", ")"));
             if (number == 0) {
                 method.beginControlFlow("$L", condition);
             } else {

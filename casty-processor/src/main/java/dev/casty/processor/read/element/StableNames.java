@@ -2,8 +2,12 @@ package dev.casty.processor.read.element;
 
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.declaration.TypeNames;
+import dev.casty.processor.model.type.SubtypeNames;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
 
@@ -27,10 +31,42 @@ public final class StableNames {
     }
 
     public static String of(Element element, String otherwise) {
+        return declared(element, "value").orElse(otherwise);
+    }
+
+    private static Optional<String> declared(Element element, String member) {
         return Annotations.find(element, KnownTypes.STABLE_NAME)
-                .flatMap(each -> Annotations.value(each, "value"))
-                .flatMap(each -> Annotations.text(each.getValue()))
-                .orElse(otherwise);
+                .flatMap(each -> Annotations.value(each, member))
+                .flatMap(each -> Annotations.text(each.getValue()));
+    }
+
+    /**
+     * Returns the names under which a journal may have stored a message or an event before a rename: its binary name,
+     * with or without the stable name of an enclosing actor, and with or without its own stable name if that is a
+     * simple name.
+     */
+    public static List<String> aliases(TypeElement type) {
+        var binaryName = ClassName.get(type).reflectionName();
+        var stableName = of(type, binaryName);
+        var aliases = new LinkedHashSet<String>();
+        for (var each = type.getEnclosingElement();
+                each instanceof TypeElement outer;
+                each = each.getEnclosingElement()) {
+            var outerName = ClassName.get(outer).reflectionName();
+            if (Annotations.has(outer, KnownTypes.ACTOR)
+                    && !of(outer, outerName).equals(outerName)) {
+                aliases.add(binaryName);
+                aliases.add(of(outer, outerName) + binaryName.substring(outerName.length()));
+            }
+        }
+        if (SubtypeNames.isSimple(stableName)) {
+            int length = type.getSimpleName().length();
+            aliases.addAll(Stream.concat(Stream.of(binaryName), aliases.stream())
+                    .map(each -> each.substring(0, each.length() - length) + stableName)
+                    .toList());
+        }
+        aliases.remove(stableName);
+        return List.copyOf(aliases);
     }
 
     /**
@@ -44,10 +80,12 @@ public final class StableNames {
                                 !each.equals(type) && named(each, naming).equals(named(type, naming))))
                 .findFirst()
                 .map(naming -> named(type, naming))
-                .orElseGet(() -> of(type));
+                .orElseGet(() -> named(type, ClassName::simpleName));
     }
 
     private static String named(TypeElement type, Function<ClassName, String> naming) {
-        return of(type, naming.apply(ClassName.get(type)));
+        return declared(type, "subtype")
+                .filter(each -> !each.isEmpty())
+                .orElseGet(() -> of(type, naming.apply(ClassName.get(type))));
     }
 }

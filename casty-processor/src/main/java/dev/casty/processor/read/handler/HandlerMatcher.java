@@ -50,6 +50,7 @@ public final class HandlerMatcher {
         var message = new Message(
                 entry.name(),
                 StableNames.of(entry.element(), entry.name().reflectionName()),
+                StableNames.aliases(entry.element()),
                 entry.type(),
                 reply.type(),
                 reply.source(),
