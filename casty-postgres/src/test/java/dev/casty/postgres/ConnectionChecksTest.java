@@ -150,6 +150,27 @@ class ConnectionChecksTest {
 
     @Test
     @Slow
+    void aJournalThatCanWriteButNotReadIsUnhealthyAndRecoversWithoutTraffic() {
+        var route = new Route(sql.url() + "&ApplicationName=" + sql.schema());
+        try (var open =
+                PostgresJournal.of(route).schema(sql.schema()).timeout(TIMEOUT).open()) {
+            route.url = otherDatabase();
+            sql.run("""
+                SELECT pg_terminate_backend(pid) FROM pg_stat_activity
+                WHERE application_name = '$' AND pid <> (SELECT backend FROM $.casty_writer WHERE id = 0)
+                """);
+
+            Eventually.holds(
+                    () -> assertThatThrownBy(() -> open.read("/a")).isInstanceOf(JournalUnavailableException.class));
+            assertThat(obstacleOf(open)).contains("no connection for reading", "a database without the tables");
+
+            route.url = sql.url();
+            Eventually.holds(() -> assertThat(open.obstacle()).isEmpty());
+        }
+    }
+
+    @Test
+    @Slow
     void aNodeRefusesAnotherDatabaseWithIdenticalTablesAndResumesOnItsOwn() {
         var other = new Sql(otherDatabase(), sql.schema());
         other.journal().open().close();

@@ -1,17 +1,22 @@
 package dev.casty.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.casty.ActorSystem;
 import dev.casty.depth.Slow;
 import dev.casty.testkit.postgres.PostgresServer;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** The journal in the database of the application's connection pool. */
 @Slow
@@ -54,6 +59,42 @@ class PostgresTest {
                 assertThat(holders.next()).isTrue();
             }
         });
+    }
+
+    private static void execute(String sql) throws SQLException {
+        try (var connection = DriverManager.getConnection(server.url());
+                var statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    @Test
+    void aPoolThatLeadsToAnotherDatabaseMakesTheSystemUnreadyUntilItLeadsBack() throws SQLException {
+        execute("CREATE DATABASE staging");
+        var route = new DriverManagerDataSource(server.url());
+        new ApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(CastyAutoConfiguration.class, PostgresAutoConfiguration.class))
+                .withBean(HikariDataSource.class, () -> {
+                    var pool = new HikariDataSource();
+                    pool.setDataSource(route);
+                    pool.setAutoCommit(false);
+                    return pool;
+                })
+                .withPropertyValues("casty.postgres.enabled=true", "casty.postgres.schema=routed")
+                .run(context -> {
+                    var system = context.getBean(ActorSystem.class);
+
+                    route.setUrl(server.url().replaceFirst("/[^/?]*\\?", "/staging?"));
+                    execute("SELECT pg_terminate_backend(pid) FROM pg_stat_activity"
+                            + " WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()");
+                    await().atMost(Duration.ofMinutes(1))
+                            .until(() -> system.health().reasons().toString().contains("this process was started on"));
+                    assertThat(system.health().ready()).isFalse();
+
+                    route.setUrl(server.url());
+                    await().atMost(Duration.ofMinutes(1))
+                            .until(() -> system.health().ready());
+                });
     }
 
     @Test

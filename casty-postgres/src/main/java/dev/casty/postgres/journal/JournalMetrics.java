@@ -18,7 +18,9 @@ final class JournalMetrics {
 
     private volatile Consumer<JournalWrite> listener = write -> {};
     private volatile long written;
-    private volatile long size;
+
+    /** NaN until it has been measured, and after a measurement has failed. */
+    private volatile double size = Double.NaN;
 
     void listener(Consumer<JournalWrite> listener) {
         this.listener = listener;
@@ -37,7 +39,7 @@ final class JournalMetrics {
         }
     }
 
-    void size(long bytes) {
+    void size(double bytes) {
         size = bytes;
     }
 

@@ -1,6 +1,8 @@
 package dev.casty.postgres.journal;
 
+import dev.casty.journal.JournalException;
 import dev.casty.postgres.database.DatabaseConnection;
+import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.journal.query.Query;
 import dev.casty.postgres.journal.query.ReaderPool;
 import java.sql.SQLException;
@@ -63,7 +65,7 @@ final class Maintenance implements AutoCloseable {
     private void run() {
         do {
             try {
-                metrics.size(await(Maintenance::purgeWritersAndMeasure));
+                measure();
                 purgeActors();
             } catch (RuntimeException e) {
                 if (isOpen()) {
@@ -74,6 +76,15 @@ final class Maintenance implements AutoCloseable {
                 }
             }
         } while (!awaitClose());
+    }
+
+    private void measure() {
+        double bytes = Double.NaN;
+        try {
+            bytes = await(Maintenance::purgeWritersAndMeasure).doubleValue();
+        } finally {
+            metrics.size(bytes);
+        }
     }
 
     private boolean awaitClose() {
@@ -109,7 +120,15 @@ final class Maintenance implements AutoCloseable {
         var query = new Query<T>(context) {
             @Override
             public T execute(DatabaseConnection connection) throws SQLException {
-                return work.run(connection);
+                try {
+                    return work.run(connection);
+                } catch (SQLException e) {
+                    if (SqlErrorKind.isPermissionDenied(e)) {
+                        // Unlike an outage, this must not cost the readers their connection.
+                        throw new JournalException(SqlErrorKind.describe(e), e);
+                    }
+                    throw e;
+                }
             }
         };
         readers.submit(query);

@@ -177,7 +177,7 @@ public final class PostgresLog implements OpenJournal {
 
     @Override
     public Optional<Obstacle> obstacle() {
-        return health.obstacle();
+        return health.obstacle().or(readers::obstacle);
     }
 
     /** A round trip takes longer than waking a thread, so spinning wouldn't pay. */

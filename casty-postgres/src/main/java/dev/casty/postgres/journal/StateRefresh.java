@@ -48,6 +48,9 @@ public final class StateRefresh {
     /** Bounds how long a running system can be blocked by a lock conflict with this transaction. */
     private static final String LOCK_TIMEOUT = "SET LOCAL lock_timeout = '200ms'";
 
+    /** A page is written early once it has this much JSON, of which the driver makes several copies. */
+    private static final int MAX_BATCH_CHARS = 1 << 20;
+
     private static final int MAX_TRIES = 100;
 
     private final DatabaseConnection connection;
@@ -55,7 +58,12 @@ public final class StateRefresh {
     private final String statement;
 
     /** The state to write if the actor still has this sequence number. */
-    private record Row(String key, long sequence, @Nullable QueryableState state) {}
+    private record Row(String key, long sequence, @Nullable QueryableState state) {
+        long chars() {
+            var json = state == null ? null : state.json();
+            return json == null ? 0 : json.length();
+        }
+    }
 
     private StateRefresh(DatabaseConnection connection, QueryableStates states) throws SQLException {
         this.connection = connection;
@@ -87,6 +95,10 @@ public final class StateRefresh {
             var rows = new ArrayList<Row>();
             for (var key : keys) {
                 read(key, rows);
+                if (rows.stream().mapToLong(Row::chars).sum() >= MAX_BATCH_CHARS) {
+                    changed += write(rows, 1);
+                    rows.clear();
+                }
             }
             changed += write(rows, 1);
         }
@@ -99,7 +111,7 @@ public final class StateRefresh {
 
     /** Reads one state at a time, because it may be large. States of unknown classes are skipped. */
     private void read(String key, List<Row> rows) throws SQLException {
-        var stored = new BatchStateRead(connection, List.of(key)).execute().getFirst();
+        var stored = BatchStateRead.one(connection, key);
         try {
             rows.add(new Row(key, stored.sequence(), states.of(key, stored)));
         } catch (CodecException e) {

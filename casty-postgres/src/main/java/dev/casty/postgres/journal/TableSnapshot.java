@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 public final class TableSnapshot implements AutoCloseable {
-    /** The number of small states that are in memory at once. */
     private static final int PAGE = 256;
 
     private static final String NEXT_KEYS =
@@ -83,9 +82,13 @@ public final class TableSnapshot implements AutoCloseable {
     /** Visits all states in key order. */
     public void forEach(BiConsumer<String, Stored> state) {
         for (var keys = keysAfter(""); !keys.isEmpty(); keys = keysAfter(keys.getLast())) {
-            var states = read(keys);
-            for (int i = 0; i < keys.size(); i++) {
-                state.accept(keys.get(i), states.get(i));
+            var unread = keys;
+            while (!unread.isEmpty()) {
+                var states = readLeading(unread);
+                for (int i = 0; i < states.size(); i++) {
+                    state.accept(unread.get(i), states.get(i));
+                }
+                unread = unread.subList(states.size(), unread.size());
             }
         }
     }
@@ -107,9 +110,14 @@ public final class TableSnapshot implements AutoCloseable {
         return query(() -> connection.query(NEXT_KEYS, row -> row.getString(1), last));
     }
 
-    /** Returns the states of these keys. */
-    public List<Stored> read(List<String> keys) {
-        return query(() -> new BatchStateRead(connection, keys).execute());
+    /** Returns the state of a key. */
+    public Stored read(String key) {
+        return query(() -> BatchStateRead.one(connection, key));
+    }
+
+    /** Returns the states of the first keys, in their order: as many as fit into a batch, but at least one. */
+    public List<Stored> readLeading(List<String> keys) {
+        return query(() -> BatchStateRead.leading(connection, keys));
     }
 
     /** Returns the recently deleted keys with their last sequence numbers. */

@@ -3,7 +3,6 @@ package dev.casty.journal.tool.location;
 import dev.casty.journal.Stored;
 import dev.casty.postgres.journal.TableSnapshot;
 import dev.casty.runtime.journal.StoredStates;
-import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
@@ -21,7 +20,7 @@ record DatabaseStates(TableSnapshot reading, String describe) implements StoredS
 
     @Override
     public Stored read(String key) {
-        return reading.read(List.of(key)).getFirst();
+        return reading.read(key);
     }
 
     @Override

@@ -36,12 +36,22 @@ public final class DatabaseView implements JournalView {
         this.location = location;
         try (var step = location.progress().begin("reading " + location, "keys", 0)) {
             for (var next = reading.keysAfter(""); !next.isEmpty(); next = reading.keysAfter(next.getLast())) {
-                read(next);
-                next.forEach(each -> keys.put(each, report(each, page.getOrDefault(each, new Stored(0, List.of())))));
+                addReports(next);
                 step.advance(next.size());
             }
         }
         reading.deleted().forEach((key, number) -> keys.put(key, deleted(key, number)));
+    }
+
+    private void addReports(List<String> names) {
+        var unread = names;
+        while (!unread.isEmpty()) {
+            int count = read(unread);
+            for (var each : unread.subList(0, count)) {
+                keys.put(each, report(each, page.getOrDefault(each, new Stored(0, List.of()))));
+            }
+            unread = unread.subList(count, unread.size());
+        }
     }
 
     private static KeyReport report(String key, Stored stored) {
@@ -59,21 +69,24 @@ public final class DatabaseView implements JournalView {
         return new KeyReport(key, number, List.of(entry), 0);
     }
 
-    private void read(List<String> wanted) {
+    /** Replaces the page with the states of the first keys, and returns how many keys it has tried. */
+    private int read(List<String> wanted) {
         page.clear();
         try {
-            var states = reading.read(wanted);
-            for (int i = 0; i < wanted.size(); i++) {
+            var states = reading.readLeading(wanted);
+            for (int i = 0; i < states.size(); i++) {
                 cache(wanted.get(i), states.get(i));
             }
+            return states.size();
         } catch (JournalException e) {
-            wanted.forEach(this::readAlone); // find out which one is damaged
+            readAlone(wanted.getFirst()); // find out whether this is the damaged one
+            return 1;
         }
     }
 
     private void readAlone(String key) {
         try {
-            cache(key, reading.read(List.of(key)).getFirst());
+            cache(key, reading.read(key));
         } catch (JournalException e) {
             errors.put(key, String.valueOf(e.getMessage()));
         }

@@ -11,78 +11,100 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 
-/** Reads the states of several keys with one statement, plus further statements for large payloads. */
+/** Reads the states of as many keys as fit into a batch with one statement, plus further ones for large payloads. */
 public final class BatchStateRead {
-    private static final int PIECES = 8;
-    /** A larger state is read on its own, to bound the memory of a batch. */
-    private static final int SMALL_BYTES = 64 << 10;
+    /** The size of a batch of more than one state. The driver may need twice as much while it decodes the rows. */
+    private static final long MAX_BYTES = 2 << 20;
 
-    /** The offset makes the planner look up each actor's entries, even if the table was small when it made the plan. */
+    /** What a row takes in memory in addition to its payload. */
+    private static final int ROW_BYTES = 200;
+
+    private static final int PIECES = 2;
+
+    /**
+     * The result ends with the first row that exceeds the limit, which has no payload. The offsets make the planner look
+     * up each actor and its entries, even if the tables were small when it made the plan.
+     */
     private static final String READ = """
-        SELECT a.key, a.sequence, e.* FROM {actor} a LEFT JOIN LATERAL (
-            SELECT sequence, pieces, snapshot, entries, CASE WHEN octet_length(payload) <= ? THEN payload END
-            FROM {entry} WHERE key = a.key AND piece = 0 OFFSET 0) e ON true
-        WHERE a.key = ANY (?::text[])
-        """;
+        SELECT place, last, sequence, pieces, snapshot, entries, CASE WHEN total <= ? THEN payload END, total > ?
+        FROM (
+            SELECT k.place, a.sequence AS last, e.*,
+                sum(e.bytes) OVER (ORDER BY k.place ROWS UNBOUNDED PRECEDING) AS total
+            FROM unnest(?::text[]) WITH ORDINALITY AS k (key, place)
+            CROSS JOIN LATERAL (SELECT sequence FROM {actor} WHERE key = k.key OFFSET 0) a
+            LEFT JOIN LATERAL (
+                SELECT sequence, pieces, snapshot, entries, payload,
+                    octet_length(payload)::bigint * greatest(pieces, 1) + %d AS bytes
+                FROM {entry} WHERE key = k.key AND piece = 0 OFFSET 0) e ON true) sized
+        WHERE coalesce(total, 0) - coalesce(bytes, 0) <= ?
+        """.formatted(ROW_BYTES);
 
     private static final String READ_PIECES =
             "SELECT payload FROM {entry} WHERE key = ? AND sequence = ? AND piece BETWEEN ? AND ? ORDER BY piece";
 
     private final DatabaseConnection connection;
     private final List<String> keys;
-    private final Map<String, Long> sequences = new HashMap<>();
-    private final Set<String> large = new HashSet<>();
-    private final Map<String, TreeMap<Long, Row>> rows = new HashMap<>();
+    private final long[] sequences;
+    private final Map<Integer, TreeMap<Long, Row>> rows = new HashMap<>();
+
+    /** The number of leading keys whose rows are all in the result. */
+    private int complete;
 
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Row(String key, long sequence, int pieces, boolean snapshot, int entries, byte[] payload) {}
 
-    public BatchStateRead(DatabaseConnection connection, List<String> keys) {
+    private BatchStateRead(DatabaseConnection connection, List<String> keys) {
         this.connection = connection;
         this.keys = keys;
+        sequences = new long[keys.size()];
+        complete = keys.size();
     }
 
-    /** Returns the states in the order of the keys. */
-    public List<Stored> execute() throws SQLException {
-        var names = keys.toArray(String[]::new);
-        connection.query(READ, this::collectRow, keys.size() == 1 ? Integer.MAX_VALUE : SMALL_BYTES, names);
-        var states = new ArrayList<Stored>(keys.size());
-        for (var key : keys) {
-            states.add(
-                    large.contains(key)
-                            ? new BatchStateRead(connection, List.of(key))
-                                    .execute()
-                                    .getFirst()
-                            : new Stored(sequences.getOrDefault(key, 0L), entries(key)));
+    /** Returns the state of one key, whatever its size. */
+    public static Stored one(DatabaseConnection connection, String key) throws SQLException {
+        return new BatchStateRead(connection, List.of(key))
+                .execute(Long.MAX_VALUE)
+                .getFirst();
+    }
+
+    /** Returns the states of the first keys, in their order: as many as fit into a batch, but at least one. */
+    public static List<Stored> leading(DatabaseConnection connection, List<String> keys) throws SQLException {
+        var states = keys.size() == 1 ? List.<Stored>of() : new BatchStateRead(connection, keys).execute(MAX_BYTES);
+        return states.isEmpty() ? List.of(one(connection, keys.getFirst())) : states;
+    }
+
+    private List<Stored> execute(long maxBytes) throws SQLException {
+        connection.query(READ, this::collectRow, maxBytes, maxBytes, keys.toArray(String[]::new), maxBytes);
+        var states = new ArrayList<Stored>(complete);
+        for (int i = 0; i < complete; i++) {
+            states.add(new Stored(sequences[i], entries(i)));
         }
         return states;
     }
 
-    private String collectRow(ResultSet found) throws SQLException {
-        var key = found.getString(1);
-        sequences.put(key, found.getLong(2));
+    private int collectRow(ResultSet found) throws SQLException {
+        int index = found.getInt(1) - 1;
+        sequences[index] = found.getLong(2);
         long sequence = found.getLong(3);
         int entries = found.getInt(6);
         var payload = found.getBytes(7);
-        if (entries > 0 && payload == null) {
-            large.add(key);
+        if (found.getBoolean(8)) {
+            complete = Math.min(complete, index);
         } else if (entries > 0) {
-            var row = new Row(key, sequence, found.getInt(4), found.getBoolean(5), entries, payload);
-            rows.computeIfAbsent(key, unused -> new TreeMap<>()).put(sequence, row);
+            var row = new Row(keys.get(index), sequence, found.getInt(4), found.getBoolean(5), entries, payload);
+            rows.computeIfAbsent(index, unused -> new TreeMap<>()).put(sequence, row);
         }
-        return key;
+        return index;
     }
 
-    private List<Entry> entries(String key) throws SQLException {
+    private List<Entry> entries(int index) throws SQLException {
         var entries = new ArrayList<Entry>();
-        for (var row : rows.getOrDefault(key, new TreeMap<>()).values()) {
-            var payloads = Payloads.split(key, row.entries, fullPayload(row));
+        for (var row : rows.getOrDefault(index, new TreeMap<>()).values()) {
+            var payloads = Payloads.split(row.key, row.entries, fullPayload(row));
             for (int i = 0; i < payloads.size(); i++) {
                 var kind = i == 0 && row.snapshot ? Entry.Kind.SNAPSHOT : Entry.Kind.CHANGE;
                 entries.add(new Entry(kind, payloads.get(i)));

@@ -1,12 +1,16 @@
 package dev.casty.postgres.journal.query;
 
+import dev.casty.journal.Obstacle;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.Reconnecting;
 import dev.casty.postgres.database.SqlErrorKind;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,8 +24,12 @@ public final class QueryBatcher implements AutoCloseable {
     /** Well below the idle limits of common firewalls and load balancers. */
     private static final Duration MAX_KEEPALIVE_INTERVAL = Duration.ofSeconds(30);
 
+    /** A node that isn't ready gets no requests, so it must find out by itself that it can read again. */
+    private static final Duration RECOVERY_INTERVAL = Duration.ofMillis(100);
+
     private final Reconnecting<DatabaseConnection> connections;
     private final long timeoutNanos;
+    private volatile @Nullable Obstacle obstacle;
 
     private interface Statement {
         void run(DatabaseConnection connection) throws SQLException;
@@ -32,7 +40,10 @@ public final class QueryBatcher implements AutoCloseable {
         timeoutNanos = timeout.toNanos();
     }
 
-    /** Completes the queries, and returns those that must be retried because the connection has failed. */
+    /**
+     * Completes queries, and returns those that must be run again because the connection has failed or their states
+     * didn't fit into the batch. A completed query holds its result, so the caller must not keep it.
+     */
     public List<Query<?>> run(List<? extends Query<?>> queries) {
         var fences = new ArrayList<FenceQuery>();
         var states = new ArrayList<StateQuery>();
@@ -46,7 +57,7 @@ public final class QueryBatcher implements AutoCloseable {
         }
         var retries = new ArrayList<Query<?>>();
         run(fences, connection -> FenceQuery.runAll(connection, fences), retries);
-        run(states, connection -> StateQuery.runAll(connection, states), retries);
+        run(states, connection -> retries.addAll(StateQuery.runLeading(connection, states)), retries);
         others.forEach(each -> run(List.of(each), each::run, retries));
         return retries;
     }
@@ -56,7 +67,7 @@ public final class QueryBatcher implements AutoCloseable {
             return;
         }
         try {
-            statement.run(connections.get(queries.getFirst().deadline()));
+            statement.run(connection(queries.getFirst().deadline()));
             connections.succeeded();
         } catch (SQLException e) {
             if (SqlErrorKind.of(e) != SqlErrorKind.UNAVAILABLE) {
@@ -76,24 +87,48 @@ public final class QueryBatcher implements AutoCloseable {
         }
     }
 
+    private DatabaseConnection connection(long deadline) throws SQLException {
+        try {
+            var connection = connections.get(deadline);
+            obstacle = null;
+            return connection;
+        } catch (SQLException e) {
+            var earlier = obstacle;
+            obstacle = new Obstacle(
+                    "the journal has no connection for reading: " + SqlErrorKind.describe(e)
+                            + ". Durable actors can't be activated",
+                    earlier == null ? Instant.now() : earlier.since(),
+                    false);
+            throw e;
+        }
+    }
+
+    /** Returns why queries fail for lack of a connection, if they do. Any thread. */
+    Optional<Obstacle> obstacle() {
+        return Optional.ofNullable(obstacle);
+    }
+
+    /** Runs only the first query alone, and leaves the others for later, because their states may be large. */
     private void isolate(List<? extends Query<?>> queries, Throwable failure, List<Query<?>> retries) {
+        var first = queries.getFirst();
         if (queries.size() == 1) {
-            queries.getFirst().fail(failure);
+            first.fail(failure);
         } else {
-            queries.forEach(each -> run(List.of(each), each::run, retries));
+            run(List.of(first), first::run, retries);
+            retries.addAll(queries.subList(1, queries.size()));
         }
     }
 
     /** Returns how long the connection may be idle before {@link #keepAlive} is due. */
     public long keepAliveNanos() {
-        return Math.min(timeoutNanos, MAX_KEEPALIVE_INTERVAL.toNanos());
+        return Math.min(timeoutNanos, (obstacle == null ? MAX_KEEPALIVE_INTERVAL : RECOVERY_INTERVAL).toNanos());
     }
 
     /** Keeps an idle connection from being dropped by a firewall, and replaces a broken one before it is needed. */
     public void keepAlive() {
         try {
             if (connections.isConnected()) {
-                connections.get(System.nanoTime()).queryLong("SELECT 1");
+                connection(System.nanoTime()).queryLong("SELECT 1");
             }
         } catch (SQLException e) {
             connections.drop(e);

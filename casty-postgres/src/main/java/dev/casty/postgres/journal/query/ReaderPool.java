@@ -1,5 +1,6 @@
 package dev.casty.postgres.journal.query;
 
+import dev.casty.journal.Obstacle;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.Reconnecting;
 import dev.casty.postgres.journal.queue.TaskQueue;
@@ -8,6 +9,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -35,6 +37,7 @@ public final class ReaderPool implements AutoCloseable {
     private final Duration timeout;
     private final TaskQueue<Query<?>> queue = new TaskQueue<>(MAX_BATCH_QUERIES, 0);
     private final Semaphore freeSlots;
+    private final QueryBatcher permanent;
 
     /** The threads that {@link #close} must wait for. A thread that is still connecting is not among them. */
     private final Set<Thread> connected = ConcurrentHashMap.newKeySet();
@@ -49,8 +52,8 @@ public final class ReaderPool implements AutoCloseable {
         this.connector = connector;
         this.timeout = timeout;
         freeSlots = new Semaphore(maxReaders - 1);
-        var batcher = new QueryBatcher(new Reconnecting<>(first, connector), timeout);
-        connected.add(start("casty-postgres-reader", () -> runPermanent(batcher)));
+        permanent = new QueryBatcher(new Reconnecting<>(first, connector), timeout);
+        connected.add(start("casty-postgres-reader", () -> runPermanent(permanent)));
         if (maxReaders > 1) {
             connected.add(start("casty-postgres-read-backlog", this::watchBacklog));
         }
@@ -66,12 +69,19 @@ public final class ReaderPool implements AutoCloseable {
         }
     }
 
+    /** Returns why the permanent reader can't read, if it can't. Extra readers are optional. */
+    public Optional<Obstacle> obstacle() {
+        return permanent.obstacle();
+    }
+
     private void runPermanent(QueryBatcher batcher) {
         try (batcher) {
             List<Query<?>> retries = List.of();
             while (!queue.isDrained() || !retries.isEmpty()) {
                 var queries = new ArrayList<>(retries);
-                queries.addAll(queue.take(retries.isEmpty() ? batcher.keepAliveNanos() : 0));
+                if (retries.size() < MAX_BATCH_QUERIES) {
+                    queries.addAll(queue.take(retries.isEmpty() ? batcher.keepAliveNanos() : 0));
+                }
                 if (queries.isEmpty() && !queue.isDrained()) {
                     batcher.keepAlive();
                 }

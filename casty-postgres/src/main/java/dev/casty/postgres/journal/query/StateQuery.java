@@ -20,16 +20,16 @@ public final class StateQuery extends Query<Stored> {
 
     @Override
     public Stored execute(DatabaseConnection connection) throws SQLException {
-        return new BatchStateRead(connection, List.of(key)).execute().getFirst();
+        return BatchStateRead.one(connection, key);
     }
 
-    /** Completes several queries with one statement. */
-    static void runAll(DatabaseConnection connection, List<StateQuery> queries) throws SQLException {
-        var states = new BatchStateRead(
-                        connection, queries.stream().map(StateQuery::key).toList())
-                .execute();
-        for (int i = 0; i < queries.size(); i++) {
+    /** Completes as many queries as fit into one batch, and returns the others. */
+    static List<StateQuery> runLeading(DatabaseConnection connection, List<StateQuery> queries) throws SQLException {
+        var states = BatchStateRead.leading(
+                connection, queries.stream().map(StateQuery::key).toList());
+        for (int i = 0; i < states.size(); i++) {
             queries.get(i).complete(states.get(i));
         }
+        return queries.subList(states.size(), queries.size());
     }
 }
