@@ -389,9 +389,13 @@ final class ShopDispatch extends ActorType<Shop, ShopRef> {
     private static final class Wire {
         private static final MessageCodecs CODECS = MessageCodecs.builder()
                 .message("du.Shop$Add", Encoding.SHOP_ADD, "(sku:Tquantity:I)", MessageCodecs.ACKNOWLEDGEMENT, ".")
+                .alias("shop$Add")
                 .message("du.Shop$Clear", Encoding.SHOP_CLEAR, "()", Encoding.SHOP_PRICE, "(currency:\"du.Codes$CurrencyCodec\"cents:J)")
+                .alias("shop$Clear")
                 .message("du.Shop$Print", MessageCodecs.unencodable("Shop.Print", "Shop.Print -> Print.to -> OutputStream", "OutputStream has no encoding"), ".", Encoding.LOCALE, "\"du.Codes$LocaleCodec\"")
+                .alias("shop$Print")
                 .message("du.Shop$Ask", Encoding.SHOP_ASK_OF_LIST_OF_STRING, "(what:[T)", MessageCodecs.unencodable("the reply to Shop.Ask", "the reply to Shop.Ask -> OutputStream", "OutputStream has no encoding"), ".")
+                .alias("shop$Ask")
                 .build();
     }
 

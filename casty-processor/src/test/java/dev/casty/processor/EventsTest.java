@@ -1,8 +1,10 @@
 package dev.casty.processor;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,6 +74,47 @@ class EventsTest {
                             .errors())
                     .isEmpty();
         }
+    }
+
+    private static String audit(String... types) {
+        return Stream.of(types)
+                .map(each ->
+                        "@On void on%s(dev.casty.stream.Emitted<%s> emitted) {}".formatted(each.replace(".", ""), each))
+                .collect(joining(
+                        " ",
+                        cart(EVENTS) + "record Sold(int cents) {} @Actor @Keyed(\"audit\") final class Audit {",
+                        "}"));
+    }
+
+    @Test
+    void emittedHandlersMustNotShareAnEvent() {
+        assertThat(new SchemaModule(temp).update(audit("Cart.Event", "Cart.Added")))
+                .singleElement()
+                .asString()
+                .contains("[CASTY-0116]", "no event matches two of them");
+    }
+
+    @Test
+    void eachEventTypeOfEmittedIsCheckedSeparately() {
+        var module = new SchemaModule(temp).release(audit("Sold"));
+
+        assertThat(module.update(audit("Cart.Added", "Cart.Closed")))
+                .singleElement()
+                .asString()
+                .contains("[CASTY-0222] Audit no longer accepts Emitted<Sold>");
+        assertThat(module.update(audit("Cart.Event", "Sold").replace("int cents", "UUID cents")))
+                .singleElement()
+                .asString()
+                .contains("[CASTY-0221] cents");
+
+        module.release(audit("Cart.Event", "Sold"));
+        assertThat(module.update(audit("Sold")))
+                .singleElement()
+                .asString()
+                .contains("[CASTY-0222] Audit no longer accepts Emitted<Event>");
+
+        module.deleteLines("follows shop.Cart");
+        assertThat(module.update(audit("Sold"))).isEmpty();
     }
 
     @ParameterizedTest

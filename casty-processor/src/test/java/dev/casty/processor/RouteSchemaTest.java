@@ -91,4 +91,20 @@ class RouteSchemaTest {
                         "WARNING: [CASTY-0747] Ledger gets owner from the key of Cart, not from Paid." + name));
         assertThat(module.remarks(suppressed, SchemaModule.UPDATE)).noneMatch(each -> each.contains("CASTY-0747"));
     }
+
+    @Test
+    void aFollowerIsRetiredByUnlistingItAndThenDeletingItsLines() {
+        var module = new SchemaModule(temp).release(program("int owner"));
+        var unlisted = program("int owner").replace(FOLLOWER, "");
+        var removed = unlisted.replace(LEDGER, "");
+
+        assertThat(module.check(unlisted)).isEmpty();
+        assertThat(module.release(unlisted).update(removed))
+                .singleElement()
+                .asString()
+                .contains("[CASTY-0222] the follower Ledger no longer exists");
+
+        module.deleteLines("shop.Ledger");
+        assertThat(module.check(removed)).isEmpty();
+    }
 }

@@ -7,6 +7,8 @@ import dev.casty.codec.CodecException;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Surroundings;
 import dev.casty.codec.Unpacker;
+import java.util.Collection;
+import java.util.List;
 
 /**
  * Converts refs to serialized addresses and back. In a journal an address is a path, and in a cluster it can also
@@ -42,6 +44,11 @@ public interface Addresses extends Surroundings {
 
     /** Reads the address of a recipient. The result is a {@link ReplyTo} if the recipient is the caller of an ask. */
     Recipient<?> unpackRecipient(Unpacker in, Protocol protocol);
+
+    /** Returns the application's actor classes, or none if this mapping doesn't know them. */
+    default Collection<ActorType<?, ?>> actorTypes() {
+        return List.of();
+    }
 
     /**
      * Returns the address mapping in the context of a packer or unpacker.

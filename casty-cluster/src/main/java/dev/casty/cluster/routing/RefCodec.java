@@ -24,6 +24,7 @@ import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.KeyedSystem;
 import dev.casty.spi.Protocol;
 import dev.casty.spi.Target;
+import java.util.Collection;
 import java.util.function.Supplier;
 
 /**
@@ -61,6 +62,11 @@ public final class RefCodec implements Addresses {
         this.types = types;
         this.targets = targets;
         this.use = use;
+    }
+
+    @Override
+    public Collection<ActorType<?, ?>> actorTypes() {
+        return types.all().values();
     }
 
     @Override

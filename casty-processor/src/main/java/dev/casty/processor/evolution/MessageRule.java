@@ -26,7 +26,9 @@ final class MessageRule {
 
     Stream<Violation> check() {
         var subject = evolution.subject();
-        return evolution.recorded().parts(subject, Verb.TAKES).stream().flatMap(this::check);
+        return evolution.recorded().parts(subject, Verb.TAKES).stream()
+                .filter(each -> !FollowedTypeRule.covers(evolution, each))
+                .flatMap(this::check);
     }
 
     private Stream<Violation> check(Fact known) {

@@ -37,11 +37,16 @@ final class RemovalError {
 
     static Violation of(
             Evolution evolution, Fact removed, List<Fact> added, Origin origin, String fact, String... reasons) {
+        return of(evolution, removed, renameAdvice(removed, added), origin, fact, reasons);
+    }
+
+    static Violation of(
+            Evolution evolution, Fact removed, String renameAdvice, Origin origin, String fact, String... reasons) {
         return Violation.of(Code.REMOVED, origin, fact)
                 .because(reasons)
                 .because(evolution.quoted(removed))
                 .help(
-                        renameAdvice(removed, added),
+                        renameAdvice,
                         "otherwise keep it until no data contains it, and then delete the line from "
                                 + evolution.file());
     }

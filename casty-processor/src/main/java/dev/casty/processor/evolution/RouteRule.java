@@ -1,5 +1,8 @@
 package dev.casty.processor.evolution;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
 import dev.casty.processor.model.EventModel.Emits;
 import dev.casty.processor.model.EventModel.Follower;
 import dev.casty.processor.model.declaration.Origin;
@@ -9,10 +12,12 @@ import dev.casty.processor.schema.Fact;
 import dev.casty.processor.schema.SchemaRoute;
 import dev.casty.processor.schema.SchemaType;
 import dev.casty.processor.schema.Verb;
+import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Checks that each event still reaches the same instance of each follower. */
+/** Checks that each event still reaches the same instance of each follower, and that the followers exist. */
 final class RouteRule {
     private final Evolution evolution;
 
@@ -21,8 +26,32 @@ final class RouteRule {
     }
 
     Stream<Violation> check() {
-        return evolution.recorded().parts(evolution.subject(), Verb.ROUTES).stream()
-                .flatMap(this::checkKey);
+        var known = evolution.recorded().parts(evolution.subject(), Verb.ROUTES);
+        var byFollower =
+                known.stream().collect(groupingBy(each -> SchemaRoute.of(each).follower(), TreeMap::new, toList()));
+        return Stream.concat(
+                known.stream().flatMap(this::checkKey),
+                byFollower.values().stream().filter(this::hasNoClass).map(this::removed));
+    }
+
+    private boolean hasNoClass(List<Fact> lines) {
+        var route = SchemaRoute.of(lines.getFirst());
+        return listed(route).isEmpty()
+                && evolution.actorsNamed(route.follower()).isEmpty();
+    }
+
+    private Violation removed(List<Fact> lines) {
+        var follower = SchemaRoute.of(lines.getFirst()).follower();
+        return Violation.of(
+                        Code.REMOVED,
+                        evolution.origin(),
+                        "the follower " + SchemaType.parse(follower).label() + " no longer exists, but events of "
+                                + evolution.label() + " may still be pending for it")
+                .because(lines.stream().map(evolution::quoted).toList())
+                .help(
+                        "if it was renamed, add @StableName(\"" + follower + "\") to it;",
+                        "otherwise remove it only from @Emits, and keep the class until no event is pending;",
+                        "then delete the class, and the lines that mention it from " + evolution.file());
     }
 
     /** A route may disappear, because a pending event is stored with its destination. */

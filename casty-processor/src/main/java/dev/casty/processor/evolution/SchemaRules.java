@@ -36,6 +36,7 @@ public final class SchemaRules {
         // An actor without facts has no messages or arguments that leave the process.
         if (evolution.current().hasSubject(evolution.subject())) {
             new MessageRule(evolution, types).check().forEach(incompatibilities::add);
+            new FollowedTypeRule(evolution, types).check().forEach(incompatibilities::add);
             new EventRule(evolution, types).check().forEach(incompatibilities::add);
             new ConstructorRule(evolution, types).check().forEach(incompatibilities::add);
         }

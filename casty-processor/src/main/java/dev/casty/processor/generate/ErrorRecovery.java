@@ -5,6 +5,7 @@ import com.palantir.javapoet.TypeName;
 import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.BehaviorModel;
+import dev.casty.processor.model.BehaviorModel.ByEvent;
 import dev.casty.processor.model.BehaviorModel.Case;
 import dev.casty.processor.model.BehaviorModel.Choice;
 import dev.casty.processor.model.BehaviorModel.Handled;
@@ -119,6 +120,7 @@ final class ErrorRecovery {
                         message.stableName(),
                         message.aliases(),
                         message.type(),
+                        message.followed(),
                         TypeName.VOID,
                         ReplySource.NONE,
                         message.visibility(),
@@ -154,13 +156,17 @@ final class ErrorRecovery {
     private BehaviorModel behavior(BehaviorModel behavior) {
         var cases = behavior.cases().stream()
                 .filter(each -> isAccessible(each.message()))
-                .map(each -> new Case(message(each.message()), choice(each.choice())))
+                .map(each -> new Case(message(each.message()), choice(each)))
                 .toList();
         return new BehaviorModel(behavior.declaration(), behavior.handlers(), cases);
     }
 
-    private static Choice choice(Choice choice) {
-        return choice instanceof Handled(var handler, var fit) && handler.callable() ? choice : new Unhandled();
+    private Choice choice(Case selected) {
+        return switch (selected.choice()) {
+            case Handled handled when handled.handler().callable() -> handled;
+            case ByEvent byEvent when isValid -> byEvent;
+            default -> new Unhandled();
+        };
     }
 
     private List<Hook> hooks() {

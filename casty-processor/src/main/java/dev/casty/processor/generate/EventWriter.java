@@ -11,13 +11,15 @@ import dev.casty.processor.model.EventModel.Emits;
 import dev.casty.processor.model.EventModel.Follower;
 import dev.casty.processor.model.EventModel.KeySource;
 import dev.casty.processor.model.EventModel.Route;
+import dev.casty.processor.model.FollowedType;
+import dev.casty.processor.model.declaration.TypeNames;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Flow;
 import javax.lang.model.element.Modifier;
 
 /** Generates the methods {@code emit} and {@code position} of an emitter's context, and {@code events} of its ref. */
 final class EventWriter {
-    private static final ClassName EMITTED = ClassName.get("dev.casty.stream", "Emitted");
     private static final ClassName POSITION = ClassName.get("dev.casty.stream", "EventPosition");
 
     private record Delivery(Follower follower, Route route) {}
@@ -29,8 +31,8 @@ final class EventWriter {
     // }
     static void addToRef(ActorModel actor, TypeSpec.Builder ref) {
         if (actor.emits() instanceof Emits emits) {
-            var element =
-                    ParameterizedTypeName.get(EMITTED, emits.type().value().box());
+            var element = ParameterizedTypeName.get(
+                    FollowedType.EMITTED, emits.type().value().box());
             ref.addMethod(MethodSpec.methodBuilder("events")
                     .addJavadoc(
                             "Returns a publisher of the committed events after a position. Each subscriber gets them\n")
@@ -76,6 +78,7 @@ final class EventWriter {
                 .addJavadoc("\n"
                         + "@throws IllegalArgumentException if the event exceeds 64 KiB, or a follower's key is"
                         + " invalid\n")
+                .addJavadoc("@throws NullPointerException if a component that supplies a follower's key is null\n")
                 .addModifiers(modifiers(actor, emits))
                 .addParameter(emits.type().value(), "event");
         for (var event : emits.events()) {
@@ -113,7 +116,7 @@ final class EventWriter {
         }
     }
 
-    // var follower0 = PopularityRef.of(this, matched.article());
+    // var follower0 = PopularityRef.of(this, Objects.requireNonNull(matched.article(), "..."));
     // var follower1 = AuditRef.of(this, part0);
     // emitEvent(event);
     // deliverTo(follower0).send(matched);
@@ -122,7 +125,9 @@ final class EventWriter {
     private static void addDeliveries(List<Delivery> deliveries, MethodSpec.Builder method) {
         for (int index = 0; index < deliveries.size(); index++) {
             var each = deliveries.get(index);
-            var key = each.route().key().stream().map(EventWriter::argument).collect(CodeBlock.joining(""));
+            var key = each.route().key().stream()
+                    .map(source -> argument(each, source))
+                    .collect(CodeBlock.joining(""));
             method.addStatement(
                     "var follower$L = $T.of(this$L)", index, each.follower().ref(), key);
         }
@@ -136,12 +141,23 @@ final class EventWriter {
         }
     }
 
-    private static CodeBlock argument(KeySource source) {
+    private static CodeBlock argument(Delivery delivery, KeySource source) {
         return switch (source) {
-            case KeySource.Component component -> CodeBlock.of(", matched.$L", component.accessor());
+            case KeySource.Component component -> CodeBlock.of(", $L", read(delivery, component));
             case KeySource.EmitterKey(int index) -> CodeBlock.of(", part$L", index);
             case KeySource.Missing missing ->
                 throw new IllegalStateException("validation should have rejected " + missing);
         };
+    }
+
+    private static CodeBlock read(Delivery delivery, KeySource.Component component) {
+        var value = CodeBlock.of("matched.$L", component.accessor());
+        if (component.type().isPrimitive()) {
+            return value;
+        }
+        var problem = delivery.route().event().simpleName() + "." + component.name()
+                + " must not be null, because it supplies the key of the follower "
+                + TypeNames.of(delivery.follower().name());
+        return CodeBlock.of("$T.requireNonNull($L, $S)", Objects.class, value, problem);
     }
 }

@@ -179,14 +179,37 @@ final class HandlersWriter {
     private List<Branch> branches() {
         var numbers = new LinkedHashMap<CodeBlock, List<Integer>>();
         for (int number = 0; number < cases().size(); number++) {
-            if (cases().get(number).choice() instanceof Handled(var handler, var fit)) {
-                numbers.computeIfAbsent(body(handler, fit), any -> new ArrayList<>())
-                        .add(number);
+            var each = cases().get(number);
+            if (!each.handled().isEmpty()) {
+                numbers.computeIfAbsent(body(each), any -> new ArrayList<>()).add(number);
             }
         }
         return numbers.entrySet().stream()
                 .map(each -> new Branch(each.getKey(), each.getValue()))
                 .toList();
+    }
+
+    // if (((Emitted<?>) body).event() instanceof Cart.Event) {
+    //     receiver.export((Emitted<Cart.Event>) body);
+    //     return Outcome.ACKNOWLEDGED;
+    // }
+    // return Outcome.UNHANDLED;
+    private CodeBlock body(Case selected) {
+        if (selected.choice() instanceof Handled(var handler, var fit)) {
+            return body(handler, fit);
+        }
+        var code = CodeBlock.builder();
+        for (var each : selected.handled()) {
+            var emitted =
+                    (ParameterizedTypeName) each.handler().messages().getFirst().type();
+            code.beginControlFlow(
+                            "if ((($T) body).event() instanceof $T)",
+                            selected.message().type(),
+                            emitted.typeArguments().getFirst().withoutAnnotations())
+                    .add(body(each.handler(), each.replyMatch()))
+                    .endControlFlow();
+        }
+        return code.addStatement("return $T.UNHANDLED", RuntimeTypes.OUTCOME).build();
     }
 
     private CodeBlock body(Handler handler, ReplyMatch fit) {
@@ -207,8 +230,9 @@ final class HandlersWriter {
     /** Returns whether a message is cast to a generic type, which only the ref's signatures guarantee. */
     private boolean isUnchecked() {
         return cases().stream()
-                .anyMatch(each -> each.choice() instanceof Handled(var handler, var fit)
-                        && Erasure.isUnchecked(handler.messages().get(0).type()));
+                .flatMap(each -> each.handled().stream())
+                .anyMatch(each ->
+                        Erasure.isUnchecked(each.handler().messages().get(0).type()));
     }
 
     // @Override
@@ -236,8 +260,11 @@ final class HandlersWriter {
     private Map<String, String> labels() {
         var labels = new LinkedHashMap<String, String>();
         for (int number = 0; number < cases().size(); number++) {
-            if (cases().get(number).choice() instanceof Handled(var handler, var fit)) {
-                labels.merge(handler.label(), String.valueOf(number), (before, added) -> before + ", " + added);
+            var label = cases().get(number).handled().stream()
+                    .map(each -> each.handler().label())
+                    .collect(Collectors.joining(" or "));
+            if (!label.isEmpty()) {
+                labels.merge(label, String.valueOf(number), (before, added) -> before + ", " + added);
             }
         }
         return labels;

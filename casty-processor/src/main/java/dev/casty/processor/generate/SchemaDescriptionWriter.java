@@ -104,7 +104,9 @@ final class SchemaDescriptionWriter {
     private void messages() {
         line(0, "messages");
         for (var each : actor.protocol().messages()) {
-            line(1, "\"" + each.stableName() + "\": " + plain(each.type()) + local(each.label(), each.type()));
+            for (var type : each.types()) {
+                line(1, "\"" + each.stableName() + "\": " + plain(type) + local(each.label(), type));
+            }
             if (!each.reply().equals(TypeName.VOID)) {
                 line(2, "reply: " + plain(each.reply()) + local(reply(each), each.reply()));
             }

@@ -16,13 +16,25 @@ public record BehaviorModel(Declaration declaration, List<Handler> handlers, Lis
     }
 
     /** A message and the handler selected for it. */
-    public record Case(Message message, Choice choice) {}
+    public record Case(Message message, Choice choice) {
+        /** Returns the handlers that may get the message. */
+        public List<Handled> handled() {
+            return switch (choice) {
+                case Handled handled -> List.of(handled);
+                case ByEvent(var handlers) -> handlers;
+                default -> List.of();
+            };
+        }
+    }
 
     /** The result of selecting a handler for a message. */
     public sealed interface Choice {}
 
     /** One handler is more specific than all others. */
     public record Handled(Handler handler, ReplyMatch replyMatch) implements Choice {}
+
+    /** The handlers take {@code Emitted} with unrelated event types, and the event selects one at run time. */
+    public record ByEvent(List<Handled> handlers) implements Choice {}
 
     /** Several handlers match and none is the most specific. They are ordered as in {@link BehaviorModel#handlers}. */
     public record Ambiguous(List<Handler> handlers) implements Choice {

@@ -73,7 +73,7 @@ public sealed interface EventModel {
     /** Where a parameter of a follower's key comes from. */
     sealed interface KeySource {
         /** A component of the event, which {@code accessor} reads. */
-        record Component(String name, String stableName, String accessor) implements KeySource {}
+        record Component(String name, String stableName, String accessor, TypeName type) implements KeySource {}
 
         /** The parameter with this index in the emitter's key. */
         record EmitterKey(int index) implements KeySource {}

@@ -12,6 +12,7 @@ import java.util.List;
  *
  * @param stableName the name that identifies the class in journals and on the wire
  * @param type the class with its type arguments, as {@code send} takes it
+ * @param followed the event types, if the class is {@code Emitted}. With several, {@code type} has a wildcard
  * @param reply the reply type: {@link TypeName#VOID} for an acknowledgement, and primitive if the handler that
  *     determines it returns a primitive
  * @param visibility the effective visibility of the message class
@@ -23,6 +24,7 @@ public record Message(
         String stableName,
         List<String> aliases,
         TypeName type,
+        List<FollowedType> followed,
         TypeName reply,
         ReplySource replySource,
         Visibility visibility,
@@ -43,5 +45,15 @@ public record Message(
     /** Returns the name without its package. */
     public String label() {
         return TypeNames.of(name);
+    }
+
+    /** Returns whether this is an {@code Emitted} whose handler depends on the type of its event. */
+    public boolean followsSeveral() {
+        return followed.size() > 1;
+    }
+
+    /** Returns the types that the handlers take. */
+    public List<TypeName> types() {
+        return followsSeveral() ? followed.stream().map(FollowedType::message).toList() : List.of(type);
     }
 }

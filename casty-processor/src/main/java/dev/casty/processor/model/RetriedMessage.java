@@ -1,6 +1,5 @@
 package dev.casty.processor.model;
 
-import dev.casty.processor.model.BehaviorModel.Handled;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,7 +15,8 @@ public record RetriedMessage(int number, Message message, Handler handler, Retry
         for (var behavior : actor.allBehaviors().toList()) {
             for (int number = 0; number < behavior.cases().size(); number++) {
                 var each = behavior.cases().get(number);
-                if (each.choice() instanceof Handled(var handler, var fit)) {
+                for (var handled : each.handled()) {
+                    var handler = handled.handler();
                     var retry = handler.retry();
                     if (retry != null && retry.isValid()) {
                         all.add(new RetriedMessage(number, each.message(), handler, retry));

@@ -19,6 +19,7 @@ import dev.casty.processor.read.element.ShadowedNames;
 import dev.casty.processor.read.element.StableNames;
 import dev.casty.processor.read.element.TypeHierarchy;
 import dev.casty.processor.read.handler.CallReader;
+import dev.casty.processor.read.handler.FollowedTypes;
 import dev.casty.processor.read.handler.HandlerMatcher;
 import dev.casty.processor.read.handler.HandlerReader;
 import dev.casty.processor.read.handler.HookReader;
@@ -81,7 +82,15 @@ public final class ActorReader {
         var handlerClasses = handlerClasses(methods, members);
         var values = values();
         var messages = messages(values, handlerClasses);
-        var matcher = new HandlerMatcher(messages, new ReplyResolver(compilation, types, table, actor), handlerClasses);
+        var parameters = handlerClasses.stream()
+                .flatMap(each -> each.handlers().stream())
+                .flatMap(each -> each.message().stream())
+                .toList();
+        var matcher = new HandlerMatcher(
+                messages,
+                new ReplyResolver(compilation, types, table, actor),
+                handlerClasses,
+                FollowedTypes.read(compilation, table, parameters));
         var models = matcher.behaviors();
         var protocol = new Protocol(!values.isEmpty(), values, matcher.messages(), messages.supertypes());
         var constructors = new ConstructorReader(types, table).read(actor);

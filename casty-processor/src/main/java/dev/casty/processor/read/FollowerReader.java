@@ -8,7 +8,7 @@ import dev.casty.processor.model.EventModel.Follower;
 import dev.casty.processor.model.EventModel.KeySource;
 import dev.casty.processor.model.EventModel.Route;
 import dev.casty.processor.model.EventModel.UnusedComponent;
-import dev.casty.processor.model.Message;
+import dev.casty.processor.model.FollowedType;
 import dev.casty.processor.model.declaration.Constructor;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.declaration.Parameter;
@@ -49,8 +49,6 @@ record FollowerReader(
         Function<TypeElement, ActorModel> actors) {
     static final ClassName IGNORES = KnownTypes.annotation("Ignores");
     private static final String UNUSED_COMPONENT = "CASTY-0747";
-
-    private static final ClassName EMITTED = ClassName.get("dev.casty.stream", "Emitted");
 
     static Optional<TypeElement> classOf(Compilation compilation, AnnotationValue value) {
         return value.getValue() instanceof TypeMirror type ? compilation.classOf(type) : Optional.empty();
@@ -113,13 +111,14 @@ record FollowerReader(
 
     /** A handler for the event's own class takes precedence over one for {@code Emitted}. */
     private static Optional<TypeName> message(ActorModel follower, ClassName event, TypeHierarchy hierarchy) {
-        var accepted =
-                follower.protocol().messages().stream().map(Message::type).toList();
+        var accepted = follower.protocol().messages().stream()
+                .flatMap(each -> each.types().stream())
+                .toList();
         return accepted.contains(event)
                 ? Optional.of(event)
                 : accepted.stream()
                         .filter(each -> each instanceof ParameterizedTypeName generic
-                                && generic.rawType().equals(EMITTED)
+                                && generic.rawType().equals(FollowedType.EMITTED)
                                 && generic.typeArguments().getFirst() instanceof ClassName content
                                 && hierarchy.contains(content)
                                 && follower.serializability().isSerializable(each))
@@ -170,7 +169,8 @@ record FollowerReader(
         return components(event)
                 .filter(each -> matches(part, naming.apply(each), each.type()))
                 .findFirst()
-                .map(each -> new KeySource.Component(each.name(), each.stableName(), accessor(event, each)));
+                .map(each ->
+                        new KeySource.Component(each.name(), each.stableName(), accessor(event, each), each.type()));
     }
 
     private String accessor(ClassName event, Component component) {

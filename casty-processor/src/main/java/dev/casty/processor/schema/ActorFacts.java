@@ -146,9 +146,14 @@ public final class ActorFacts {
 
     // shop.Cart takes shop.Cart$GetTotal: shop.Cart$GetTotal
     // shop.Cart answers shop.Cart$GetTotal: double
+    // shop.Audit follows shop.Cart$Event: shop.Cart$Event
     private void addMessages() {
         for (var each : actor.protocol().messages()) {
-            if (serializability.isSerializable(each.type())) {
+            if (each.followsSeveral()) {
+                each.followed().stream()
+                        .filter(event -> serializability.isSerializable(event.message()))
+                        .forEach(event -> add(subject, Verb.FOLLOWS, event.stableName(), text(event.name())));
+            } else if (serializability.isSerializable(each.type())) {
                 add(subject, Verb.TAKES, each.stableName(), text(each.type()));
                 if (hasReplies) {
                     addReply(each);

@@ -18,6 +18,8 @@ public enum Verb {
     BECOMES,
     /** An actor accepts a message. */
     TAKES,
+    /** An actor takes {@code Emitted} for several event types, and this is one of them. */
+    FOLLOWS,
     /** An actor replies to a message with a type. */
     ANSWERS,
     /** A durable actor has an {@code @OnResult} method for a message. The type is the receiver's stable name. */

@@ -17,6 +17,7 @@ import dev.casty.spi.Addresses;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.Protocol;
 import dev.casty.spi.Target;
+import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,6 +112,11 @@ final class LocalAddresses implements Addresses {
         }
         var type = types().require(in.unpackString());
         return type.ref(unpackActor(in, type));
+    }
+
+    @Override
+    public Collection<ActorType<?, ?>> actorTypes() {
+        return types().all().values();
     }
 
     /** Returns the application's actor types, which are loaded on first use. */

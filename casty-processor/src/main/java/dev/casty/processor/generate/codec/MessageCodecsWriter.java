@@ -1,20 +1,27 @@
 package dev.casty.processor.generate.codec;
 
+import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
 import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.ActorModel;
+import dev.casty.processor.model.FollowedType;
 import dev.casty.processor.model.Message;
 import dev.casty.processor.model.StoredType;
 import dev.casty.processor.model.type.SerializabilityCheck;
+import dev.casty.processor.model.type.TypeShape;
+import java.util.List;
 
 /**
  * Generates the class {@code Wire}, which holds the codecs for an actor's messages, replies and exceptions and is
  * loaded on first use. An unserializable type fails only when it is serialized, because local messages need no codec.
  */
 public final class MessageCodecsWriter {
+    private static final ClassName EMITTED_CODEC = ClassName.get("dev.casty.spi", "EmittedCodec");
+    private static final ClassName POSITION = ClassName.get("dev.casty.stream", "EventPosition");
+
     private final ActorModel actor;
     private final CodecTable codecs;
     private final SerializabilityCheck serializability;
@@ -49,16 +56,41 @@ public final class MessageCodecsWriter {
     private CodeBlock all(CodeBlock exceptions) {
         var code = CodeBlock.builder().add("$T.builder()$>$>", RuntimeTypes.MESSAGE_CODECS);
         for (var each : actor.protocol().messages()) {
+            var followed = followed(each);
             code.add(
                     "\n.message($S, $L, $S, $L, $S)",
                     each.stableName(),
-                    codec(each.label(), each.type()),
-                    signature(each.type()),
+                    followed.isEmpty() ? codec(each.label(), each.types().getFirst()) : emittedCodec(followed),
+                    followed.size() > 1
+                            ? SignatureWriter.ofEmitted(actor.types(), followed)
+                            : signature(
+                                    followed.isEmpty()
+                                            ? each.type()
+                                            : followed.getFirst().message()),
                     reply(each),
                     replySignature(each));
             code.add(aliases(each));
         }
         return code.add(exceptions).add("\n.build()$<$<").build();
+    }
+
+    /** Returns the serializable event types of an {@code Emitted} message, unless it has a custom codec. */
+    private List<FollowedType> followed(Message message) {
+        return message.followed().stream()
+                .filter(each -> actor.types().shape(each.message()) instanceof TypeShape.Product
+                        && serializability.isSerializable(each.message()))
+                .toList();
+    }
+
+    // new EmittedCodec(Encoding.EVENT_POSITION).and(Cart.Event.class, Encoding.CART_EVENT, "demo.Cart$Event")
+    private CodeBlock emittedCodec(List<FollowedType> followed) {
+        var code = CodeBlock.builder().add("new $T($L)", EMITTED_CODEC, codecs.codec(POSITION));
+        for (var each : followed) {
+            code.add(".and($T.class, $L, $S", each.name(), codecs.codec(each.name()), each.stableName());
+            each.aliases().forEach(alias -> code.add(", $S", alias));
+            code.add(")");
+        }
+        return code.build();
     }
 
     // .alias("demo.Basket$AddItem")

@@ -6,6 +6,7 @@ import com.palantir.javapoet.ArrayTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.WildcardTypeName;
 import dev.casty.processor.model.Durability.BehaviorState;
+import dev.casty.processor.model.FollowedType;
 import dev.casty.processor.model.declaration.Parameter;
 import dev.casty.processor.model.type.JdkTypes;
 import dev.casty.processor.model.type.TypeShape;
@@ -114,6 +115,18 @@ public final class SignatureWriter {
             }
         }
         writer.end('>');
+        return writer.text();
+    }
+
+    /** Returns the signature of an {@code Emitted} with several event types, as a record with a component for each. */
+    static String ofEmitted(TypeTable types, List<FollowedType> followed) {
+        var writer = new SignatureWriter(types);
+        writer.begin('(');
+        for (var each : followed) {
+            writer.name(each.stableName());
+            writer.write(each.name());
+        }
+        writer.end(')');
         return writer.text();
     }
 

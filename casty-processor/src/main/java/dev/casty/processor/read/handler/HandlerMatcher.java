@@ -2,10 +2,12 @@ package dev.casty.processor.read.handler;
 
 import dev.casty.processor.model.BehaviorModel;
 import dev.casty.processor.model.BehaviorModel.Ambiguous;
+import dev.casty.processor.model.BehaviorModel.ByEvent;
 import dev.casty.processor.model.BehaviorModel.Case;
 import dev.casty.processor.model.BehaviorModel.Choice;
 import dev.casty.processor.model.BehaviorModel.Handled;
 import dev.casty.processor.model.BehaviorModel.Unhandled;
+import dev.casty.processor.model.FollowedType;
 import dev.casty.processor.model.Handler;
 import dev.casty.processor.model.Message;
 import dev.casty.processor.model.declaration.Declaration;
@@ -22,6 +24,7 @@ public final class HandlerMatcher {
     private final MessageCollector messages;
     private final ReplyResolver replies;
     private final List<HandlerClass> handlerClasses;
+    private final List<FollowedType> followed;
     private final List<ResolvedMessage> resolved;
 
     /** A class and its handlers, before they are matched with messages. */
@@ -34,11 +37,16 @@ public final class HandlerMatcher {
     /** A message and its reply type. */
     private record ResolvedMessage(MessageCollector.Entry entry, ReplyResolver.ResolvedReply reply, Message message) {}
 
-    /** The first element of {@code sketches} must be the base behavior. */
-    public HandlerMatcher(MessageCollector messages, ReplyResolver replies, List<HandlerClass> handlerClasses) {
+    /** The first element of {@code handlerClasses} must be the base behavior. */
+    public HandlerMatcher(
+            MessageCollector messages,
+            ReplyResolver replies,
+            List<HandlerClass> handlerClasses,
+            List<FollowedType> followed) {
         this.messages = messages;
         this.replies = replies;
         this.handlerClasses = handlerClasses;
+        this.followed = followed;
         this.resolved = messages.ordered().stream().map(this::resolved).toList();
     }
 
@@ -47,11 +55,13 @@ public final class HandlerMatcher {
                 .flatMap(each -> each.cases().handlersOf(entry).stream())
                 .toList();
         var reply = replies.resolve(entry, handlers);
+        var events = entry.name().equals(FollowedType.EMITTED) ? followed : List.<FollowedType>of();
         var message = new Message(
                 entry.name(),
                 StableNames.of(entry.element(), entry.name().reflectionName()),
                 StableNames.aliases(entry.element()),
-                entry.type(),
+                events.size() > 1 ? MessageCollector.wildcards(entry.element()) : entry.type(),
+                events,
                 reply.type(),
                 reply.source(),
                 Declarations.effectiveVisibility(entry.element()),
@@ -89,12 +99,20 @@ public final class HandlerMatcher {
     private Choice choice(HandlerClass handlerClass, List<Handler> handlers, ResolvedMessage message) {
         var matching = handlerClass.cases().handlersOf(message.entry());
         var chosen = matching.stream()
-                .map(each -> handlers.get(handlerClass.handlers().indexOf(each)))
+                .map(each -> new Handled(
+                        handlers.get(handlerClass.handlers().indexOf(each)),
+                        replies.match(each, message.entry(), message.reply())))
                 .toList();
-        return switch (matching.size()) {
+        boolean takesEmitted = matching.stream()
+                .flatMap(each -> each.message().stream())
+                .anyMatch(each -> each.name().equals(FollowedType.EMITTED));
+        if (message.message().followsSeveral() && takesEmitted) {
+            return new ByEvent(chosen);
+        }
+        return switch (chosen.size()) {
             case 0 -> new Unhandled();
-            case 1 -> new Handled(chosen.get(0), replies.match(matching.get(0), message.entry(), message.reply()));
-            default -> new Ambiguous(chosen);
+            case 1 -> chosen.getFirst();
+            default -> new Ambiguous(chosen.stream().map(Handled::handler).toList());
         };
     }
 }

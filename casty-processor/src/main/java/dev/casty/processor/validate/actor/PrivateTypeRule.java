@@ -66,9 +66,8 @@ public final class PrivateTypeRule implements Rule<ActorModel> {
     private static Optional<Handler> handler(Message message, ActorModel actor) {
         return actor.allCases()
                 .filter(each -> each.message().equals(message))
-                .map(each -> each.choice())
-                .filter(Handled.class::isInstance)
-                .map(choice -> ((Handled) choice).handler())
+                .flatMap(each -> each.handled().stream())
+                .map(Handled::handler)
                 .findFirst();
     }
 

@@ -5,7 +5,9 @@ import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.WildcardTypeName;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.BehaviorModel;
+import dev.casty.processor.model.FollowedType;
 import dev.casty.processor.model.Handler;
+import dev.casty.processor.model.Message;
 import dev.casty.processor.model.declaration.TypeFormatter;
 import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.report.Code;
@@ -18,7 +20,8 @@ import java.util.stream.Stream;
 
 /**
  * Checks that all handlers of a generic message class agree on its type arguments, which are erased at run time. A
- * wildcard in one behavior is compatible with any argument in another.
+ * wildcard in one behavior is compatible with any argument in another, and {@code Emitted} may have several
+ * unrelated event types.
  */
 public final class ErasureClashRule implements Rule<ActorModel> {
     @Override
@@ -36,10 +39,16 @@ public final class ErasureClashRule implements Rule<ActorModel> {
     }
 
     private static Stream<BehaviorHandler> handlers(ActorModel actor) {
+        boolean followsSeveral = actor.protocol().messages().stream().anyMatch(Message::followsSeveral);
         return actor.allBehaviors()
                 .flatMap(behavior -> behavior.handlers().stream()
                         .filter(HandledType::isValid)
+                        .filter(handler -> !followsSeveral || !isEmitted(HandledType.of(handler)))
                         .map(handler -> new BehaviorHandler(behavior, handler)));
+    }
+
+    private static boolean isEmitted(TypeName type) {
+        return TypeNames.erased(type).equals(FollowedType.EMITTED);
     }
 
     /** A handler and the behavior that it belongs to. */
@@ -72,7 +81,10 @@ public final class ErasureClashRule implements Rule<ActorModel> {
                 .because(
                         MethodLabel.of(one.handler()) + " takes " + type,
                         MethodLabel.of(other.handler()) + " takes " + otherType)
-                .help("wrap each in a record, or use a single handler: "
-                        + conflict.first().name() + "(" + message + "<?> msg)");
+                .help(
+                        isEmitted(other.type())
+                                ? "give each handler a class as its event type, such that no event matches two of them"
+                                : "wrap each in a record, or use a single handler: "
+                                        + conflict.first().name() + "(" + message + "<?> msg)");
     }
 }

@@ -30,9 +30,9 @@ public final class ReplyTypeRule implements Rule<ActorModel> {
         var wrong = new LinkedHashMap<Handler, List<Message>>();
         actor.allCases()
                 .filter(each -> isComparable(each, actor))
-                .forEach(each -> handled(each)
+                .forEach(each -> each.handled().stream()
                         .filter(handled -> handled.replyMatch() == ReplyMatch.MISMATCH)
-                        .ifPresent(handled -> wrong.computeIfAbsent(handled.handler(), key -> new ArrayList<>())
+                        .forEach(handled -> wrong.computeIfAbsent(handled.handler(), key -> new ArrayList<>())
                                 .add(each.message())));
         return wrong.entrySet().stream()
                 .map(each -> differs(each.getKey(), each.getValue().get(0), actor));
@@ -40,19 +40,15 @@ public final class ReplyTypeRule implements Rule<ActorModel> {
 
     private static boolean isComparable(Case each, ActorModel actor) {
         return Stream.concat(
-                        handled(each).map(Handled::handler).stream(), definingHandler(each.message(), actor).stream())
+                        each.handled().stream().map(Handled::handler), definingHandler(each.message(), actor).stream())
                 .allMatch(HandlerReplyRule::isValid);
-    }
-
-    private static Optional<Handled> handled(Case each) {
-        return each.choice() instanceof Handled handled ? Optional.of(handled) : Optional.empty();
     }
 
     /** Returns the handler that determines the message's reply type. */
     private static Optional<Handler> definingHandler(Message message, ActorModel actor) {
         return actor.allCases()
                 .filter(each -> each.message().equals(message))
-                .flatMap(each -> handled(each).stream())
+                .flatMap(each -> each.handled().stream())
                 .filter(handled -> handled.replyMatch() == ReplyMatch.MATCHES)
                 .map(Handled::handler)
                 .findFirst();

@@ -1,0 +1,94 @@
+package dev.casty.processor.evolution;
+
+import dev.casty.processor.model.FollowedType;
+import dev.casty.processor.model.Message;
+import dev.casty.processor.report.Violation;
+import dev.casty.processor.schema.Fact;
+import dev.casty.processor.schema.SchemaType;
+import dev.casty.processor.schema.Verb;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Checks that a follower that takes {@code Emitted} for several event types, or once did, still takes each of them.
+ * {@link MessageRule} compares two versions that have a single type.
+ */
+final class FollowedTypeRule {
+    private final Evolution evolution;
+    private final TypeComparison types;
+    private final List<FollowedType> followed;
+
+    FollowedTypeRule(Evolution evolution, TypeComparison types) {
+        this.evolution = evolution;
+        this.types = types;
+        followed = evolution.actor().protocol().messages().stream()
+                .flatMap(each -> each.followed().stream())
+                .toList();
+    }
+
+    /** Returns whether a line is about an {@code Emitted} whose single event type is now one of several. */
+    static boolean covers(Evolution evolution, Fact takes) {
+        return takes.name().equals(FollowedType.EMITTED.reflectionName())
+                && !SchemaType.parse(takes.type()).arguments().isEmpty()
+                && evolution.actor().protocol().messages().stream().anyMatch(Message::followsSeveral);
+    }
+
+    Stream<Violation> check() {
+        var subject = evolution.subject();
+        return Stream.concat(
+                evolution.recorded().parts(subject, Verb.FOLLOWS).stream()
+                        .flatMap(each -> check(each, each.type(), named(each))),
+                evolution.recorded().parts(subject, Verb.TAKES).stream()
+                        .filter(each -> covers(evolution, each))
+                        .flatMap(this::checkSingle));
+    }
+
+    private Optional<FollowedType> named(Fact line) {
+        var name = evolution.currentName(line, followed);
+        return followed.stream()
+                .filter(each -> Fact.escaped(each.stableName()).equals(name))
+                .findFirst();
+    }
+
+    /** A single type is stored without a name, so the line has only its class. */
+    private Stream<Violation> checkSingle(Fact line) {
+        var written = SchemaType.parse(line.type()).arguments().getFirst();
+        var reader = followed.stream()
+                .filter(each -> each.name().reflectionName().equals(written.text())
+                        || each.name().simpleName().equals(written.text())
+                        || each.stableName().equals(written.text())
+                        || each.aliases().contains(written.text()))
+                .findFirst();
+        return check(line, written.text(), reader);
+    }
+
+    private Stream<Violation> check(Fact line, String written, Optional<FollowedType> reader) {
+        var label = "Emitted<" + SchemaType.parse(written).label() + ">";
+        var read = reader.stream().flatMap(this::currentType).toList();
+        if (read.isEmpty()) {
+            return Stream.of(RemovalError.of(
+                    evolution,
+                    line,
+                    "if the type was renamed, add @StableName(\""
+                            + (line.verb() == Verb.FOLLOWS ? line.name() : written) + "\") to it;",
+                    evolution.origin(),
+                    evolution.label() + " no longer accepts " + label + ", but such events may still be pending"));
+        }
+        var use = evolution.isClustered() ? TypeComparison.Use.SENT : TypeComparison.Use.STORED;
+        read.forEach(each -> types.compare(line, written, each, label, evolution.origin(), use));
+        return Stream.empty();
+    }
+
+    private Stream<String> currentType(FollowedType type) {
+        var subject = evolution.subject();
+        return followed.size() > 1
+                ? evolution.current().part(subject, Verb.FOLLOWS, Fact.escaped(type.stableName())).stream()
+                        .map(Fact::type)
+                : evolution.current().part(subject, Verb.TAKES, FollowedType.EMITTED.reflectionName()).stream()
+                        .map(each -> SchemaType.parse(each.type())
+                                .arguments()
+                                .getFirst()
+                                .text());
+    }
+}
