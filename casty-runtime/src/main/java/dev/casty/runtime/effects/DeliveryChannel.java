@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * failure the channel backs off and then starts a new round from its oldest unconfirmed delivery (go-back-N).
  */
 final class DeliveryChannel {
-    /** The window for a durable receiver. */
+    /** The window for a durable receiver, in {@linkplain PendingDelivery#places places}: 256 deliveries, or 4 MiB. */
     static final int PIPELINED = 256;
 
     private final int window;
@@ -57,7 +57,7 @@ final class DeliveryChannel {
             return false;
         }
         unconfirmed.addLast(delivery);
-        inFlight++;
+        inFlight += delivery.places();
         return true;
     }
 
@@ -65,7 +65,7 @@ final class DeliveryChannel {
     void rollBack(PendingDelivery delivery) {
         unconfirmed.removeLastOccurrence(delivery);
         if (!unsent.removeLastOccurrence(delivery)) {
-            inFlight--;
+            inFlight -= delivery.places();
         }
     }
 
@@ -79,7 +79,7 @@ final class DeliveryChannel {
         if (next == null || !next.isCommitted || next.finalFailure != null || !hasCapacityFor(next)) {
             return null;
         }
-        inFlight++;
+        inFlight += next.places();
         return unsent.removeFirst();
     }
 
@@ -100,11 +100,11 @@ final class DeliveryChannel {
     }
 
     /** Notes that an attempt has ended. Returns false if it belongs to an earlier round. */
-    boolean attemptEnded(int ofRound) {
+    boolean attemptEnded(PendingDelivery delivery, int ofRound) {
         if (ofRound != round) {
             return false;
         }
-        inFlight--;
+        inFlight -= delivery.places();
         return true;
     }
 

@@ -31,6 +31,9 @@ final class Destination {
     boolean hasStopped;
     long lastUsedNanos;
 
+    /** The size of the last delivery when the channel became empty, which is kept to close the sequence with. */
+    int retainedBytes;
+
     /** Ends the channel's backoff. Created at the first failure. */
     @Nullable
     ActivationTimer retry;

@@ -22,7 +22,7 @@ final class MailboxThrottle {
 
     /** Called whenever the number of pending deliveries or queued replies may have changed. */
     void update() {
-        int pending = activation.parts.outbox().pending();
+        int pending = backlog();
         if (isExempt || backpressure.canSkipUpdate(pending)) {
             return;
         }
@@ -35,6 +35,11 @@ final class MailboxThrottle {
         if (backpressure.isHolding() && !stall.isSet()) {
             stall.setWithin(DeliveryBackpressure.STALL_NANOS);
         }
+    }
+
+    private int backlog() {
+        var outbox = activation.parts.outbox();
+        return DeliveryBackpressure.backlogOf(outbox.pending(), outbox.pendingBytes());
     }
 
     void progressed() {
@@ -57,7 +62,7 @@ final class MailboxThrottle {
     }
 
     private void drained() {
-        backpressure.drained(activation.parts.outbox().pending());
+        backpressure.drained(backlog());
         update();
     }
 }

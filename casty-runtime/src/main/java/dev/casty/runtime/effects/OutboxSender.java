@@ -37,6 +37,11 @@ final class OutboxSender {
 
     private static final long SWEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(SWEEP_MILLIS);
 
+    private static final long MAX_DECODED_BYTES = 1 << 20;
+
+    /** Idle sequences are closed before the next sweep once their last deliveries add up to this size. */
+    private static final long MAX_RETAINED_BYTES = 8 << 20;
+
     private final EffectContext activation;
     private final Outbox outbox;
     private final ReceiverLocator receivers;
@@ -50,6 +55,7 @@ final class OutboxSender {
     private final Runnable endActivation;
 
     private @Nullable Destination recent;
+    private long retainedBytes;
     private @Nullable BacklogLedger backlog;
 
     private @Nullable CallSender calls;
@@ -130,14 +136,16 @@ final class OutboxSender {
         if (timeoutMillis > 0) {
             calls().add(delivery.entry, stored, content, timeoutMillis);
         }
-        delivery.content = content;
         long now = activation.nanoTime();
         destination.lastUsedNanos = now;
         delivery.entry.addedAt(activation.wallMillis());
         outbox.wakeAt(delivery.entry.addedMillis() + SWEEP_MILLIS);
         if (destination.channel.addIfNext(delivery)) {
+            delivery.content = content;
             activation.hold(newAttempt(destination, delivery, now).withContent(content, activation));
         } else {
+            // A long backlog is kept only in its encoded form, at the price of its trace context.
+            delivery.content = outbox.pendingBytes() > MAX_DECODED_BYTES && delivery.places() > 1 ? null : content;
             destination.channel.add(delivery);
             activation.hold(sendInTurn(destination, delivery));
         }
@@ -259,7 +267,7 @@ final class OutboxSender {
                 && terms.of(destination, delivery).kind() != DeliveryTerms.Kind.EVENT) {
             replies.received(destination, delivery, reply);
         } else {
-            boolean isCurrentRound = destination.channel.attemptEnded(attempt.round);
+            boolean isCurrentRound = destination.channel.attemptEnded(delivery, attempt.round);
             var failure = result.failure();
             if (failure == null || failure instanceof NoReplyException) {
                 delivery.isHandled = true;
@@ -323,6 +331,9 @@ final class OutboxSender {
         channel.removeHead();
         activation.failures.clear(head.entry);
         throttle.progressed();
+        if (channel.head() == null) {
+            retain(destination, head.entry.size());
+        }
         var sequence = head.entry.sequence();
         boolean closes = sequence != destination.current && sequence.isDone();
         if (closes || mustCommit && channel.head() != null) {
@@ -334,6 +345,15 @@ final class OutboxSender {
                 channel.committed();
                 sendNext(destination);
             });
+        }
+    }
+
+    private void retain(Destination idle, int bytes) {
+        retainedBytes += bytes - idle.retainedBytes;
+        idle.retainedBytes = bytes;
+        if (retainedBytes > MAX_RETAINED_BYTES) {
+            retainedBytes = 0;
+            activation.runInTurn(() -> closeIdle(0));
         }
     }
 
@@ -421,6 +441,7 @@ final class OutboxSender {
     }
 
     private void closeIdle(long idleNanos) {
+        retainedBytes = 0;
         var closings = new ArrayList<Runnable>();
         for (var destination : destinations.values()) {
             if (activation.nanoTime() - destination.lastUsedNanos >= idleNanos && destination.channel.head() == null) {

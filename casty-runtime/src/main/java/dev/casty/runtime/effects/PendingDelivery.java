@@ -6,6 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /** An unconfirmed outbox entry, with its in-memory sending state. Confined to the sender's thread. */
 final class PendingDelivery {
+    private static final int BYTES_PER_PLACE = 16 << 10;
+
     final OutboxEntry entry;
 
     /** Whether the change that added the entry is durable. Written by the thread that learns of it. */
@@ -34,6 +36,11 @@ final class PendingDelivery {
 
     PendingDelivery(OutboxEntry entry) {
         this.entry = entry;
+    }
+
+    /** Returns how many places the delivery takes in a channel's window, which thus limits bytes as well. */
+    int places() {
+        return 1 + entry.size() / BYTES_PER_PLACE;
     }
 
     /** Returns the stored kind. A delivery that an older version has stored may be an event nonetheless. */

@@ -25,6 +25,8 @@ public final class PartRepairs {
     /** Half of the backlog at which a sender stops taking messages. */
     private static final int MAX_PENDING = 5_000;
 
+    private static final long MAX_PENDING_BYTES = 8 << 20;
+
     private final StateParts parts;
     private final Listener listener;
     private final EventBus events;
@@ -91,6 +93,10 @@ public final class PartRepairs {
             return false;
         } else if (parts.outbox().pending() >= MAX_PENDING) {
             problem = "it has " + MAX_PENDING + " or more pending deliveries, which must be handled first";
+            return false;
+        } else if (parts.outbox().pendingBytes() >= MAX_PENDING_BYTES) {
+            problem =
+                    "it has " + MAX_PENDING_BYTES + " or more bytes of pending deliveries, which must be handled first";
             return false;
         }
         var resent = parts.outbox().resend(entry);

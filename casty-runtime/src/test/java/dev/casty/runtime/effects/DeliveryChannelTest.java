@@ -29,7 +29,7 @@ class DeliveryChannelTest {
     }
 
     private void confirmHead() {
-        assertThat(channel.attemptEnded(channel.round())).isTrue();
+        assertThat(channel.attemptEnded(channel.head(), channel.round())).isTrue();
         channel.removeHead();
     }
 
@@ -40,6 +40,17 @@ class DeliveryChannelTest {
         assertThat(send()).containsExactly(first, second);
         confirmHead();
         assertThat(send()).containsExactly(third);
+    }
+
+    @Test
+    void aLargeDeliveryFillsTheWindowAlone() {
+        var large = new PendingDelivery(outbox.add(sequence, new StoredMessage("Upload", "", new byte[100_000])));
+        large.isCommitted = true;
+        List.of(large, first).forEach(channel::add);
+
+        assertThat(send()).containsExactly(large);
+        confirmHead();
+        assertThat(send()).containsExactly(first);
     }
 
     @Test
@@ -75,7 +86,7 @@ class DeliveryChannelTest {
         channel.resume();
 
         assertThat(send()).containsExactly(first, second);
-        assertThat(channel.attemptEnded(oldRound)).isFalse();
+        assertThat(channel.attemptEnded(first, oldRound)).isFalse();
         assertThat(send()).as("a late outcome frees no capacity").isEmpty();
     }
 

@@ -8,6 +8,7 @@ import dev.casty.SystemEvent;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.journal.OpenJournal;
+import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.Simulation;
 import java.time.Duration;
@@ -119,6 +120,12 @@ final class Deployment {
         return events(SystemEvent.DeadLetter.class).stream()
                 .map(SystemEvent.DeadLetter::message)
                 .toList();
+    }
+
+    /** Returns the bookkeeping in an actor's stored state. Only on one node. */
+    StateParts storedParts(String path) {
+        return StateParts.read(
+                Objects.requireNonNull(journal, "journal").read(path).entries());
     }
 
     /** Returns the paths that have entries in the journal. Only on one node. */

@@ -23,6 +23,8 @@ final class Teller implements Mergeable<Teller> {
 
     record Async(String text) {}
 
+    record Stashed(String text) {}
+
     record Run(String action) {}
 
     record Deliver(TellerRef to, List<String> texts) {}
@@ -68,6 +70,11 @@ final class Teller implements Mergeable<Teller> {
         notes.add(note.text());
         script.attempt(note.text());
         return script.stages.get(note.text());
+    }
+
+    @On
+    void stashed(Stashed note, TellerContext ctx) {
+        ctx.stash();
     }
 
     @On

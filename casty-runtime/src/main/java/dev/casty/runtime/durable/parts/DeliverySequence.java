@@ -22,11 +22,16 @@ public final class DeliverySequence {
     long lastNumber;
     boolean isOpen = true;
 
+    /** The size of the pending deliveries. */
+    long pendingBytes;
+
     @Nullable
     OutboxEntry lastConfirmed;
 
     /** This sequence's share of the outbox's counters. */
     int countedPending;
+
+    long countedBytes;
 
     boolean isCountedUnfinished;
 
@@ -96,14 +101,33 @@ public final class DeliverySequence {
         return pending.isEmpty() ? lastNumber : pending.getFirst().number() - 1;
     }
 
+    void addLast(OutboxEntry entry) {
+        pending.addLast(entry);
+        pendingBytes += entry.size();
+    }
+
+    void addFirst(OutboxEntry entry) {
+        pending.addFirst(entry);
+        pendingBytes += entry.size();
+    }
+
+    void remove(OutboxEntry entry) {
+        pendingBytes -= pending.removeLastOccurrence(entry) ? entry.size() : 0;
+    }
+
+    void clear() {
+        pending.clear();
+        pendingBytes = 0;
+    }
+
     /** Returns a task that restores the current contents. */
     Runnable checkpoint() {
         var savedPending = List.copyOf(pending);
         var savedDeadLetters = deadLetters();
         long savedNumber = lastNumber;
         return () -> {
-            pending.clear();
-            pending.addAll(savedPending);
+            clear();
+            savedPending.forEach(this::addLast);
             deadLetters.clear();
             deadLetters.addAll(savedDeadLetters);
             lastNumber = savedNumber;
@@ -113,6 +137,7 @@ public final class DeliverySequence {
     void confirmUpTo(long number) {
         while (!pending.isEmpty() && pending.getFirst().number() <= number) {
             lastConfirmed = pending.removeFirst();
+            pendingBytes -= lastConfirmed.size();
         }
         lastNumber = Math.max(lastNumber, number);
     }
@@ -122,6 +147,7 @@ public final class DeliverySequence {
             var entry = entries.next();
             if (entry.number() == number) {
                 entries.remove();
+                pendingBytes -= entry.size();
                 deadLetters.add(new DeadLetter(entry, reason));
                 return;
             }
@@ -131,7 +157,7 @@ public final class DeliverySequence {
     /** Moves a dead letter to the end of the pending deliveries. Does nothing in an older replica that lacks it. */
     void resend(long firstNumber, StoredMessage message) {
         if (deadLetters.removeIf(each -> each.entry().firstNumber() == firstNumber)) {
-            pending.addLast(new OutboxEntry(this, ++lastNumber, firstNumber, message));
+            addLast(new OutboxEntry(this, ++lastNumber, firstNumber, message));
         }
     }
 

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class Outbox implements StatePart {
     private final Map<Long, DeliverySequence> sequences = new LinkedHashMap<>();
     private int pending;
+    private long pendingBytes;
     /** The number of sequences that have pending deliveries or have yet to be closed. */
     private int unfinished;
     /** Zero (immediately) until the sender has resumed, because the start hook may write an entry before that. */
@@ -64,6 +65,11 @@ public final class Outbox implements StatePart {
         return pending;
     }
 
+    /** Returns the size of the unconfirmed deliveries' messages. */
+    public long pendingBytes() {
+        return pendingBytes;
+    }
+
     /** Whether a delivery is pending or a sequence has yet to be closed. */
     public boolean hasUnfinishedWork() {
         return unfinished > 0;
@@ -91,13 +97,13 @@ public final class Outbox implements StatePart {
         var sequence = entry.sequence();
         long lastNumber = sequence.lastNumber;
         entry.shareHeader(sequence.pending.isEmpty() ? sequence.lastConfirmed : sequence.pending.getLast());
-        sequence.pending.addLast(entry);
+        sequence.addLast(entry);
         sequence.lastNumber = entry.number();
         needsNewestMarker |= entry.message().needsTerms();
         updateCounts(sequence);
         edits.add(new Edit(entry::write, () -> {
             entry.rollBack();
-            sequence.pending.removeLastOccurrence(entry);
+            sequence.remove(entry);
             sequence.lastNumber = lastNumber;
             updateCounts(sequence);
         }));
@@ -125,7 +131,7 @@ public final class Outbox implements StatePart {
         sequence.confirmUpTo(entry.number());
         updateCounts(sequence);
         edits.add(new Edit(out -> OutboxFormat.writeConfirmed(sequence, entry.number(), out), () -> {
-            sequence.pending.addFirst(entry);
+            sequence.addFirst(entry);
             updateCounts(sequence);
         }));
     }
@@ -263,7 +269,7 @@ public final class Outbox implements StatePart {
     private void remove(long id) {
         var sequence = sequences.remove(id);
         if (sequence != null) {
-            sequence.pending.clear();
+            sequence.clear();
             sequence.lastConfirmed = null;
             sequence.isOpen = false;
             updateCounts(sequence);
@@ -276,7 +282,9 @@ public final class Outbox implements StatePart {
         boolean isUnfinished = size > 0 || sequence.isDone() && sequence.lastConfirmed != null;
         pending += size - sequence.countedPending;
         unfinished += (isUnfinished ? 1 : 0) - (sequence.isCountedUnfinished ? 1 : 0);
+        pendingBytes += sequence.pendingBytes - sequence.countedBytes;
         sequence.countedPending = size;
+        sequence.countedBytes = sequence.pendingBytes;
         sequence.isCountedUnfinished = isUnfinished;
         if (watcher != null) {
             watcher.accept(sequence);
@@ -365,7 +373,7 @@ public final class Outbox implements StatePart {
                 sequence.resend(firstNumber, message);
                 restateProgress(sequence);
             } else {
-                sequence.pending.addLast(new OutboxEntry(sequence, number, firstNumber, message));
+                sequence.addLast(new OutboxEntry(sequence, number, firstNumber, message));
                 sequence.lastNumber = number;
             }
         }

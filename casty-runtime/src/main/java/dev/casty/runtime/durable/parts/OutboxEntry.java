@@ -53,6 +53,11 @@ public final class OutboxEntry {
         return message;
     }
 
+    /** Returns the size of the encoded message in bytes. */
+    public int size() {
+        return message.bytes().length;
+    }
+
     /** Whether this is a dead letter that an operator has resent. */
     public boolean isResent() {
         return firstNumber != number;
