@@ -146,7 +146,8 @@ class NeverGivenUpTest {
             app.advance(ofMinutes(1));
 
             var operations = simulation.system().inspector().operations();
-            var unused = operations.repair(RepairAction.DROP, EffectFilter.all().withStatus(EffectReport.Status.FAILING));
+            var unused =
+                    operations.repair(RepairAction.DROP, EffectFilter.all().withStatus(EffectReport.Status.FAILING));
             app.advance(ofMinutes(1));
 
             assertThat(app.notesOf("hotel")).containsExactly("next");
