@@ -2,14 +2,13 @@ package dev.casty.spring;
 
 import dev.casty.ActorRef;
 import dev.casty.postgres.PostgresOutbox;
-import java.sql.Connection;
+import dev.casty.spi.GeneratedRef;
 import java.util.Objects;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.IllegalTransactionStateException;
-import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
@@ -24,14 +23,6 @@ public final class TransactionalOutbox {
     private final Supplier<PostgresOutbox> outbox;
     private final DataSource dataSource;
 
-    /** One instance, which Spring registers only once for each transaction. */
-    private final TransactionSynchronization wakeAfterCommit = new TransactionSynchronization() {
-        @Override
-        public void afterCommit() {
-            outbox.get().wake();
-        }
-    };
-
     TransactionalOutbox(Supplier<PostgresOutbox> outbox, DataSource dataSource) {
         this.outbox = outbox;
         // Transaction managers bind the connection to the proxy's target.
@@ -41,21 +32,24 @@ public final class TransactionalOutbox {
     }
 
     /**
-     * Returns a ref whose {@code send} methods enqueue a message in the current transaction. Don't use the ref outside
-     * that transaction. {@link PostgresOutbox#deliverTo} lists the exceptions of {@code send}.
+     * Returns a ref whose {@code send} methods enqueue a message in the current transaction. They throw
+     * {@link IllegalTransactionStateException} once that transaction has ended, and {@link PostgresOutbox#deliverTo} lists
+     * their other exceptions. A message from a callback that runs after the commit is committed separately.
      *
      * @throws IllegalTransactionStateException if this thread has no writable transaction on the application's primary
      *     {@code DataSource}
      * @throws IllegalArgumentException if the receiver's class is not {@code @Durable} and {@code @Keyed}
      */
+    @SuppressWarnings("unchecked") // the new ref has the same actor type as the receiver
     public <R extends ActorRef> R deliverTo(R receiver) {
-        var connection = currentConnection(receiver);
-        var enqueuing = outbox.get().deliverTo(connection, receiver);
-        TransactionSynchronizationManager.registerSynchronization(wakeAfterCommit);
-        return enqueuing;
+        var holder = currentConnection(receiver);
+        var opened = outbox.get();
+        var transaction = OutboxSynchronization.of(dataSource, holder, opened::wake);
+        var enqueuing = GeneratedRef.of(opened.deliverTo(transaction.connection(), receiver));
+        return (R) enqueuing.actorType().ref(transaction.guard(enqueuing.target()));
     }
 
-    private Connection currentConnection(ActorRef receiver) {
+    private ConnectionHolder currentConnection(ActorRef receiver) {
         // A @TransactionalEventListener still sees the completed transaction as active, but without synchronization.
         if (!TransactionSynchronizationManager.isActualTransactionActive()
                 || !TransactionSynchronizationManager.isSynchronizationActive()) {
@@ -73,10 +67,10 @@ public final class TransactionalOutbox {
                     "the transaction has no JDBC connection from the primary DataSource. Use that"
                             + " DataSource's JdbcTransactionManager or JpaTransactionManager");
         }
-        return holder.getConnection();
+        return holder;
     }
 
-    private static IllegalTransactionStateException refusal(ActorRef receiver, String reason) {
+    static IllegalTransactionStateException refusal(Object receiver, String reason) {
         return new IllegalTransactionStateException(
                 "A message to " + receiver + " can't be enqueued, because " + reason);
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.casty.ActorSystem;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
@@ -24,6 +25,8 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -31,6 +34,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -65,11 +69,16 @@ class TransactionalOutboxTest {
 
     private final DataSource database = new DriverManagerDataSource(server.url());
     private final TransactionTemplate transactions = new TransactionTemplate(new JdbcTransactionManager(database));
-    private final ApplicationContextRunner contexts = new ApplicationContextRunner()
-            .withConfiguration(AutoConfigurations.of(
-                    CastyAutoConfiguration.class, PostgresAutoConfiguration.class, OutboxAutoConfiguration.class))
-            .withBean(DataSource.class, () -> database)
-            .withPropertyValues("casty.postgres.enabled=true", "casty.postgres.outbox=true", "casty.ask-timeout=1m");
+    private final ApplicationContextRunner contexts = runnerWith(database);
+
+    private static ApplicationContextRunner runnerWith(DataSource database) {
+        return new ApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(
+                        CastyAutoConfiguration.class, PostgresAutoConfiguration.class, OutboxAutoConfiguration.class))
+                .withBean(DataSource.class, () -> database)
+                .withPropertyValues(
+                        "casty.postgres.enabled=true", "casty.postgres.outbox=true", "casty.ask-timeout=1m");
+    }
 
     @BeforeAll
     static void start() {
@@ -119,16 +128,74 @@ class TransactionalOutboxTest {
             assertThatThrownBy(() -> foreign.executeWithoutResult(status -> add(context, 1)))
                     .hasMessageContaining("no JDBC connection from the primary DataSource");
             transactions.executeWithoutResult(status ->
-                    TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-                        @Override
-                        public void afterCompletion(int outcome) {
-                            afterCompletion.set(catchThrowable(() -> add(context, 1)));
-                        }
-                    }));
+                    afterCompletion(() -> afterCompletion.set(catchThrowable(() -> add(context, 1)))));
             assertThat(afterCompletion.get()).hasMessageContaining("no transaction is active");
             transactions.setReadOnly(true);
             assertThatThrownBy(() -> transactions.executeWithoutResult(status -> add(context, 1)))
                     .hasMessageContaining("read-only");
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aMessageFromACallbackIsDeliveredOrRefusedWhateverThePoolsAutoCommit(boolean autoCommit) {
+        try (var pool = new HikariDataSource()) {
+            pool.setJdbcUrl(server.url());
+            pool.setAutoCommit(autoCommit);
+            var pooled = new TransactionTemplate(new JdbcTransactionManager(pool));
+            runnerWith(pool)
+                    .withPropertyValues("casty.postgres.schema=callbacks_" + autoCommit)
+                    .run(context -> {
+                        var outbox = context.getBean(TransactionalOutbox.class);
+                        var purse = PurseRef.of(context.getBean(ActorSystem.class));
+                        var refusal = new AtomicReference<Throwable>();
+
+                        pooled.executeWithoutResult(status -> afterCommit(() -> add(context, 1)));
+                        pooled.executeWithoutResult(status -> {
+                            add(context, 2);
+                            afterCommit(() -> pooled.executeWithoutResult(joined -> add(context, 3)));
+                        });
+                        pooled.executeWithoutResult(status -> afterCommit(() -> pooled.executeWithoutResult(joined -> {
+                            add(context, -1);
+                            joined.setRollbackOnly();
+                        })));
+                        pooled.executeWithoutResult(status -> {
+                            var ref = outbox.deliverTo(purse);
+                            afterCompletion(() -> ref.send(new Purse.Add(4)));
+                        });
+                        pooled.executeWithoutResult(status -> {
+                            var ref = outbox.deliverTo(purse);
+                            afterCompletion(() -> refusal.set(catchThrowable(() -> ref.send(new Purse.Add(-2)))));
+                            status.setRollbackOnly();
+                        });
+                        var escaped = pooled.execute(status -> outbox.deliverTo(purse));
+                        assertThatThrownBy(() -> pooled.executeWithoutResult(status -> escaped.send(new Purse.Add(-3))))
+                                .hasMessageContaining("the transaction of its ref has ended");
+                        pooled.executeWithoutResult(status -> add(context, 5));
+
+                        assertThat(refusal.get()).isInstanceOf(IllegalTransactionStateException.class);
+                        await().atMost(Duration.ofMinutes(1))
+                                .untilAsserted(() ->
+                                        assertThat(purse.ask(new Purse.Coins())).containsExactly(1, 2, 3, 4, 5));
+                    });
+        }
+    }
+
+    private static void afterCommit(Runnable callback) {
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void afterCommit() {
+                callback.run();
+            }
+        });
+    }
+
+    private static void afterCompletion(Runnable callback) {
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void afterCompletion(int outcome) {
+                callback.run();
+            }
         });
     }
 
