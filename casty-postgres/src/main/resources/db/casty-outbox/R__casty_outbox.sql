@@ -21,3 +21,5 @@ CREATE TABLE IF NOT EXISTS casty_outbox (
     retry_at timestamptz
 ) WITH (autovacuum_vacuum_scale_factor = 0, autovacuum_vacuum_threshold = 1000);
 CREATE INDEX IF NOT EXISTS casty_outbox_retry ON casty_outbox (receiver) WHERE retry_at IS NOT NULL;
+-- Finds the oldest rows of each receiver, however many rows are waiting for others.
+CREATE INDEX IF NOT EXISTS casty_outbox_receiver ON casty_outbox (receiver, position);

@@ -4,13 +4,15 @@ import dev.casty.ActorRef;
 import dev.casty.ActorSystem;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.KeyedMessages;
-import dev.casty.postgres.database.Connector;
-import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.Migrator;
+import dev.casty.postgres.database.Purpose;
 import dev.casty.postgres.database.Schema;
 import dev.casty.postgres.database.SqlErrorKind;
+import dev.casty.postgres.outbox.DatabaseCheck;
 import dev.casty.postgres.outbox.EnqueuingTarget;
+import dev.casty.postgres.outbox.OutboxCensus.Count;
 import dev.casty.postgres.outbox.OutboxPoller;
+import dev.casty.postgres.outbox.ReceiverIndex;
 import dev.casty.spi.GeneratedRef;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -23,18 +25,25 @@ import java.util.Objects;
  *
  * <p>Messages are rows of {@code casty_outbox}, next to the journal's tables. After the commit they become
  * {@linkplain dev.casty.ActorContext#deliverTo deliveries} of the actor {@code casty_outbox}, with the usual retries
- * and dead letters. Start one outbox in each process, and close it before the system. It holds one connection.
+ * and dead letters. Messages to a receiver that is slow or failing wait in the table.
+ *
+ * <p>Start one outbox in each process, and close it before the system. It holds one connection. While it relays, it adds
+ * a warning to {@link ActorSystem#health} if messages are stuck or the table can't be read.
  *
  * @since 0.1.0
  */
 public final class PostgresOutbox implements AutoCloseable {
+    private static final long UNKNOWN = -1;
+
     private final String table;
     private final KeyedMessages messages;
+    private final DatabaseCheck database;
     private final OutboxPoller poller;
 
-    private PostgresOutbox(String table, KeyedMessages messages, OutboxPoller poller) {
+    private PostgresOutbox(String table, KeyedMessages messages, DatabaseCheck database, OutboxPoller poller) {
         this.table = table;
         this.messages = messages;
+        this.database = database;
         this.poller = poller;
     }
 
@@ -43,41 +52,38 @@ public final class PostgresOutbox implements AutoCloseable {
      *
      * @param journal the instance with which the system was started
      * @throws IllegalArgumentException if no system has been started with this journal
-     * @throws JournalException if the database is unavailable, or if the table is missing and
+     * @throws JournalException if the database is unavailable, if its user may not read and delete rows, or if the table is missing and
      *     {@linkplain PostgresJournal#migrate must not be created}
      */
     public static PostgresOutbox start(PostgresJournal journal, ActorSystem system) {
-        var outbox = open(journal, system);
+        var outbox = open(journal, system, OutboxPoller.PURPOSE);
         outbox.startRelay();
         return outbox;
     }
 
     /** Like {@link #start}, but this process only enqueues messages until {@link #startRelay} is called. */
     public static PostgresOutbox open(PostgresJournal journal, ActorSystem system) {
-        var messages = new KeyedMessages(system);
-        if (!Objects.requireNonNull(journal, "journal").wasOpened()) {
-            throw new IllegalArgumentException("journal must be the instance with which the system was started, but "
-                    + journal + " was never opened");
-        }
-        var connector = new Connector(journal.database());
-        try {
-            var connection = connectAndMigrate(connector, journal.migrates());
-            var poller = new OutboxPoller(
-                    system, connector, connection, journal.database().timeout());
-            return new PostgresOutbox(connection.tables().name("outbox"), messages, poller);
-        } catch (SQLException e) {
-            throw new JournalException("the outbox of " + journal + " can't be opened: " + SqlErrorKind.describe(e), e);
-        }
+        return open(journal, system, Purpose.onPrimary());
     }
 
-    private static DatabaseConnection connectAndMigrate(Connector connector, boolean migrates) throws SQLException {
-        var connection = connector.connect();
+    private static PostgresOutbox open(PostgresJournal journal, ActorSystem system, Purpose purpose) {
+        var messages = new KeyedMessages(system);
+        var connector = Objects.requireNonNull(journal, "journal").connector(purpose);
+        var database = new DatabaseCheck(connector);
         try {
-            new Migrator(connection).requireOutbox(migrates);
-            return connection;
-        } catch (SQLException | RuntimeException e) {
-            connection.close();
-            throw e;
+            var connection = connector.connect(first -> {
+                new Migrator(first).requireOutbox(journal.migrates());
+                ReceiverIndex.createIfMissing(first, journal.migrates());
+                database.identify(first);
+            });
+            var poller = new OutboxPoller(
+                    system,
+                    journal.connector(OutboxPoller.PURPOSE),
+                    connection,
+                    journal.database().timeout());
+            return new PostgresOutbox(connection.tables().name("outbox"), messages, database, poller);
+        } catch (SQLException e) {
+            throw new JournalException("the outbox of " + journal + " can't be opened: " + SqlErrorKind.describe(e), e);
         }
     }
 
@@ -96,7 +102,7 @@ public final class PostgresOutbox implements AutoCloseable {
      * commits or closes the connection, and can't be asked. {@code send} blocks for one {@code INSERT}, and throws:
      *
      * <ul>
-     *   <li>{@link IllegalStateException} if the connection is in auto-commit mode;
+     *   <li>{@link IllegalStateException} if the connection is in auto-commit mode, or leads to another database than the journal's;
      *   <li>{@link IllegalArgumentException} if the message is not serializable or exceeds 256 KiB, or if the receiver
      *       or a ref in the message is not a keyed actor of the system;
      *   <li>{@link JournalException}, caused by the {@link SQLException}, if the statement fails. Roll back.
@@ -114,7 +120,7 @@ public final class PostgresOutbox implements AutoCloseable {
             throw new IllegalArgumentException(
                     "the receiver of an outbox message must be @Durable and @Keyed, but was " + receiver);
         }
-        return (R) type.ref(new EnqueuingTarget(connection, table, messages, ref));
+        return (R) type.ref(new EnqueuingTarget(connection, table, database, messages, ref));
     }
 
     /** Polls the table now instead of within 200 ms. Call it after a commit to reduce latency. Does not block. */
@@ -123,21 +129,25 @@ public final class PostgresOutbox implements AutoCloseable {
     }
 
     /**
-     * Returns the number of committed messages that have not become deliveries yet. Like the other measurements, it is
-     * refreshed about every two seconds while this process relays and reaches the database. Does not block.
+     * Returns the number of committed messages that have not become deliveries yet, or -1 if that is unknown because this
+     * process isn't relaying or can't read the table. Like the other measurements, it is refreshed about every two seconds,
+     * and less often if the table is very large. Does not block.
      */
     public long pendingMessages() {
-        return poller.statistics().rows();
+        return poller.census().current().map(Count::rows).orElse(UNKNOWN);
     }
 
-    /** Returns how many of the {@link #pendingMessages} have failed because the application can't read them. */
+    /** Returns how many of the {@link #pendingMessages} the application can't read, or -1 if that is unknown. */
     public long unreadableMessages() {
-        return poller.statistics().failedRows();
+        return poller.census().current().map(Count::failedRows).orElse(UNKNOWN);
     }
 
-    /** Returns the age of the oldest of the {@link #pendingMessages}, or zero if there are none. */
+    /**
+     * Returns the age of the oldest of the {@link #pendingMessages}, or zero if there are none. While that is unknown, the
+     * result grows as if the last measurement had found a message that is still waiting.
+     */
     public Duration oldestMessageAge() {
-        return poller.statistics().oldest();
+        return poller.census().oldestAge();
     }
 
     /**

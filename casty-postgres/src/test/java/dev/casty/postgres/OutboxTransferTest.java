@@ -9,6 +9,7 @@ import dev.casty.depth.Slow;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.outbox.OutboxTable;
 import dev.casty.postgres.outbox.OutboxTransfer;
+import dev.casty.postgres.outbox.ReceiverScan;
 import dev.casty.postgres.outbox.SqlOutboxTable;
 import java.lang.reflect.Proxy;
 import java.sql.SQLException;
@@ -29,11 +30,11 @@ class OutboxTransferTest {
     private static final List<String> TABLES = List.of("actor", "entry", "writer", "fence", "outbox");
 
     // Each statement of a transfer has one step before it and one after it.
-    private static final int AFTER_BEGIN = 3;
-    private static final int BEFORE_RESERVE = 6;
-    private static final int AFTER_RESERVE = 7;
-    private static final int BEFORE_TAKE = 8;
-    private static final int AFTER_TAKE = 9;
+    private static final int AFTER_BEGIN = 5;
+    private static final int BEFORE_RESERVE = 8;
+    private static final int AFTER_RESERVE = 9;
+    private static final int BEFORE_TAKE = 10;
+    private static final int AFTER_TAKE = 11;
 
     private final Sql sql = new Sql();
     private final PostgresJournal journal = sql.journal();
@@ -67,8 +68,9 @@ class OutboxTransferTest {
     }
 
     private void drain() throws SQLException {
-        while (table.epochIfReady().isPresent()) {
-            OutboxTransfer.run(table, system, UUID.randomUUID());
+        var transfer = new OutboxTransfer(system);
+        while (table.epoch().isPresent()) {
+            transfer.step(table, UUID.randomUUID());
         }
     }
 
@@ -85,7 +87,7 @@ class OutboxTransferTest {
                     }
                     return result;
                 });
-        OutboxTransfer.run(interrupted, system, UUID.randomUUID());
+        new OutboxTransfer(system).step(interrupted, UUID.randomUUID());
     }
 
     private void restart(Runnable meanwhile) {
@@ -161,7 +163,8 @@ class OutboxTransferTest {
             enqueue(200_000 + i);
         }
 
-        assertThat(table.readBatch()).hasSize(3);
+        var turn = new ReceiverScan.Turn(table.nextPage().rows().getFirst(), 4);
+        assertThat(table.readBatch(List.of(turn))).hasSize(3);
         drain();
         awaitCredits(wallet(), 200_000, 200_001, 200_002, 200_003);
     }

@@ -40,10 +40,11 @@ final class OutboxLifecycle extends ShutdownStep implements ApplicationListener<
         throw OutboxAutoConfiguration.needs("the PostgreSQL journal. Set casty.postgres.enabled to true");
     }
 
-    /** Returns a measurement of the outbox, or NaN until it is open. */
+    /** Returns a measurement of the outbox, or NaN until it is open and while the value is unknown. */
     double measure(ToDoubleFunction<PostgresOutbox> measurement) {
         var opened = outbox;
-        return opened == null ? Double.NaN : measurement.applyAsDouble(opened);
+        double value = opened == null ? Double.NaN : measurement.applyAsDouble(opened);
+        return value < 0 ? Double.NaN : value;
     }
 
     @Override

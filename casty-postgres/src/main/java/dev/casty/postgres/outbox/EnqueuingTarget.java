@@ -13,7 +13,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** The target of a ref whose {@code send} inserts a row on the application's connection. */
-public record EnqueuingTarget(Connection connection, String table, KeyedMessages messages, GeneratedRef receiver)
+public record EnqueuingTarget(
+        Connection connection, String table, DatabaseCheck database, KeyedMessages messages, GeneratedRef receiver)
         implements Target {
     private static final int MAX_MESSAGE_BYTES = 256 * 1024;
     private static final String UNDEFINED_TABLE = "42P01";
@@ -30,7 +31,10 @@ public record EnqueuingTarget(Connection connection, String table, KeyedMessages
                 throw new IllegalStateException("a message to " + receiver + " must be enqueued in a transaction, but"
                         + " the connection is in auto-commit mode");
             }
-            insert(encoded);
+            var server = database.lastAccepted();
+            if (!insert(encoded, server)) {
+                insertAfterCheck(encoded, server);
+            }
         } catch (SQLException e) {
             var hint = UNDEFINED_TABLE.equals(e.getSQLState())
                     ? ". The connection must belong to the journal's database"
@@ -42,15 +46,26 @@ public record EnqueuingTarget(Connection connection, String table, KeyedMessages
         }
     }
 
-    private void insert(KeyedMessages.Encoded message) throws SQLException {
+    /** The row count is also zero if a trigger has redirected the row, which must not be inserted twice. */
+    private void insertAfterCheck(KeyedMessages.Encoded message, String expected) throws SQLException {
+        var actual = database.require(connection, receiver);
+        if (!actual.equals(expected)) {
+            insert(message, actual); // a transaction stays on its server
+        }
+    }
+
+    /** Inserts the row if the connection leads to this server, which costs no additional round trip. */
+    private boolean insert(KeyedMessages.Encoded message, String server) throws SQLException {
         try (var insert = connection.prepareStatement("INSERT INTO " + table
-                + " (receiver, receiver_type, message_type, signature, payload) VALUES (?, ?, ?, ?, ?)")) {
+                + " (receiver, receiver_type, message_type, signature, payload) SELECT ?, ?, ?, ?, ? WHERE "
+                + DatabaseCheck.SERVER + " = ?")) {
             insert.setString(1, message.receiver());
             insert.setString(2, message.receiverType());
             insert.setString(3, message.messageType());
             insert.setString(4, message.signature());
             insert.setBytes(5, message.payload());
-            insert.executeUpdate();
+            insert.setString(6, server);
+            return insert.executeUpdate() > 0;
         }
     }
 

@@ -1,53 +1,62 @@
 package dev.casty.postgres.outbox;
 
 import dev.casty.ActorSystem;
+import dev.casty.Cancellable;
 import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.DatabaseConnection;
+import dev.casty.postgres.database.Purpose;
+import dev.casty.postgres.database.Purpose.Privilege;
 import dev.casty.postgres.database.Reconnecting;
 import dev.casty.postgres.database.SqlErrorKind;
-import dev.casty.postgres.outbox.SqlOutboxTable.Statistics;
+import dev.casty.runtime.host.HealthChecks;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.jspecify.annotations.Nullable;
 
-/** The thread that runs one process's transfers, and reports what keeps rows in the table. Thread-safe. */
+/** The thread that runs one process's transfers, and counts the table in between. Thread-safe. */
 public final class OutboxPoller implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(OutboxPoller.class);
-    private static final long POLL_MILLIS = 200;
-    private static final Duration STATISTICS_INTERVAL = Duration.ofSeconds(2);
-    private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
+    /** What relaying needs of a connection. */
+    public static final Purpose PURPOSE = Purpose.onPrimary()
+            .requiring("outbox", Privilege.SELECT, Privilege.DELETE)
+            .requiring("writer", Privilege.SELECT)
+            .wanting("outbox", "an unreadable outbox message delays other receivers", Privilege.UPDATE);
 
     private final ActorSystem system;
-    private final String tableName;
     private final Duration timeout;
     private final Thread thread;
     private final BlockingQueue<Boolean> wakeUps = new ArrayBlockingQueue<>(1);
-    private volatile Statistics statistics = new Statistics(0, 0, Duration.ZERO, "");
+    private final OutboxCensus census = new OutboxCensus(System::nanoTime);
+    private final OutboxMonitor monitor;
+    private Cancellable healthCheck = () -> {};
     private volatile boolean isClosed;
 
     // Confined to the thread.
     private final Reconnecting<DatabaseConnection> connections;
-    private final Interval measurements = new Interval(STATISTICS_INTERVAL);
-    private final Interval rowWarnings = new Interval(WARNING_INTERVAL);
-    private final Interval outageWarnings = new Interval(WARNING_INTERVAL);
+    private final OutboxTransfer transfer;
+    private final PollPacer pacer = new PollPacer();
+    private @Nullable SqlOutboxTable table;
 
-    /** Takes ownership of {@code first}, a connection that the connector has opened. */
+    /** Takes ownership of the connection {@code first}, and blocks while it counts the first rows. */
     public OutboxPoller(ActorSystem system, Connector connector, DatabaseConnection first, Duration timeout) {
         this.system = system;
         this.timeout = timeout;
-        tableName = first.tables().name("outbox");
+        monitor = new OutboxMonitor(first.tables().name("outbox"), census, System::nanoTime);
         connections = new Reconnecting<>(first, connector::connect);
+        transfer = new OutboxTransfer(system);
         thread = Thread.ofPlatform().name("casty-postgres-outbox").daemon().unstarted(this::run);
+        census.advance(first);
     }
 
     /** Starts the thread, unless it has been started or closed. */
     public synchronized void start() {
         if (!isClosed && thread.getState() == Thread.State.NEW) {
+            if (system instanceof HealthChecks checks) {
+                healthCheck = checks.addHealthCheck(monitor::health);
+            }
             thread.start();
         }
     }
@@ -56,65 +65,63 @@ public final class OutboxPoller implements AutoCloseable {
         wakeUps.offer(true);
     }
 
-    /** Returns the latest measurement. */
-    public Statistics statistics() {
-        return statistics;
+    public OutboxCensus census() {
+        return census;
     }
 
     private void run() {
         try (connections) {
             while (!isClosed) {
-                if (!poll()) {
-                    wakeUps.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
-                }
+                wakeUps.poll(poll(), TimeUnit.MILLISECONDS);
             }
         } catch (InterruptedException closed) {
             // The next transfer, in any process, continues from wherever this one has stopped.
         }
     }
 
-    private boolean poll() throws InterruptedException {
+    /** Runs one step, and returns the milliseconds to wait before the next. */
+    private long poll() throws InterruptedException {
         try {
-            var table = new SqlOutboxTable(connections.get(System.nanoTime() + timeout.toNanos()));
-            if (measurements.isDue()) {
-                measure(table);
+            var connection = connections.get(System.nanoTime() + timeout.toNanos());
+            try {
+                return step(connection);
+            } finally {
+                census.advance(connection);
+                monitor.logCensus();
             }
-            boolean hasProgressed = OutboxTransfer.run(table, system, UUID.randomUUID());
-            connections.succeeded();
-            return hasProgressed;
         } catch (SQLException e) {
             connections.drop(e);
+            table = null;
             backOff(SqlErrorKind.describe(e));
         } catch (RuntimeException | Error e) { // if this thread ended, messages would pile up unnoticed
             backOff(e.toString());
         }
-        return false;
+        return 0;
     }
 
-    private void measure(SqlOutboxTable table) throws SQLException {
-        var measured = table.statistics();
-        if (measured.failedRows() > 0 && rowWarnings.isDue()) {
-            LOG.warn(
-                    "The outbox {} has {} unreadable messages, and later messages to their receivers wait. Deploy a"
-                            + " version that can read them, or delete their rows. One of them is {}",
-                    tableName,
-                    measured.failedRows(),
-                    measured.exampleFailure());
+    private long step(DatabaseConnection connection) throws SQLException {
+        if (table == null) {
+            table = new SqlOutboxTable(connection);
         }
-        statistics = measured;
+        long start = System.nanoTime();
+        var outcome = transfer.step(table, UUID.randomUUID());
+        connections.succeeded();
+        monitor.transferSucceeded();
+        return pacer.pauseMillis(outcome, System.nanoTime() - start);
     }
 
     private void backOff(String cause) throws InterruptedException {
-        if (!isClosed && outageWarnings.isDue()) {
-            LOG.warn("The outbox {} can't be relayed; its messages are kept and retried. Cause: {}", tableName, cause);
+        if (!isClosed) {
+            monitor.transferFailed(cause);
         }
-        Thread.sleep(POLL_MILLIS);
+        Thread.sleep(PollPacer.POLL_MILLIS);
     }
 
     @Override
     public synchronized void close() {
         boolean wasClosed = isClosed;
         isClosed = true;
+        healthCheck.cancel();
         if (thread.getState() != Thread.State.NEW) {
             stopThread();
         } else if (!wasClosed) {
@@ -128,25 +135,6 @@ public final class OutboxPoller implements AutoCloseable {
             thread.join(timeout);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    /** Limits how often a task runs. */
-    private static final class Interval {
-        private final long nanos;
-        private long next = System.nanoTime();
-
-        Interval(Duration length) {
-            nanos = length.toNanos();
-        }
-
-        boolean isDue() {
-            long now = System.nanoTime();
-            if (now - next < 0) {
-                return false;
-            }
-            next = now + nanos;
-            return true;
         }
     }
 }

@@ -12,12 +12,9 @@ import java.util.UUID;
  * <p>An <em>epoch</em> is a period in which the database has lost no commits. A restart, failover or restore starts a
  * new one.
  */
-public interface OutboxTable {
-    /** Returns the current epoch, or nothing if no row is ready. */
-    Optional<String> epochIfReady() throws SQLException;
-
-    /** Returns a limited number of ready rows, in the order of their insertion. */
-    List<OutboxRow> readBatch() throws SQLException;
+public interface OutboxTable extends ReceiverScan {
+    /** Returns the current epoch, or nothing if the table is empty. */
+    Optional<String> epoch() throws SQLException;
 
     /** Returns whether the epoch is current and the table has all these rows, of which there is at least one. */
     boolean contains(String epoch, List<UUID> ids) throws SQLException;
@@ -25,6 +22,6 @@ public interface OutboxTable {
     /** Deletes rows, unless the epoch has ended. */
     void delete(String epoch, List<UUID> ids) throws SQLException;
 
-    /** Records why rows have failed. For a while, no row for their receivers is ready. */
+    /** Records why rows have failed. For a while, the scan leaves out their receivers. */
     void postpone(Map<UUID, String> errors) throws SQLException;
 }

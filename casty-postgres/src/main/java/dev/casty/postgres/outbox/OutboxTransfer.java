@@ -1,13 +1,21 @@
 package dev.casty.postgres.outbox;
 
 import dev.casty.ActorSystem;
+import dev.casty.postgres.outbox.ReceiverScan.Turn;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Moves a batch of rows from the table to the {@link OutboxRelay}. It holds no lock and depends on no timeout, so any
- * number of processes may run it, and each may pause or crash between any two steps.
+ * Moves rows from the table to the {@link OutboxRelay}, in batches. It holds no lock and depends on no timeout, so any
+ * number of processes may run it, and each may pause or crash between any two statements. Not thread-safe.
+ *
+ * <p>In each <em>round</em>, every receiver with waiting rows gets one turn, for as many of its oldest rows as fit into
+ * the relay and into one batch. The rows of a receiver for which the relay has no room are not read.
  *
  * <p>A row is deleted only after the relay has committed it, and the relay forgets a batch only after it was deleted.
  * There is no offset, so the order in which transactions commit doesn't matter.
@@ -25,31 +33,102 @@ public final class OutboxTransfer {
     /** Longer than a failover, and independent of the application's ask timeout. */
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    private OutboxTransfer() {}
+    /** The outcome of a step. */
+    public enum Outcome {
+        /** The round has further steps. */
+        UNFINISHED,
+        /** The round has ended, and has moved rows. */
+        PROGRESSED,
+        /** The round has ended, and the relay had room for none of the rows. */
+        BLOCKED,
+        /** The round has found no rows, or another process is transferring. */
+        IDLE
+    }
+
+    private final OutboxRelayRef relay;
+
+    /** The receivers of the current page that have not had their turn. */
+    private List<OldestRow> waiting = List.of();
+
+    private boolean isLastPage;
+    private Outcome round = Outcome.IDLE;
+
+    public OutboxTransfer(ActorSystem system) {
+        relay = OutboxRelayRef.of(system);
+    }
 
     /**
-     * Transfers one batch. After a failure, a retry is safe.
+     * Transfers at most one batch. After a failure, a retry is safe.
      *
-     * @param ticket a value that no other transfer uses
-     * @return false if no row was ready, or if another process was faster
+     * @param ticket a value that no other step uses
      */
-    public static boolean run(OutboxTable table, ActorSystem system, UUID ticket) throws SQLException {
-        var epoch = table.epochIfReady().orElse(null);
-        if (epoch == null) {
-            return false;
+    public Outcome step(OutboxTable table, UUID ticket) throws SQLException {
+        if (waiting.isEmpty()) {
+            var page = table.nextPage();
+            waiting = page.rows();
+            isLastPage = page.isLast();
         }
-        var relay = OutboxRelayRef.of(system);
-        var last = relay.ask(new OutboxRelay.Begin(), TIMEOUT);
+        if (!waiting.isEmpty() && !transferBatch(table, ticket)) {
+            return Outcome.IDLE;
+        } else if (!waiting.isEmpty() || !isLastPage) {
+            return Outcome.UNFINISHED;
+        }
+        var outcome = round;
+        round = Outcome.IDLE;
+        return outcome;
+    }
+
+    /** Returns false if another process was faster. */
+    private boolean transferBatch(OutboxTable table, UUID ticket) throws SQLException {
+        var epoch = table.epoch().orElse(null);
+        if (epoch == null) {
+            waiting = List.of();
+            return true;
+        }
+        var last = relay.ask(new OutboxRelay.Begin(waiting), TIMEOUT);
         table.delete(epoch, last.ids());
-        var rows = table.readBatch();
-        if (rows.isEmpty()
-                || !relay.ask(new OutboxRelay.Reserve(last.version(), ticket), TIMEOUT)
+        var turns = turns(last.room());
+        var rows = turns.isEmpty() ? List.<OutboxRow>of() : table.readBatch(turns);
+        if (rows.isEmpty()) {
+            waiting = List.of();
+            noteOutcome(false);
+            return true;
+        } else if (!relay.ask(new OutboxRelay.Reserve(last.version(), ticket), TIMEOUT)
                 || !table.contains(epoch, rows.stream().map(OutboxRow::id).toList())) {
             return false;
         }
         var taken = relay.ask(new OutboxRelay.Take(ticket, rows), TIMEOUT);
+        if (taken.isTooLate()) {
+            return false;
+        }
+        endTurns(turns, rows);
+        noteOutcome(!taken.ids().isEmpty() || !taken.errors().isEmpty());
         table.delete(epoch, taken.ids());
         table.postpone(taken.errors());
-        return !taken.ids().isEmpty() || !taken.errors().isEmpty();
+        return true;
+    }
+
+    /** A relay that predates the admission policy reports no room, and takes any number of rows. */
+    private List<Turn> turns(@Nullable List<Integer> room) {
+        var turns = new ArrayList<Turn>();
+        for (int i = 0; i < waiting.size(); i++) {
+            int rows = room == null ? Integer.MAX_VALUE : room.get(i);
+            if (rows > 0) {
+                turns.add(new Turn(waiting.get(i), rows));
+            }
+        }
+        return turns;
+    }
+
+    private void endTurns(List<Turn> turns, List<OutboxRow> batch) {
+        var served = batch.stream().map(row -> row.message().receiver()).collect(Collectors.toSet());
+        waiting = turns.stream()
+                .map(Turn::oldest)
+                .filter(each -> !served.contains(each.receiver()))
+                .toList();
+    }
+
+    private void noteOutcome(boolean hasProgressed) {
+        round = hasProgressed || round == Outcome.PROGRESSED ? Outcome.PROGRESSED : Outcome.BLOCKED;
     }
 }

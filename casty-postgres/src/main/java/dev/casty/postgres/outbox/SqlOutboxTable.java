@@ -1,10 +1,8 @@
 package dev.casty.postgres.outbox;
 
-import dev.casty.journal.KeyedMessages;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.SearchPath;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -13,11 +11,6 @@ import java.util.UUID;
 
 /** The outbox table in PostgreSQL. Not thread-safe. */
 public final class SqlOutboxTable implements OutboxTable {
-    private static final int BATCH_ROWS = 256;
-
-    /** A batch ends with the row that exceeds this size, because it must fit into one message between nodes. */
-    private static final int BATCH_BYTES = 512 * 1024;
-
     /**
      * A failover or a physical restore changes the first part, and restoring a dump changes the second. The third is
      * the version of a row that is written only once, so it changes if the rows are restored in place.
@@ -26,18 +19,6 @@ public final class SqlOutboxTable implements OutboxTable {
         concat_ws('/', extract(epoch FROM pg_postmaster_start_time()), pg_relation_filenode(tableoid),
             (SELECT w.xmin FROM {writer} w WHERE w.id = %d))
         """.formatted(SearchPath.OWNER_ROW);
-
-    private static final String READY = """
-        FROM {outbox} o WHERE NOT EXISTS (SELECT FROM {outbox} f WHERE f.receiver = o.receiver AND f.retry_at > now())
-        ORDER BY position
-        """;
-
-    private static final String READ = """
-        SELECT id, receiver, receiver_type, message_type, signature, payload FROM (
-            SELECT *, sum(bytes) OVER (ORDER BY position) - bytes AS preceding_bytes
-            FROM (SELECT *, octet_length(payload) + octet_length(signature) AS bytes %s LIMIT %d) oldest) sized
-        WHERE preceding_bytes < %d ORDER BY position
-        """.formatted(READY, BATCH_ROWS, BATCH_BYTES);
 
     private static final String ROWS_IN_EPOCH = "FROM {outbox} WHERE id = ANY (?::uuid[]) AND " + EPOCH + " = ?";
 
@@ -48,39 +29,37 @@ public final class SqlOutboxTable implements OutboxTable {
         FROM unnest(?::uuid[], ?::text[]) AS f (id, error) WHERE o.id = f.id
         """;
 
-    private static final String STATISTICS = """
-        SELECT count(*), count(error), coalesce(extract(epoch FROM now() - min(enqueued_at)) * 1000, 0)::bigint,
-            coalesce(min(message_type || ' to ' || receiver || ' in row ' || id || ': ' || error), '')
-        FROM {outbox}
-        """;
-
-    /** The contents of the table, with the description of one failed row if there is any. */
-    public record Statistics(long rows, long failedRows, Duration oldest, String exampleFailure) {}
-
     private final DatabaseConnection connection;
+    private ReceiverScan scan;
+    private boolean isBetweenRounds = true;
 
     public SqlOutboxTable(DatabaseConnection connection) {
         this.connection = connection;
+        scan = new SequentialScan(connection);
+    }
+
+    /** The index may be created while the process runs. If it is dropped, a slow scan ends the connection. */
+    @Override
+    public Page nextPage() throws SQLException {
+        if (isBetweenRounds && scan instanceof SequentialScan && ReceiverIndex.exists(connection)) {
+            scan = new IndexedScan(connection);
+        }
+        var page = scan.nextPage();
+        isBetweenRounds = page.isLast();
+        return page;
     }
 
     @Override
-    public Optional<String> epochIfReady() throws SQLException {
-        return connection.query("SELECT " + EPOCH + " " + READY + " LIMIT 1", row -> row.getString(1)).stream()
+    public List<OutboxRow> readBatch(List<Turn> turns) throws SQLException {
+        return scan.readBatch(turns);
+    }
+
+    @Override
+    public Optional<String> epoch() throws SQLException {
+        return connection
+                .query("SELECT " + EPOCH + " FROM {outbox} ORDER BY position LIMIT 1", row -> row.getString(1))
+                .stream()
                 .findFirst();
-    }
-
-    @Override
-    public List<OutboxRow> readBatch() throws SQLException {
-        return connection.query(
-                READ,
-                row -> new OutboxRow(
-                        row.getObject(1, UUID.class),
-                        new KeyedMessages.Encoded(
-                                row.getString(2),
-                                row.getString(3),
-                                row.getString(4),
-                                row.getString(5),
-                                row.getBytes(6))));
     }
 
     @Override
@@ -100,18 +79,6 @@ public final class SqlOutboxTable implements OutboxTable {
         if (!errors.isEmpty()) {
             connection.update(POSTPONE, array(errors.keySet()), array(errors.values()));
         }
-    }
-
-    Statistics statistics() throws SQLException {
-        return connection
-                .query(
-                        STATISTICS,
-                        row -> new Statistics(
-                                row.getLong(1),
-                                row.getLong(2),
-                                Duration.ofMillis(Math.max(0, row.getLong(3))),
-                                row.getString(4)))
-                .getFirst();
     }
 
     private static String[] array(Collection<?> values) {

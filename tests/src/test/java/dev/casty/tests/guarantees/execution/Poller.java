@@ -5,8 +5,10 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 import dev.casty.annotation.Provided;
 import dev.casty.postgres.outbox.OutboxTransfer;
+import dev.casty.postgres.outbox.OutboxTransfer.Outcome;
 import java.sql.SQLException;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** Stands in for a node's outbox thread. It polls only while there are rows, which keeps idle virtual time cheap. */
 @Actor
@@ -18,6 +20,7 @@ final class Poller {
     record Poll() {}
 
     private final SimulatedOutbox outbox;
+    private @Nullable OutboxTransfer transfer;
     private boolean isPolling;
 
     Poller(@Provided World world) {
@@ -33,9 +36,13 @@ final class Poller {
 
     @On
     void poll(Poll poll, PollerContext ctx) {
+        if (transfer == null) {
+            transfer = new OutboxTransfer(ctx.system());
+        }
         boolean hasProgressed;
         try {
-            hasProgressed = OutboxTransfer.run(outbox.connect(ctx.system()), ctx.system(), outbox.newId());
+            var outcome = transfer.step(outbox.connect(ctx.system()), outbox.newId());
+            hasProgressed = outcome == Outcome.UNFINISHED || outcome == Outcome.PROGRESSED;
         } catch (SQLException | AskException retried) {
             hasProgressed = false;
         }

@@ -2,8 +2,10 @@ package dev.casty.tests.guarantees.execution;
 
 import dev.casty.ActorSystem;
 import dev.casty.journal.KeyedMessages;
+import dev.casty.postgres.outbox.OldestRow;
 import dev.casty.postgres.outbox.OutboxRow;
 import dev.casty.postgres.outbox.OutboxTable;
+import dev.casty.postgres.outbox.ReceiverScan.Turn;
 import dev.casty.tests.guarantees.trace.Observation.TransactionCommitted;
 import java.sql.SQLException;
 import java.util.List;
@@ -13,6 +15,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** An outbox table in memory, which is backed up and restored together with the actors. Only for simulations. */
 final class SimulatedOutbox {
@@ -68,14 +71,23 @@ final class SimulatedOutbox {
     OutboxTable connect(ActorSystem node) {
         return new OutboxTable() {
             @Override
-            public Optional<String> epochIfReady() throws SQLException {
+            public Optional<String> epoch() throws SQLException {
                 return execute(node, () -> isEmpty() ? Optional.empty() : Optional.of(String.valueOf(epoch)));
             }
 
             @Override
-            public List<OutboxRow> readBatch() throws SQLException {
+            public Page nextPage() throws SQLException {
+                return execute(node, () -> new Page(oldestRows(), true));
+            }
+
+            @Override
+            public List<OutboxRow> readBatch(List<Turn> turns) throws SQLException {
                 return execute(
-                        node, () -> rows.values().stream().limit(BATCH_ROWS).toList());
+                        node,
+                        () -> turns.stream()
+                                .flatMap(SimulatedOutbox.this::rowsOf)
+                                .limit(BATCH_ROWS)
+                                .toList());
             }
 
             @Override
@@ -93,6 +105,18 @@ final class SimulatedOutbox {
                 // All rows are readable. If one keeps failing, the oracle reports it as lost.
             }
         };
+    }
+
+    private List<OldestRow> oldestRows() {
+        var oldest = new TreeMap<String, OldestRow>();
+        rows.values().forEach(row -> oldest.putIfAbsent(row.message().receiver(), OldestRow.of(row)));
+        return List.copyOf(oldest.values());
+    }
+
+    private Stream<OutboxRow> rowsOf(Turn turn) {
+        return rows.values().stream()
+                .filter(row -> row.message().receiver().equals(turn.oldest().receiver()))
+                .limit(turn.rows());
     }
 
     private boolean isCurrent(String expectedEpoch) {

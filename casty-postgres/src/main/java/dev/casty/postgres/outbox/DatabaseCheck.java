@@ -1,0 +1,109 @@
+package dev.casty.postgres.outbox;
+
+import dev.casty.ActorRef;
+import dev.casty.postgres.database.Connector;
+import dev.casty.postgres.database.DatabaseConnection;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+
+/**
+ * Checks that an application's connection leads to the journal's database, since a row in another database would never be
+ * delivered. The {@link Connector} can't check it, because the application's user may have no access to the journal's
+ * tables. Thread-safe.
+ *
+ * <p>Each insert compares the database's name and the server's start time. After a restart or a failover, the server's
+ * system identifier decides. If that differs too, as after an upgrade, a new connection of the journal decides. It is the
+ * last resort because the callers may be holding all connections of the pool.
+ */
+public final class DatabaseCheck {
+    /** An SQL expression that identifies a database until its server restarts. */
+    static final String SERVER =
+            "current_database() || '/' || (extract(epoch FROM pg_postmaster_start_time()) * 1000000)::bigint";
+
+    private static final String IDENTIFY =
+            "SELECT " + SERVER + ", current_database(), has_function_privilege('pg_control_system()', 'EXECUTE')";
+
+    private static final String SYSTEM_ID = "SELECT system_identifier FROM pg_control_system()";
+    private static final long UNKNOWN_SYSTEM = 0;
+
+    private final Connector journal;
+    private volatile Identity accepted = new Identity("", "", UNKNOWN_SYSTEM);
+
+    private record Identity(String server, String database, long systemId) {
+        boolean matches(Identity other) {
+            return server.equals(other.server)
+                    || database.equals(other.database) && systemId == other.systemId && systemId != UNKNOWN_SYSTEM;
+        }
+    }
+
+    private record Server(String id, String database, boolean revealsSystemId) {
+        static Server read(ResultSet row) throws SQLException {
+            return new Server(row.getString(1), row.getString(2), row.getBoolean(3));
+        }
+    }
+
+    /** Runs a query that returns one row. */
+    private interface Session {
+        <T> T queryOne(String sql, DatabaseConnection.RowMapper<T> mapper) throws SQLException;
+    }
+
+    public DatabaseCheck(Connector journal) {
+        this.journal = journal;
+    }
+
+    /** Records the database of one of the journal's connections. */
+    public void identify(DatabaseConnection connection) throws SQLException {
+        accepted = identityOf(new Session() {
+            @Override
+            public <T> T queryOne(String sql, DatabaseConnection.RowMapper<T> mapper) throws SQLException {
+                return connection.query(sql, mapper).getFirst();
+            }
+        });
+    }
+
+    /** Returns the value of {@link #SERVER} that is known to be the journal's database. */
+    String lastAccepted() {
+        return accepted.server();
+    }
+
+    /**
+     * Returns the connection's value of {@link #SERVER}.
+     *
+     * @throws IllegalStateException if the connection leads to another database
+     */
+    String require(Connection connection, ActorRef receiver) throws SQLException {
+        var actual = identityOf(new Session() {
+            @Override
+            public <T> T queryOne(String sql, DatabaseConnection.RowMapper<T> mapper) throws SQLException {
+                try (var statement = connection.createStatement();
+                        var row = statement.executeQuery(sql)) {
+                    row.next();
+                    return mapper.map(row);
+                }
+            }
+        });
+        if (!actual.matches(accepted) && actual.database().equals(accepted.database())) {
+            try (var own = journal.connect()) {
+                identify(own);
+            }
+        }
+        var known = accepted;
+        if (!actual.matches(known)) {
+            throw new IllegalStateException("a message to " + receiver + " must be enqueued in the journal's database "
+                    + known.database() + ", but the connection leads to "
+                    + (actual.database().equals(known.database())
+                            ? "another server"
+                            : "the database " + actual.database())
+                    + ", where it would never be delivered. Use one database for the application and the journal");
+        }
+        accepted = new Identity(actual.server(), known.database(), known.systemId());
+        return actual.server();
+    }
+
+    private static Identity identityOf(Session session) throws SQLException {
+        var server = session.queryOne(IDENTIFY, Server::read);
+        long systemId = server.revealsSystemId() ? session.queryOne(SYSTEM_ID, row -> row.getLong(1)) : UNKNOWN_SYSTEM;
+        return new Identity(server.id(), server.database(), systemId);
+    }
+}
