@@ -4,6 +4,7 @@ import dev.casty.runtime.host.DeliveryTerms;
 import dev.casty.runtime.host.DeliveryTerms.Kind;
 import dev.casty.runtime.retry.RetryPolicy;
 import dev.casty.runtime.telemetry.ObservedMessage;
+import dev.casty.spi.MessageCodecs;
 import dev.casty.spi.RetrySettings;
 import dev.casty.stream.Emitted;
 import org.jspecify.annotations.Nullable;
@@ -96,6 +97,6 @@ final class SenderTerms {
         return events != null
                 && events.followers().contains(to.type.standsFor().actorClass())
                 && (storedType.equals(Emitted.class.getName())
-                        || events.protocol().codecs().numberOf(storedType) >= 0);
+                        || MessageCodecs.numberOfStoredEvent(activation.type(), storedType) >= 0);
     }
 }

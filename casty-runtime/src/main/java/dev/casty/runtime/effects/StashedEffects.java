@@ -156,12 +156,20 @@ final class StashedEffects {
         retry.setWithin(attempts.isExhausted() ? 0 : attempts.waitNanos(activation.nanoTime()));
     }
 
-    /** Reports the messages that end with the incarnation, as part of the deleting handler's change. */
+    /**
+     * Reports the messages that end with the incarnation, as part of the deleting handler's change. An event or a
+     * compensation stays in the tombstone as a dead letter, because only an operator may give it up.
+     */
     void deleted() {
         if (activation.parts.hasStash()) {
             for (var item : activation.parts.stash().items()) {
-                activation.hold(activation.deadLetter(
-                        activation.path, decodedOrName(item), "it was stashed when the actor deleted its state"));
+                var reason = "it was stashed when the actor deleted its state";
+                var terms = item.message().terms();
+                if (terms != null && terms.kind().isNeverGivenUp() && !item.isReply()) {
+                    reason += ", and it is kept as the dead letter "
+                            + activation.keepDeadLetter(item.message(), reason, 0);
+                }
+                activation.hold(activation.deadLetter(activation.path, decodedOrName(item), reason));
             }
         }
     }

@@ -16,6 +16,7 @@ import dev.casty.runtime.host.DeliveryTerms;
 import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.inspection.StoredDeliveries;
 import dev.casty.spi.ActorType;
+import dev.casty.spi.MessageCodecs;
 import dev.casty.stream.Emitted;
 import io.netty.buffer.Unpooled;
 import java.time.Instant;
@@ -211,11 +212,13 @@ public final class EffectListing {
         if (terms != null) {
             return terms.kind() == DeliveryTerms.Kind.EVENT ? Kind.EVENT : Kind.DELIVERY;
         }
-        var events = type == null ? null : type.events();
+        var actorType = type;
+        var events = actorType == null ? null : actorType.events();
         var message = entry.message().type();
         var follower = classes.find(receiver.type());
-        boolean isEvent = events != null
-                && events.protocol().codecs().numberOf(message) >= 0
+        boolean isEvent = actorType != null
+                && events != null
+                && MessageCodecs.numberOfStoredEvent(actorType, message) >= 0
                 && (follower == null || events.followers().contains(follower.actorClass()));
         return isEvent || message.equals(Emitted.class.getName()) ? Kind.EVENT : Kind.DELIVERY;
     }

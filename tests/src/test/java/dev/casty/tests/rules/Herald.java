@@ -34,6 +34,8 @@ final class Herald {
 
         record Show() {}
 
+        record Delete() {}
+
         private final Script script;
         boolean isOpen;
         List<String> heard = new ArrayList<>();
@@ -57,6 +59,11 @@ final class Herald {
         void open(Open order, Herald_ListenerContext ctx) {
             isOpen = true;
             ctx.unstashAll();
+        }
+
+        @On
+        void delete(Delete order, Herald_ListenerContext ctx) {
+            ctx.deleteState();
         }
 
         @On

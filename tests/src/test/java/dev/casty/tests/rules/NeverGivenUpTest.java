@@ -56,6 +56,26 @@ class NeverGivenUpTest {
     }
 
     @ParameterizedTest
+    @EnumSource(names = "UNREPLICATED", mode = EnumSource.Mode.EXCLUDE)
+    void anEventThatIsStashedWhenItsFollowerIsDeletedWaitsForAnOperator(Storage storage) {
+        storage.run(app -> {
+            announce(app, "royal", "rome", "first");
+            app.advance(ofSeconds(1));
+            town(app, "rome").ask(new Listener.Delete(), ofMinutes(1));
+            app.crash();
+            app.advance(ofSeconds(30));
+            assertThat(Herald_ListenerRef.all(app.nodes().getFirst())).isEmpty();
+
+            town(app, "rome").ask(new Listener.Open(), ofMinutes(1));
+            var operations = app.nodes().getFirst().inspector().operations();
+            var unused = operations.repair(RepairAction.RESEND, EffectFilter.all());
+            app.advance(ofSeconds(30));
+
+            assertThat(heardIn(app, "rome")).containsExactly("first");
+        });
+    }
+
+    @ParameterizedTest
     @EnumSource
     void aCompensationOutlastsItsReceiversLimitsAndACrash(Storage storage) {
         storage.run(app -> {
