@@ -1,7 +1,9 @@
 package dev.casty.codec;
 
 import io.netty.buffer.ByteBuf;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +28,7 @@ public final class Packer {
     private int depth;
     private boolean isOfField;
     private boolean isForComparison;
+    private UnaryOperator<BigDecimal> decimals = UnaryOperator.identity();
 
     /**
      * Creates a packer that appends at the buffer's writer index, with a nesting limit of {@link Unpacker#MAX_DEPTH}.
@@ -82,6 +85,20 @@ public final class Packer {
     public Packer forComparison() {
         isForComparison = true;
         return this;
+    }
+
+    /**
+     * Like {@link #forComparison()}, and writes each {@code BigDecimal} as the function maps it.
+     *
+     * @hidden
+     */
+    public Packer forComparison(UnaryOperator<BigDecimal> canonical) {
+        decimals = canonical;
+        return forComparison();
+    }
+
+    BigDecimal canonical(BigDecimal value) {
+        return decimals.apply(value);
     }
 
     boolean isForComparison() {
