@@ -40,6 +40,7 @@ class ArchitectureTest {
             "dev.casty.runtime.host",
             "dev.casty.runtime.spec",
             "dev.casty.runtime.journal.ForwardingJournal",
+            "dev.casty.runtime.tracked.OrderMarks",
             "dev.casty.runtime.tracked.edit.Edit",
             "dev.casty.runtime.inspection.OfflineDeletion",
             "dev.casty.runtime.inspection.ReservedFields",

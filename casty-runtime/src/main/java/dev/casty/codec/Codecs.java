@@ -61,7 +61,7 @@ import java.util.function.Supplier;
  * standard implementation that preserves the order.
  *
  * <p>Comparators are not serialized, but {@link String#CASE_INSENSITIVE_ORDER} and the natural order of
- * {@code BigDecimal} are restored for up to 65,535 elements, even behind an unmodifiable view. A sorted collection in
+ * {@code BigDecimal} are restored, even behind an unmodifiable view. A sorted collection in
  * reverse order keeps its iteration order if it is declared as an unsorted interface, such as {@code Map}.
  *
  * <p>Writing a sorted collection with any other comparator throws a {@link CodecException}, and so does reading a

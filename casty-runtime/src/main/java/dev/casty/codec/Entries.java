@@ -36,8 +36,14 @@ final class Entries {
             out.packMapHeader(left);
         }
         out.enter();
+        boolean marksKey = isMarked && Order.marksFirstKey(left);
         for (var entry : value.entrySet()) {
-            out.packNullable(entry.getKey(), keys);
+            if (marksKey) {
+                Order.writeFirstKey(out, entry.getKey(), keys);
+                marksKey = false;
+            } else {
+                out.packNullable(entry.getKey(), keys);
+            }
             out.packNullable(entry.getValue(), values);
             left--;
         }
@@ -48,7 +54,7 @@ final class Entries {
     }
 
     static <K, V> void writeSorted(Packer out, SortedMap<K, V> value, Codec<K> keys, Codec<V> values) {
-        write(out, value, keys, values, Order.isMarked(value, value.size(), value.comparator()));
+        write(out, value, keys, values, Order.isMarked(value, value.comparator()));
     }
 
     @SuppressWarnings({"unchecked", "NonApiType"}) // put() rejects keys that the comparator can't handle

@@ -1,5 +1,6 @@
 package dev.casty.codec;
 
+import io.netty.buffer.ByteBufUtil;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -9,9 +10,7 @@ import java.util.Set;
 import java.util.Spliterator;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * Preserves the ordering of sorted collections. Comparators can't be serialized, but a case-insensitive {@code TreeMap}
@@ -19,17 +18,15 @@ import org.slf4j.LoggerFactory;
  * after deserialization. The same applies to {@code BigDecimal} keys in natural order, which is inconsistent with
  * {@code equals}.
  *
- * <p>Such a collection is <em>marked</em> by a 32-bit header, although its size would fit in a shorter one. Versions
- * that predate marks read it like any other collection.
+ * <p>Such a collection is <em>marked</em> by a 32-bit header, although its size would fit in a shorter one. A collection
+ * that needs that header anyway is marked by an oversized header of its first key: 32 bits for a string, and 16 bits for
+ * the array of a decimal. Versions that predate a mark read the collection like any other.
  */
 final class Order {
     static final Comparator<String> IGNORING_CASE = String.CASE_INSENSITIVE_ORDER;
 
-    /** The largest size that can be marked. Larger collections always need the 32-bit header. */
-    private static final int MAX_MARKED = 0xffff;
-
-    /** The kinds of warning that have been logged; there are four. */
-    private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
+    /** The largest size that the collection's own header can mark. Larger collections always need 32 bits. */
+    private static final int MAX_SHORT = 0xffff;
 
     private Order() {}
 
@@ -44,13 +41,12 @@ final class Order {
      */
     static boolean isMarked(
             Packer out, Object collection, int size, @Nullable Comparator<?> comparator, Codec<?> keys) {
-        if (isRestorable(size, comparator, keys)) {
+        if (isRestorable(out, size, comparator, keys)) {
             return true;
         }
         if (!isNatural(comparator) && comparator != Comparator.reverseOrder() && !out.isOfField()) {
             throw lost(collection);
         }
-        warnIfSignificant(out, size, comparator, keys);
         return false;
     }
 
@@ -68,14 +64,8 @@ final class Order {
             return false;
         }
         var elements = collection.spliterator();
-        if (!elements.hasCharacteristics(Spliterator.SORTED)) {
-            return false;
-        }
-        if (isRestorable(collection.size(), elements.getComparator(), keys)) {
-            return true;
-        }
-        warnIfSignificant(out, collection.size(), elements.getComparator(), keys);
-        return false;
+        return elements.hasCharacteristics(Spliterator.SORTED)
+                && isRestorable(out, collection.size(), elements.getComparator(), keys);
     }
 
     private static boolean mayNeedMark(Codec<?> keys) {
@@ -83,34 +73,37 @@ final class Order {
     }
 
     /** Returns whether an ordering disagrees with {@code equals}, and a mark can restore it. */
-    private static boolean isRestorable(int size, @Nullable Comparator<?> comparator, Codec<?> keys) {
-        return size <= MAX_MARKED && disagreesWithEquals(comparator, keys);
+    private static boolean isRestorable(Packer out, int size, @Nullable Comparator<?> comparator, Codec<?> keys) {
+        boolean disagrees = isNatural(comparator) ? keys == Codecs.BIG_DECIMAL : comparator == IGNORING_CASE;
+        // A fingerprint must be the same in every version.
+        return disagrees && (size <= MAX_SHORT || !out.isForComparison());
     }
 
-    private static boolean disagreesWithEquals(@Nullable Comparator<?> comparator, Codec<?> keys) {
-        return isNatural(comparator) ? keys == Codecs.BIG_DECIMAL : comparator == IGNORING_CASE;
+    /** Whether the first key of a marked collection of this size carries the mark. */
+    static boolean marksFirstKey(int size) {
+        return size > MAX_SHORT;
     }
 
-    /** Reports a collection that is too large to mark. Throwing would stop an actor whose state has merely grown. */
-    private static void warnIfSignificant(Packer out, int size, @Nullable Comparator<?> comparator, Codec<?> keys) {
-        if (out.isForComparison() || !disagreesWithEquals(comparator, keys)) {
-            return;
-        }
-        var ordering = isNatural(comparator) ? "the natural order of BigDecimal" : "CASE_INSENSITIVE_ORDER";
-        var remedy = out.isOfField()
-                ? "It is an actor's field, so this is harmless if the constructor or the field's initializer creates"
-                        + " it with that ordering"
-                : isNatural(comparator) ? "Declare it as a SortedMap or SortedSet" : "Convert its keys to lower case";
-        if (WARNED.add(ordering + remedy)) {
-            LoggerFactory.getLogger(Order.class)
-                    .warn(
-                            "A collection of {} entries is serialized without its ordering, {}, which is kept only for"
-                                    + " up to 65,535 entries. When it is read, its keys are compared with equals. {}."
-                                    + " Further cases will not be logged",
-                            size,
-                            ordering,
-                            remedy,
-                            new CodecException("the collection was serialized here"));
+    /** Writes the first key of a large collection, with the mark. */
+    static <K> void writeFirstKey(Packer out, K key, Codec<K> keys) {
+        if (keys == Codecs.BIG_DECIMAL) {
+            int start = out.buffer().writerIndex();
+            out.packNullable(key, keys);
+            var body =
+                    ByteBufUtil.getBytes(out.buffer(), start + 1, out.buffer().writerIndex() - start - 1);
+            out.buffer()
+                    .writerIndex(start)
+                    .writeByte(Format.ARRAY16)
+                    .writeShort(2)
+                    .writeBytes(body);
+        } else if (keys == Codecs.STRING && key instanceof String text && Utf8.length(text) <= MAX_SHORT) {
+            int length = (int) Utf8.length(text);
+            var buffer = out.buffer().writeByte(Format.STR32).writeInt(length).ensureWritable(length);
+            Utf8.set(buffer, buffer.writerIndex(), text);
+            buffer.writerIndex(buffer.writerIndex() + length);
+        } else {
+            throw new CodecException("a case-insensitive collection of more than 65,535 entries is not serializable if"
+                    + " its first key is longer than 64 KiB or has a custom codec. Convert its keys to lower case");
         }
     }
 
@@ -118,11 +111,11 @@ final class Order {
      * Returns whether to mark a collection whose declared type is sorted. It is sorted again when it is read, so
      * reverse order would be lost and is rejected too.
      */
-    static boolean isMarked(Object collection, int size, @Nullable Comparator<?> comparator) {
+    static boolean isMarked(Object collection, @Nullable Comparator<?> comparator) {
         if (isNatural(comparator)) {
             return false;
         }
-        if (comparator != IGNORING_CASE || size > MAX_MARKED) {
+        if (comparator != IGNORING_CASE) {
             throw lost(collection);
         }
         return true;
@@ -130,8 +123,8 @@ final class Order {
 
     private static CodecException lost(Object collection) {
         return new CodecException("a " + collection.getClass().getSimpleName()
-                + " with a comparator is not serializable, because the comparator is code. Use natural order or, for"
-                + " up to 65,535 strings, CASE_INSENSITIVE_ORDER; or keep it in a final field of the actor, whose"
+                + " with a comparator is not serializable, because the comparator is code. Use natural order or"
+                + " CASE_INSENSITIVE_ORDER; or keep it in a final field of the actor, whose"
                 + " elements are restored in place");
     }
 

@@ -311,13 +311,13 @@ public final class Packer {
         packCount(count, Format.FIXMAP, Format.MAP16);
     }
 
-    /** Like {@link #packArrayHeader}, with a mark for {@link Unpacker#isMarked}; at most 65,535 values. */
+    /** Like {@link #packArrayHeader}, with a mark for {@link Unpacker#isMarked}. */
     void packMarkedArrayHeader(int count) {
         out.writeByte(Format.ARRAY32);
         out.writeInt(count);
     }
 
-    /** Like {@link #packMapHeader}, with a mark for {@link Unpacker#isMarked}; at most 65,535 entries. */
+    /** Like {@link #packMapHeader}, with a mark for {@link Unpacker#isMarked}. */
     void packMarkedMapHeader(int count) {
         out.writeByte(Format.MAP32);
         out.writeInt(count);

@@ -59,8 +59,14 @@ final class Sequences {
             out.packArrayHeader(left);
         }
         out.enter();
+        boolean marksKey = isMarked && Order.marksFirstKey(left);
         for (E each : value) {
-            out.packNullable(each, element);
+            if (marksKey) {
+                Order.writeFirstKey(out, each, element);
+                marksKey = false;
+            } else {
+                out.packNullable(each, element);
+            }
             left--;
         }
         out.leave();
@@ -149,7 +155,7 @@ final class Sequences {
         if (out.isForComparison()) {
             writeUnordered(out, value, element); // equal priority queues may iterate in different orders
         } else {
-            write(out, value, element, Order.isMarked(value, value.size(), comparator));
+            write(out, value, element, Order.isMarked(value, comparator));
         }
     }
 

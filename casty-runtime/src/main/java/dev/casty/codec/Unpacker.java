@@ -322,14 +322,22 @@ public final class Unpacker extends BoundedInput {
         };
     }
 
-    /** Returns whether the next value is an array or map with an oversized header. See {@link Order}. */
+    /** Returns whether the next value is an array or map that is marked as sorted. See {@link Order}. */
     boolean isMarked() {
         int format = nextFormat();
         if (format != Format.ARRAY32 && format != Format.MAP32) {
             return false;
         }
         need(1 + Integer.BYTES);
-        return bytes[position + 1] == 0 && bytes[position + 2] == 0;
+        if (bytes[position + 1] == 0 && bytes[position + 2] == 0) {
+            return true;
+        }
+        int key = position + 1 + Integer.BYTES;
+        need(1 + Integer.BYTES + 1 + Short.BYTES);
+        int keyFormat = bytes[key] & 0xff;
+        return bytes[key + 1] == 0
+                && (keyFormat == Format.STR32 && bytes[key + 2] == 0
+                        || keyFormat == Format.ARRAY16 && bytes[key + 2] == 2);
     }
 
     /**

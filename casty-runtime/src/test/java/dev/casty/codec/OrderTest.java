@@ -3,10 +3,6 @@ package dev.casty.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import dev.casty.runtime.tracked.RawEdits;
 import dev.casty.runtime.tracked.TrackedCollection;
 import io.netty.buffer.ByteBufUtil;
@@ -15,6 +11,7 @@ import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,7 +20,6 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /** A sorted collection keeps its key comparison when it is written through a wrapper. */
 class OrderTest {
@@ -68,15 +64,21 @@ class OrderTest {
     }
 
     @Test
-    void editsAreNotFoldedIntoACollectionThatWouldLoseItsOrdering() {
+    void theOrderingSurvivesEditsThatCrossTheLimitOfAShortHeader() {
         IntStream.range(1, 65_535).forEach(each -> prices.add(BigDecimal.valueOf(-each)));
         var largest = bytes(out -> PRICES.write(out, prices));
+        var first = BigDecimal.valueOf(-65_534);
         var others = TrackedCollection.ofSet(new TreeSet<BigDecimal>(), Codecs.BIG_DECIMAL);
         others.add(BigDecimal.TEN);
-        var edits = bytes(((TrackedCollection) others)::writeEdits);
+        var grown = RawEdits.applyKeepingOrder(largest, bytes(((TrackedCollection) others)::writeEdits));
+        var firstOnly = TrackedCollection.ofSet(new TreeSet<>(Set.of(first)), Codecs.BIG_DECIMAL);
+        firstOnly.remove(first);
+        var shrunk = RawEdits.applyKeepingOrder(grown, bytes(((TrackedCollection) firstOnly)::writeEdits));
 
-        assertThat(read(PRICES, RawEdits.apply(largest, edits))).hasSize(65_536);
-        assertThatThrownBy(() -> RawEdits.applyKeepingOrder(largest, edits)).hasMessageContaining("its ordering");
+        assertThat(read(PRICES, grown)).hasSize(65_536).matches(each -> each.contains(SAME_VALUE));
+        assertThat(read(PRICES, shrunk))
+                .hasSize(65_535)
+                .matches(each -> each.contains(SAME_VALUE) && !each.contains(first));
     }
 
     @Test
@@ -111,38 +113,38 @@ class OrderTest {
     }
 
     @Test
-    void anOrderingThatIsTooLargeToKeepIsLoggedOnce() {
+    void aLargeCollectionKeepsItsOrdering() {
         var decimals = new TreeSet<BigDecimal>();
-        var names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        var names = new TreeMap<String, Integer>(String.CASE_INSENSITIVE_ORDER);
         for (int i = 0; i <= 65_535; i++) {
             decimals.add(BigDecimal.valueOf(i));
-            names.add("n" + i);
+            names.put("ä" + i, i);
         }
-        var strings = Codecs.set(Codecs.STRING);
-        var logger = (Logger) LoggerFactory.getLogger(Order.class);
-        var log = new ListAppender<ILoggingEvent>();
-        log.start();
-        logger.addAppender(log);
-        logger.setLevel(Level.WARN);
-        try {
-            bytes(out -> PRICES.write(out, decimals.tailSet(BigDecimal.ONE)));
-            assertThat(log.list).isEmpty();
+        var map = Codecs.map(Codecs.STRING, Codecs.INTEGER);
+        var edited = TrackedCollection.ofMap(new HashMap<>(Map.of("ä0", 0)), Codecs.STRING, Codecs.INTEGER);
+        edited.put("ä0", 7);
+        var edits = bytes(((TrackedCollection) edited)::writeEdits);
 
-            bytes(out -> PRICES.write(out, decimals));
-            bytes(out -> PRICES.write(out, decimals));
-            bytes(out -> strings.write(out, Collections.unmodifiableSet(names)));
-            bytes(out -> strings.write(out.ofField(), names));
-        } finally {
-            logger.detachAppender(log);
-            logger.setLevel(null);
-        }
+        assertThat(readBack(PRICES, decimals).contains(new BigDecimal("7.0"))).isTrue();
+        assertThat(readBack(PRICES, new HashSet<>(decimals)).contains(new BigDecimal("7.0")))
+                .isFalse();
+        assertThat(readBack(map, Collections.unmodifiableMap(names)).get("Ä7")).isEqualTo(7);
+        assertThat(readBack(map, new HashMap<>(names)).get("Ä7")).isNull();
+        assertThat(readBack(Codecs.treeMap(Codecs.STRING, Codecs.INTEGER), names)
+                        .get("Ä7"))
+                .isEqualTo(7);
+        assertThat(read(map, RawEdits.applyKeepingOrder(bytes(out -> map.write(out, names)), edits))
+                        .get("Ä0"))
+                .isEqualTo(7);
+    }
 
-        assertThat(log.list)
-                .extracting(ILoggingEvent::getFormattedMessage)
-                .satisfiesExactly(
-                        line -> assertThat(line).contains("65536 entries", "BigDecimal", "SortedSet"),
-                        line -> assertThat(line).contains("CASE_INSENSITIVE_ORDER", "lower case"),
-                        line -> assertThat(line).contains("CASE_INSENSITIVE_ORDER", "an actor's field"));
+    @Test
+    void aLargeCollectionWhoseFirstKeyCannotTakeTheMarkIsRefused() {
+        var names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        IntStream.range(0, 65_535).forEach(each -> names.add("n" + each));
+        names.add("a".repeat(65_536));
+
+        assertThatThrownBy(() -> readBack(Codecs.set(Codecs.STRING), names)).hasMessageContaining("its first key");
     }
 
     private static <T> T readBack(Codec<T> codec, T value) {

@@ -8,7 +8,12 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
 import dev.casty.annotation.Prefix;
+import dev.casty.codec.Codecs;
+import dev.casty.codec.Unpacker;
+import dev.casty.journal.tool.value.MessagePackFormatter;
+import dev.casty.journal.tool.value.PrintLimits;
 import dev.casty.journal.tool.value.ValueParser;
+import io.netty.buffer.Unpooled;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,6 +22,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -83,6 +90,22 @@ class ExportValuesTest {
             assertThat(system.actor("lookup", LookupRef.spec()).ask(new Lookup.Find()))
                     .isEqualTo("json true -Infinity");
         }
+    }
+
+    @Test
+    void aLargeSortedCollectionKeepsItsMark() {
+        var keys = IntStream.rangeClosed(0, 65_535)
+                .mapToObj(each -> "\"k" + each + "\"")
+                .collect(Collectors.joining(", "));
+
+        var encoded = ValueParser.parse("sorted[" + keys + "]");
+
+        assertThat(new Unpacker(Unpooled.wrappedBuffer(encoded))
+                        .unpack(Codecs.set(Codecs.STRING))
+                        .contains("K7"))
+                .isTrue();
+        assertThat(MessagePackFormatter.format(encoded, PrintLimits.NONE).toString())
+                .contains("sorted");
     }
 
     @Test

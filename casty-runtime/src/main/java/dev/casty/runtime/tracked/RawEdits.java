@@ -5,7 +5,6 @@ import dev.casty.codec.CodecException;
 import dev.casty.codec.Codecs;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
-import dev.casty.codec.ValueType;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
@@ -16,9 +15,6 @@ import java.util.function.Function;
  * elements stay encoded, and are equal if their bytes are.
  */
 public final class RawEdits {
-    private static final int LONG_HEADER = 1 + Integer.BYTES;
-    private static final int MAX_SHORT_COUNT = 0xffff;
-
     private RawEdits() {}
 
     /**
@@ -29,8 +25,9 @@ public final class RawEdits {
      * @throws CodecException if the edits can't be applied
      */
     public static byte[] apply(byte[] base, byte[] edits) {
-        var all = ByteBuffer.allocate(base.length + edits.length)
-                .put(base)
+        var plain = OrderMarks.withPlainKeys(base);
+        var all = ByteBuffer.allocate(plain.length + edits.length)
+                .put(plain)
                 .put(edits)
                 .array();
         var raw = new Raw(all);
@@ -40,45 +37,22 @@ public final class RawEdits {
             case ARRAY -> listOrSet(all, raw);
             default -> throw new CodecException("the edited value is not a collection");
         };
-        return withMarkOf(base, result);
+        return OrderMarks.isAt(base, 0) ? OrderMarks.marked(result) : result;
     }
 
     /**
      * Like {@link #apply}, for a result that will be stored.
      *
-     * @throws CodecException also if a sorted collection has grown too large to record its ordering. Its base and its edits
-     *     must then be stored separately
+     * @throws CodecException also if a sorted collection can't record its ordering. Its base and its edits must then be
+     *     stored separately
      */
     public static byte[] applyKeepingOrder(byte[] base, byte[] edits) {
         var result = apply(base, edits);
-        if (isMarked(base) && !isMarked(result)) {
-            throw new CodecException("a collection with more than 65,535 entries can't record its ordering");
+        if (OrderMarks.isAt(base, 0) && !OrderMarks.isAt(result, 0)) {
+            throw new CodecException(
+                    "a large collection whose first key is longer than 64 KiB can't record its ordering");
         }
         return result;
-    }
-
-    private static boolean isMarked(byte[] collection) {
-        var in = reader(collection);
-        return unpackCount(in) <= MAX_SHORT_COUNT && in.offset() == LONG_HEADER;
-    }
-
-    /** Carries over the oversized header that marks a sorted collection; see {@code dev.casty.codec.Order}. */
-    private static byte[] withMarkOf(byte[] original, byte[] result) {
-        if (!isMarked(original)) {
-            return result;
-        }
-        var after = reader(result);
-        int count = unpackCount(after);
-        int length = result.length - after.offset();
-        return ByteBuffer.allocate(LONG_HEADER + length)
-                .put(original[0])
-                .putInt(count)
-                .put(result, after.offset(), length)
-                .array();
-    }
-
-    private static int unpackCount(Unpacker in) {
-        return in.nextType() == ValueType.MAP ? in.unpackMapHeader() : in.unpackArrayHeader();
     }
 
     /**

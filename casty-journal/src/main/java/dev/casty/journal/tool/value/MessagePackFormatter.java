@@ -8,6 +8,7 @@ import dev.casty.journal.tool.value.TextTree.Item;
 import dev.casty.journal.tool.value.TextTree.Leaf;
 import dev.casty.runtime.signature.TypeShape;
 import dev.casty.runtime.signature.ValueWalker;
+import dev.casty.runtime.tracked.OrderMarks;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -37,10 +38,10 @@ public final class MessagePackFormatter extends ValueWalker<TextTree> {
     }
 
     private TextTree next() {
-        boolean isMarked = isExact() && SortMark.isAt(source, in.offset());
+        boolean isMarked = isExact() && OrderMarks.isAt(source, in.offset());
         var tree = read(TypeShape.UNKNOWN);
         return isMarked && tree instanceof Group group
-                ? new Group(SortMark.KEYWORD + group.brackets(), group.items(), group.omitted())
+                ? new Group(ValueParser.SORTED + group.brackets(), group.items(), group.omitted())
                 : tree;
     }
 

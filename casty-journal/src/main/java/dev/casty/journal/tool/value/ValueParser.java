@@ -2,6 +2,7 @@ package dev.casty.journal.tool.value;
 
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
+import dev.casty.runtime.tracked.OrderMarks;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -15,6 +16,9 @@ import java.util.HexFormat;
  */
 public final class ValueParser {
     static final String FLOAT_SUFFIX = "f";
+
+    /** Precedes a case-insensitive collection, or one that is sorted by {@code BigDecimal}. */
+    static final String SORTED = "sorted";
 
     /** The depth of a state, plus the object around it. */
     private static final int MAX_DEPTH = Unpacker.MAX_DEPTH + 1;
@@ -95,25 +99,22 @@ public final class ValueParser {
             case "true" -> packer.packBoolean(true);
             case "false" -> packer.packBoolean(false);
             case "h" -> packer.packBinary(binary());
-            case SortMark.KEYWORD -> sorted(out, depth);
+            case SORTED -> sorted(out, depth);
             default -> number(packer, word);
         }
     }
 
     private void sorted(ByteBuf out, int depth) {
-        boolean isMap = text.peek() == '{';
-        if (!isMap && text.peek() != '[') {
-            throw text.expected("{..} or [..] after " + SortMark.KEYWORD);
+        if (text.peek() != '{' && text.peek() != '[') {
+            throw text.expected("{..} or [..] after " + SORTED);
         }
         var plain = Unpooled.buffer();
         value(plain, depth);
-        var in = new Unpacker(plain.duplicate());
-        int size = isMap ? in.unpackMapHeader() : in.unpackArrayHeader();
-        if (size > SortMark.MAX_SIZE) {
-            throw text.expected("at most " + SortMark.MAX_SIZE + " elements in the previous sorted collection");
+        var marked = OrderMarks.marked(ByteBufUtil.getBytes(plain));
+        if (!OrderMarks.isAt(marked, 0)) {
+            throw text.expected("a decimal or a string of less than 64 KiB as the first key of the sorted collection");
         }
-        SortMark.writeHeader(out, isMap, size);
-        out.writeBytes(plain.skipBytes(in.offset()));
+        out.writeBytes(marked);
     }
 
     private byte[] binary() {
