@@ -8,26 +8,42 @@ import dev.casty.runtime.telemetry.EffectCounters.Count;
 import dev.casty.spi.EventType;
 import dev.casty.stream.EventPosition;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 
 /** Adds a durable actor's events to its {@link EventLog}. Confined to the actor's thread. */
 public final class EventEmitter {
     private static final int MAX_EVENT_BYTES = 64 << 10;
+    /** Longer than a reader's request may wait in the mailbox. */
+    private static final long BACKLOG_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final EffectContext activation;
     private final EventType type;
     private final EventLog log;
+    private final ActivationTimer backlogTrim;
 
     EventEmitter(EffectContext activation) {
         this.activation = activation;
         type = Objects.requireNonNull(activation.type().events(), "events");
         log = activation.parts.events();
+        backlogTrim = new ActivationTimer(activation, this::trimBacklog);
     }
 
     /** Adds an event to the running handler's change. */
     public void emit(Object event) {
         log.add(encode(event), type.keep(), activation::newId);
         activation.count(Count.EMITTED_EVENTS);
-        activation.system.eventWatches().end(activation.path);
+        if (activation.system.eventWatches().end(activation.path)) {
+            log.backlog().keepAfter(log.window().end());
+            if (!backlogTrim.isSet()) {
+                backlogTrim.setWithin(BACKLOG_NANOS);
+            }
+        }
+    }
+
+    private void trimBacklog() {
+        if (log.backlog().trim()) {
+            backlogTrim.setWithin(BACKLOG_NANOS);
+        }
     }
 
     /** Returns the position of the newest event, including those of the running handler. */

@@ -30,6 +30,9 @@ final class EventFeed {
     /** An actor that stays stopped for this long is not just being restarted or moved. */
     private static final long MAX_STOPPED_NANOS = TimeUnit.SECONDS.toNanos(15);
 
+    /** A reader that leaves an event waiting for this long is slow, and gets only the events that the actor stores. */
+    private static final long MAX_STALL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private static final long WARNING_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final FeedContext context;
@@ -75,6 +78,11 @@ final class EventFeed {
         private final Runnable wake;
         private final long joinedAfterRead = readsSent;
         private LogPosition position;
+        /** Whether the reader has reached the end of the mirror, and has not been slow since. */
+        private boolean isKeepingUp;
+
+        private boolean isStalled;
+        private long stalledSinceNanos;
 
         private Reader(LogPosition position, Runnable wake) {
             this.position = position;
@@ -88,6 +96,18 @@ final class EventFeed {
          */
         Step next(boolean takesEvent) {
             return EventFeed.this.next(this, takesEvent);
+        }
+
+        private boolean mayUseBacklog() {
+            isKeepingUp &= !isStalled || context.nanoTime() - stalledSinceNanos < MAX_STALL_NANOS;
+            return isKeepingUp;
+        }
+
+        private void noteDemand(boolean isEnough) {
+            if (!isEnough && !isStalled) {
+                stalledSinceNanos = context.nanoTime();
+            }
+            isStalled = !isEnough;
         }
 
         boolean isFailed() {
@@ -140,7 +160,11 @@ final class EventFeed {
         if (mirror != null) {
             boolean isFresh = latestRead > reader.joinedAfterRead;
             reader.position = isFresh ? mirror.pin(reader.position) : reader.position;
-            step = mirror.after(reader.position, isFresh);
+            step = reader.mayUseBacklog()
+                    ? mirror.after(reader.position, isFresh)
+                    : mirror.afterStored(reader.position, isFresh);
+            reader.isKeepingUp |= step == Step.Missing.NEWER_EVENTS;
+            reader.noteDemand(takesEvent || !(step instanceof Step.Next));
         }
         if (step instanceof Step.Next next && takesEvent) {
             reader.position = next.position();

@@ -5,8 +5,8 @@ import dev.casty.runtime.durable.parts.LogPosition;
 import dev.casty.stream.EventPositionException;
 
 /**
- * A node's copy of an actor's newest events, which decides what follows a reader's position. It has the same bounds as
- * the actor's log, so it never drops an event that the actor still has. It uses no threads or clocks.
+ * A node's copy of an actor's newest events, which decides what follows a reader's position. It has at least the
+ * bounds of the actor's log, so it never drops an event that the actor still stores. It uses no threads or clocks.
  */
 final class EventMirror {
     private EventWindow window;
@@ -64,6 +64,14 @@ final class EventMirror {
                     window.positionAfter(index + 1), window.get(index).message());
         }
         return window.incarnation().isDeleted() && isCaughtUp() ? new Step.Complete() : Step.Missing.NEWER_EVENTS;
+    }
+
+    /** Like {@link #after}, for a reader that may not use the events that only the actor's backlog has. */
+    Step afterStored(LogPosition position, boolean isFresh) {
+        var step = after(position, isFresh);
+        return step instanceof Step.Next && position.number() < latest.oldest().number()
+                ? isFresh ? outside(position) : Step.Missing.CURRENT_EXTENT
+                : step;
     }
 
     private Step outside(LogPosition position) {

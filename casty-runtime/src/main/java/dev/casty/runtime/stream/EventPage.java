@@ -1,6 +1,6 @@
 package dev.casty.runtime.stream;
 
-import dev.casty.runtime.durable.parts.EventWindow;
+import dev.casty.runtime.durable.parts.EventLog;
 import dev.casty.runtime.durable.parts.Incarnation;
 import dev.casty.runtime.durable.parts.LogPosition;
 import dev.casty.runtime.durable.parts.StoredEvent;
@@ -9,8 +9,9 @@ import java.util.List;
 /**
  * The reply to a read: some consecutive events, and the extent of all that the actor has.
  *
+ * @param keep how many events a copy must hold, which is more than the actor stores while it has a backlog
  * @param from the position before the page's first event
- * @param oldest the position before the actor's oldest event
+ * @param oldest the position before the oldest event that the actor stores
  * @param newest the position of the actor's newest event
  * @param renewal the request that waits for events after {@code newest}
  * @param isLocal whether the actor is in the reader's system
@@ -26,15 +27,17 @@ record EventPage(
         boolean isLocal) {
     private static final int MAX_BYTES = 32 << 10;
 
-    static EventPage of(EventWindow log, LogPosition after, EventRequest.Wait renewal) {
-        int index = Math.max(0, log.indexAfter(after));
+    static EventPage of(EventLog log, LogPosition after, EventRequest.Wait renewal) {
+        var stored = log.window();
+        var source = log.backlog().windowFor(after, stored);
+        int index = Math.max(0, source.indexAfter(after));
         return new EventPage(
-                log.incarnation(),
-                log.keep(),
-                log.positionAfter(index),
-                log.slice(index, MAX_BYTES),
-                log.base(),
-                log.end(),
+                stored.incarnation(),
+                Math.max(stored.keep(), log.backlog().size()),
+                source.positionAfter(index),
+                source.slice(index, MAX_BYTES),
+                stored.base(),
+                stored.end(),
                 renewal,
                 true);
     }

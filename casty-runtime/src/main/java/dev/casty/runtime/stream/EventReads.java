@@ -33,9 +33,7 @@ public final class EventReads {
         } else {
             var parts = persistence.state().partsIfAny();
             var log = (parts != null && parts.hasEvents() ? parts : new StateParts()).events();
-            persistence
-                    .effects()
-                    .whenDurable(ask.replyEffect(EventPage.of(log.window(), read.after(), watches.open(path))));
+            persistence.effects().whenDurable(ask.replyEffect(EventPage.of(log, read.after(), watches.open(path))));
         }
     }
 }

@@ -70,11 +70,16 @@ public final class EventWatches implements ActorEndpoint {
         return host == null ? this : host.ownership(path);
     }
 
-    /** Tells the waiting readers of an actor to read again. Called in the actor's turn, and cheap if there are none. */
-    public void end(String path) {
-        if (watches.containsKey(path)) {
+    /**
+     * Tells the waiting readers of an actor to read again, and returns whether it may have any. Called in the actor's
+     * turn, and cheap if there are none.
+     */
+    public boolean end(String path) {
+        boolean isWatched = watches.containsKey(path);
+        if (isWatched) {
             remove(path);
         }
+        return isWatched;
     }
 
     private synchronized void remove(String path) {

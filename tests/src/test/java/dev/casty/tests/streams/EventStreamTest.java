@@ -78,6 +78,26 @@ class EventStreamTest {
         });
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void readersThatAreCaughtUpSurviveABurstThatExceedsKeep(Storage storage) {
+        storage.run(nodes -> {
+            var readers = List.of(
+                    nodes.follow(news(nodes, 1).events(START)),
+                    nodes.follow(news(nodes, 1).events(START)),
+                    nodes.follow(news(nodes, 2).events(START)));
+            readers.getFirst().expectNothing(Duration.ofSeconds(5));
+            var texts = numbers(6 * Topic.KEEP);
+
+            texts.forEach(each -> news(nodes, 0).send(new Topic.Publish(each)));
+            readers.forEach(each -> texts.forEach(each::expect));
+            news(nodes, 0).send(new Topic.Publish(texts));
+            readers.forEach(each -> texts.forEach(each::expect));
+
+            nodes.follow(news(nodes, 1).events(START)).expectError(EventPositionException.class);
+        });
+    }
+
     @Test
     void anEventIsInvisibleUntilItIsCommitted() {
         Simulation.run(1, new MemoryJournal(), simulation -> {

@@ -30,6 +30,8 @@ public final class EventLog implements StatePart {
     /** The events that have been handed to the journal. */
     private EventWindow window = emptyWindow(Incarnation.FIRST, 0);
 
+    private final EventBacklog backlog = new EventBacklog();
+
     /** When the events of a deleted incarnation are dropped. */
     private long expiryMillis = WakeTime.NEVER;
 
@@ -50,6 +52,10 @@ public final class EventLog implements StatePart {
     /** Returns the events of completed handlers, which may not be durable yet. */
     public EventWindow window() {
         return window;
+    }
+
+    public EventBacklog backlog() {
+        return backlog;
     }
 
     /** Returns the position of the newest event, including those of the running handler. */
@@ -128,6 +134,7 @@ public final class EventLog implements StatePart {
 
     private void replace(EventWindow next) {
         window = next;
+        backlog.clear();
         expiryMillis = WakeTime.NEVER;
     }
 
@@ -182,6 +189,7 @@ public final class EventLog implements StatePart {
             window.describe(window.incarnation(), newKeep);
         }
         for (var event : added) {
+            backlog.add(event, window);
             window.add(event);
         }
         clearChange();

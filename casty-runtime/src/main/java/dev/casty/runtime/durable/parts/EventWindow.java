@@ -14,6 +14,8 @@ public final class EventWindow {
 
     private final List<@Nullable StoredEvent> events = new ArrayList<>();
 
+    private final int maxBytes;
+
     private Incarnation incarnation;
     private int keep;
 
@@ -26,6 +28,11 @@ public final class EventWindow {
 
     /** Creates an empty window whose first event will follow {@code base}. */
     public EventWindow(Incarnation incarnation, LogPosition base, int keep) {
+        this(incarnation, base, keep, MAX_BYTES);
+    }
+
+    EventWindow(Incarnation incarnation, LogPosition base, int keep, int maxBytes) {
+        this.maxBytes = maxBytes;
         this.incarnation = incarnation;
         this.keep = keep;
         baseRun = base.run();
@@ -89,9 +96,9 @@ public final class EventWindow {
     }
 
     /** Returns the events from an index on that fit into a size, and at least one if there is any. */
-    public List<StoredEvent> slice(int from, int maxBytes) {
+    public List<StoredEvent> slice(int from, int sliceBytes) {
         var slice = new ArrayList<StoredEvent>();
-        int left = maxBytes;
+        int left = sliceBytes;
         for (int index = from; index < size() && (slice.isEmpty() || get(index).size() <= left); index++) {
             slice.add(get(index));
             left -= get(index).size();
@@ -103,13 +110,24 @@ public final class EventWindow {
     public void add(StoredEvent event) {
         events.add(event);
         bytes += event.size();
-        while (size() > 1 && (size() > keep || bytes > MAX_BYTES)) {
-            var oldest = get(0);
-            events.set(first++, null);
-            bytes -= oldest.size();
-            baseRun = oldest.run();
-            baseNumber++;
+        while (size() > 1 && (size() > keep || bytes > maxBytes)) {
+            dropOldest();
         }
+    }
+
+    /** Drops the events whose number is at most this one. */
+    void dropUpTo(long number) {
+        while (size() > 0 && baseNumber < number) {
+            dropOldest();
+        }
+    }
+
+    private void dropOldest() {
+        var oldest = get(0);
+        events.set(first++, null);
+        bytes -= oldest.size();
+        baseRun = oldest.run();
+        baseNumber++;
         if (first > size()) {
             events.subList(0, first).clear();
             first = 0;
