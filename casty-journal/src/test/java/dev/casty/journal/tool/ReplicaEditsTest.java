@@ -130,12 +130,28 @@ class ReplicaEditsTest {
 
     @ParameterizedTest
     @MethodSource("levels")
-    void oneJournalIsEnoughOnlyIfNothingOfTheStateIsKept(Consistency level) {
-        assertEachEditIsRefused(level, "node-0", "is replicated, and changing a stale replica");
+    void editingOneReplicaWarnsUnlessNothingOfTheStateIsKept(Consistency level) {
+        var letters = letters(directory, 0, level);
+
+        assertThat(List.of(
+                        run("resend node-0", path(level), letters.getFirst()),
+                        run("drop node-0 --yes", path(level), letters.getLast()),
+                        run("delete node-0 --yes", path(level))))
+                .allSatisfy(each -> {
+                    assertThat(each.status()).isZero();
+                    assertThat(each.out()).contains("Warning", "changing a stale replica", "add --all-nodes");
+                });
+        assertThat(letters(directory, 0, level)).isEmpty();
+        var purge = run("delete node-0 --yes --purge", path(level));
+        assertThat(purge.status()).isZero();
+        assertThat(purge.out()).doesNotContain("Warning");
+    }
+
+    @ParameterizedTest
+    @MethodSource("levels")
+    void severalJournalsMustBeThoseOfAllNodes(Consistency level) {
         assertEachEditIsRefused(level, "node-0 node-1", "add --all-nodes");
         assertEachEditIsRefused(level, "node-0 node-0 --all-nodes", "is named twice");
-
-        assertThat(run("delete node-0 --yes --purge", path(level)).status()).isZero();
     }
 
     @ParameterizedTest

@@ -57,7 +57,7 @@ record JournalEditor(EditTarget target, String failurePrefix, String damagedMess
             edit = planner.plan(view);
             journals.put(target.first().toString(), target.first().journal(view));
         }
-        checkTarget(edit);
+        checkTarget(edit, out);
         for (var each : target.locations().subList(1, target.locations().size())) {
             try (var other = each.inspect()) {
                 if (journals.put(each.toString(), each.journal(other)) != null) {
@@ -73,14 +73,15 @@ record JournalEditor(EditTarget target, String failurePrefix, String damagedMess
         return ExitStatus.OK;
     }
 
-    private void checkTarget(Edit edit) {
+    private void checkTarget(Edit edit, PrintStream out) {
         var path = Text.printable(edit.actor().path());
         boolean isReplicated = edit.actor().form().isReplicated(edit.key());
         if (target.isAllNodes() && !isReplicated) {
             throw refusal(path + " is not replicated. Name only its journal, without --all-nodes");
         } else if (!target.isAllNodes() && isReplicated && edit.keepsState()) {
-            throw refusal(path + " is replicated, and changing a stale replica could lose or duplicate messages."
-                    + " Stop the cluster, name the journals of all its nodes in place of DIR, and add --all-nodes");
+            var remedy = "Stop the cluster, name the journals of all its nodes in place of DIR, and add --all-nodes";
+            out.println("Warning: " + path + " is replicated, and changing a stale replica could lose or duplicate"
+                    + " messages. The tool can check that this replica is the newest. " + remedy);
         }
     }
 
