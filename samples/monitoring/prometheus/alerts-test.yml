@@ -59,6 +59,30 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'casty_unstartable_actors{system="healthy"}', values: 0x11 1 0x28}
+      - {series: 'casty_unstartable_actors{system="failing"}', values: 0x4 2x9 0x25}
+    alert_rule_test:
+      - alertname: CastyActorsCannotStart
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {system: failing, severity: critical}
+            exp_annotations: {summary: "failing can't start 2 actors. The log has the cause"}
+      - {alertname: CastyActorsCannotStart, eval_time: 30m}
+
+  - interval: 1m
+    input_series:
+      - {series: 'casty_effects_dead_messages{system="healthy"}', values: NaN NaN 0x38}
+      - {series: 'casty_effects_dead_messages{system="failing"}', values: NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN 0x20}
+    alert_rule_test:
+      - alertname: CastyEffectsUnknown
+        eval_time: 18m
+        exp_alerts:
+          - exp_labels: {system: failing, severity: warning}
+            exp_annotations: {summary: "failing can't count its dead letters. The dashboard's Effects view shows why"}
+      - {alertname: CastyEffectsUnknown, eval_time: 30m}
+
+  - interval: 1m
+    input_series:
       - {series: 'casty_journal_stalled_seconds{system="healthy"}', values: 0x11 12 0x28}
       - {series: 'casty_journal_stalled_seconds{system="failing"}', values: 0x4 60+60x9 0x25}
     alert_rule_test:

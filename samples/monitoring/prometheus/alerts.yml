@@ -34,6 +34,19 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.system }} can't reactivate {{ $value }} actors that have due work. Check whether their class was removed"
+      - alert: CastyActorsCannotStart
+        expr: casty_unstartable_actors > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.system }} can't start {{ $value }} actors. The log has the cause"
+      # Only NaN, which stands for an unknown value, differs from itself.
+      - alert: CastyEffectsUnknown
+        expr: casty_effects_dead_messages != casty_effects_dead_messages
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.system }} can't count its dead letters. The dashboard's Effects view shows why"
       - alert: CastyJournalStalled
         expr: casty_journal_stalled_seconds >= 30
         labels: {severity: critical}

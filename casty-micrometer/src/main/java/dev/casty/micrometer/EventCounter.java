@@ -9,6 +9,7 @@ enum EventCounter {
     STARTS("casty.actor.starts", "starts", "Starts of actors, including restarts and activations."),
     PASSIVATIONS("casty.actor.passivations", "passivations", "Idle actors that were removed from memory."),
     FAILURES("casty.actor.failures", "failures", "Failures of handlers, hooks and constructors."),
+    ALL_FAILURES("casty.actor.failures.all", "", "Failures of any exception and message, counted from zero."),
     RESTARTS("casty.actor.restarts", "restarts", "Restarts of actors after a failure."),
     GIVE_UPS("casty.actor.giveups", "actors", "Actors that supervision has stopped permanently."),
     DEAD_LETTERS("casty.dead.letters", "messages", "Messages that could not be handled."),
@@ -30,7 +31,7 @@ enum EventCounter {
     /** Returns the counter with these tags, which starts at zero if it is new. */
     Counter register(MeterRegistry registry, Tags tags) {
         return Counter.builder(meter)
-                .baseUnit(unit)
+                .baseUnit(unit.isEmpty() ? null : unit)
                 .description(description)
                 .tags(tags)
                 .register(registry);

@@ -96,8 +96,10 @@ final class EventMeters implements MessageListener {
     @Override
     public void event(SystemEvent event, @Nullable Class<?> actor) {
         switch (event) {
-            case SystemEvent.ActorFailed e ->
+            case SystemEvent.ActorFailed e -> {
                 count(EventCounter.FAILURES, tagsOf(actor, e.message()).and("exception", nameOf(actor, e.cause())));
+                count(EventCounter.ALL_FAILURES, tagsOf(actor));
+            }
             case SystemEvent.ActorRestarted e -> count(EventCounter.RESTARTS, tagsOf(actor));
             case SystemEvent.ActorGaveUp e -> count(EventCounter.GIVE_UPS, tagsOf(actor));
             case SystemEvent.DeadLetter e -> count(EventCounter.DEAD_LETTERS, tagsOf(actor, e.message()));
@@ -161,6 +163,7 @@ final class EventMeters implements MessageListener {
             names = actorNames.within(actor);
             starts = EventCounter.STARTS.register(registry, actorTags);
             passivations = EventCounter.PASSIVATIONS.register(registry, actorTags);
+            EventCounter.ALL_FAILURES.register(registry, actorTags);
             EventCounter.RESTARTS.register(registry, actorTags);
             EventCounter.GIVE_UPS.register(registry, actorTags);
         }

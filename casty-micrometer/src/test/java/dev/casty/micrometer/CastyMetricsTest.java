@@ -118,6 +118,21 @@ class CastyMetricsTest {
     }
 
     @Test
+    void theFirstFailureIncreasesASeriesThatWasZero() {
+        measured(till -> {
+            till.ask(new Till.Pay(1));
+            var failures = registry.get("casty.actor.failures.all")
+                    .tag("actor", "Till")
+                    .counter();
+            assertThat(failures.count()).isZero();
+
+            till.send(new Till.Break());
+
+            await().atMost(Duration.ofMinutes(1)).until(() -> failures.count() == 1);
+        });
+    }
+
+    @Test
     void theJournalIsMeasured() {
         measured(till -> {
             till.ask(new Till.Pay(1));

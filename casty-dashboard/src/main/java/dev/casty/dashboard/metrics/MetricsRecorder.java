@@ -109,7 +109,8 @@ public final class MetricsRecorder implements AutoCloseable {
 
     private double addSample(Reading start, Reading end) {
         double rate = Math.max(0, end.messages() - start.messages()) * 1e9 / Math.max(1, end.nanos() - start.nanos());
-        long oldestMillis = Math.round(end.oldestSeconds() * 1_000);
+        long oldestMillis =
+                Double.isNaN(end.oldestSeconds()) ? Sample.UNKNOWN : Math.round(end.oldestSeconds() * 1_000);
         // Skipped intervals get a sample too, or the cluster's total would dip in them.
         long intervals = Math.round((end.nanos() - start.nanos()) / 1e6 / INTERVAL_MILLIS);
         for (int i = 0; i < Math.clamp(intervals, 1, MAX_SKIPPED_INTERVALS + 1); i++) {

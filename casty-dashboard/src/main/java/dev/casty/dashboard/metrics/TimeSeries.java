@@ -28,10 +28,12 @@ final class TimeSeries {
      * @param rate the messages handled per second
      * @param latency the histogram of the time from a message's arrival to the end of its handler
      * @param askLatency the histogram of the time that callers waited for replies
-     * @param oldestMillis the age of the oldest pending effect
+     * @param oldestMillis the age of the oldest pending effect, or {@link #UNKNOWN}
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Sample(long timeMillis, double rate, int[] latency, int[] askLatency, long oldestMillis) {}
+    record Sample(long timeMillis, double rate, int[] latency, int[] askLatency, long oldestMillis) {
+        static final long UNKNOWN = -1;
+    }
 
     synchronized void add(Sample sample) {
         samples.addLast(sample);
@@ -58,12 +60,13 @@ final class TimeSeries {
     }
 
     private static Object point(long time, List<Sample> samples) {
+        long oldest = samples.stream().mapToLong(Sample::oldestMillis).max().orElse(Sample.UNKNOWN);
         return object(
                 "time", time,
                 "rate", samples.stream().mapToDouble(Sample::rate).average().orElse(0),
                 "latency", sum(samples, Sample::latency),
                 "askLatency", sum(samples, Sample::askLatency),
-                "oldest", samples.stream().mapToLong(Sample::oldestMillis).max().orElse(0));
+                "oldest", oldest == Sample.UNKNOWN ? null : oldest);
     }
 
     /** Returns the total count of each non-empty bucket. */

@@ -25,11 +25,14 @@ function latencies(points) {
   return { p50: percentile(messages, 0.5), p95: percentile(messages, 0.95), p99: percentile(messages, 0.99), ask: percentile(points.map((each) => each.askLatency), 0.99) };
 }
 
+/** Returns null instead of zero if a node can't tell. */
+const oldestOf = (points) => Math.max(...points.map((each) => each.oldest ?? 0)) || (points.some((each) => each.oldest == null) ? null : 0);
+
 /** Returns the charts of throughput, latency and the oldest pending effect, given the metrics of each node. */
 export function metricCharts(nodes, range) {
   const all = nodes.flatMap((each) => each.points);
   const points = [...Map.groupBy(all, (each) => each.time)]
-    .map(([time, same]) => ({ time, rate: sum(same, (each) => each.rate), oldest: Math.max(...same.map((each) => each.oldest)), ...latencies(same) }))
+    .map(([time, same]) => ({ time, rate: sum(same, (each) => each.rate), oldest: oldestOf(same), ...latencies(same) }))
     .sort((one, other) => one.time - other.time);
   const shared = { range, points, step: nodes[0]?.step ?? 0 };
   const overall = latencies(all);

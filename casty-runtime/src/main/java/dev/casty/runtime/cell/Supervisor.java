@@ -7,6 +7,7 @@ import dev.casty.annotation.MultiChildStrategy;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalFullException;
 import dev.casty.journal.JournalUnavailableException;
+import dev.casty.runtime.effects.RequestMessage;
 import dev.casty.runtime.event.RepeatedFailure;
 import dev.casty.runtime.host.StateLostException;
 import dev.casty.runtime.supervision.FailureHistory;
@@ -105,11 +106,16 @@ final class Supervisor {
         } else if (isStarting) {
             cell.environment().listeners().startFailures().add(cell.path(), actorClass);
             events.publishRepeated(event, actorClass, RepeatedFailure.START);
-        } else if (failure.isRetried()) {
+        } else if (failure.isRetried() && !isOnceRequest()) {
             events.publishRepeated(event, actorClass, RepeatedFailure.ATTEMPT);
         } else {
             cell.publish(event);
         }
+    }
+
+    /** Its caller gets the failure, and decides whether to repeat it. */
+    private boolean isOnceRequest() {
+        return cell.element() instanceof RequestMessage request && !request.isCall();
     }
 
     /**

@@ -6,9 +6,11 @@ import dev.casty.journal.OpenJournal;
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.time.Clock;
 import dev.casty.runtime.time.Scheduler;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +34,7 @@ public final class WakeUpPoller {
     private final Scheduler scheduler;
     private final Executor callbacks;
     private final WakeUpGate gate;
-    private final Consumer<String> wake;
+    private final Function<List<String>, CompletableFuture<?>> wake;
 
     private volatile long nextMillis = WakeTime.NEVER;
     private boolean isPolling;
@@ -43,7 +45,7 @@ public final class WakeUpPoller {
      * Creates a poller that is not yet started.
      *
      * @param callbacks the executor on which {@code wake} runs
-     * @param wake wakes the actor for a key
+     * @param wake wakes the actors for a batch of keys; the next poll waits for its result
      */
     public WakeUpPoller(
             OpenJournal journal,
@@ -51,7 +53,7 @@ public final class WakeUpPoller {
             Scheduler scheduler,
             Executor callbacks,
             WakeUpGate gate,
-            Consumer<String> wake) {
+            Function<List<String>, CompletableFuture<?>> wake) {
         this.gate = gate;
         this.journal = journal;
         this.clock = clock;
@@ -116,19 +118,18 @@ public final class WakeUpPoller {
                 .whenCompleteAsync((due, failure) -> wakeAll(due, now), callbacks);
     }
 
+    /** A journal that can't be read has already reported its failure to the actors that write to it. */
     private void wakeAll(@Nullable Due due, long now) {
-        try {
-            if (due != null) {
-                due.keys().forEach(wake);
-            }
-        } finally {
-            synchronized (this) {
-                isPolling = false;
-                // A journal that can't be read has already reported its failure to the actors that write to it.
-                nextMillis = Math.min(nextMillis, due == null ? now + REPEAT_MILLIS : due.nextMillis());
-                scheduleNextPoll();
-            }
-        }
+        long next = due == null ? now + REPEAT_MILLIS : due.nextMillis();
+        var unused = CompletableFuture.completedFuture(due == null ? List.<String>of() : due.keys())
+                .thenCompose(wake::apply)
+                .whenComplete((any, failure) -> endPoll(next));
+    }
+
+    private synchronized void endPoll(long next) {
+        isPolling = false;
+        nextMillis = Math.min(nextMillis, next);
+        scheduleNextPoll();
     }
 
     public synchronized void stop() {

@@ -11,6 +11,7 @@ import dev.casty.runtime.cell.CellRepairs;
 import dev.casty.runtime.cell.Environment;
 import dev.casty.runtime.durable.format.StateEncoder;
 import dev.casty.runtime.durable.parts.StateParts;
+import dev.casty.runtime.inspection.ReadWindow;
 import dev.casty.runtime.repair.ActorClasses;
 import dev.casty.runtime.repair.ActorRepair;
 import dev.casty.runtime.repair.ActorRepair.Outcome;
@@ -55,10 +56,18 @@ record ActorAccess(
         return steps.within(JOURNAL_MILLIS, "the journal", states.read(path));
     }
 
-    CompletableFuture<Listed> list(String path, boolean includesScheduled) {
+    /** Reads a state as one of many. */
+    CompletableFuture<Stored> read(String path, ReadWindow window) {
+        return read(path).thenApply(stored -> {
+            window.record(stored.entries());
+            return stored;
+        });
+    }
+
+    CompletableFuture<Listed> list(String path, boolean includesScheduled, WindowedReads reads) {
         var cell = cell(path);
-        Supplier<CompletableFuture<Listed>> fromStorage = () ->
-                read(path).thenApply(stored -> new Listed(listStored(path, stored, includesScheduled), cell != null));
+        Supplier<CompletableFuture<Listed>> fromStorage = () -> reads.run(window -> read(path, window)
+                .thenApply(stored -> new Listed(listStored(path, stored, includesScheduled), cell != null)));
         if (cell == null) {
             return fromStorage.get();
         }
@@ -84,17 +93,21 @@ record ActorAccess(
                         environment.clock().wallMillis());
     }
 
-    /** Makes one attempt at a repair. The future doesn't fail. */
-    CompletableFuture<Outcome> repair(ActorRepair repair) {
+    /** Makes one attempt at a repair, unless its turn comes after a deadline. The future doesn't fail. */
+    CompletableFuture<Outcome> repair(ActorRepair repair, WindowedReads reads, long deadlineNanos) {
         var cell = cell(repair.path());
-        var attempt = cell == null ? repairStored(repair) : CellRepairs.repair(cell, repair);
+        var attempt = cell != null
+                ? CellRepairs.repair(cell, repair)
+                : reads.run(window -> steps.nanoTime() - deadlineNanos < 0
+                        ? repairStored(repair, window)
+                        : CompletableFuture.completedFuture(Outcome.unfinished("its journal is slow")));
         return steps.within(JOURNAL_MILLIS, "the actor or its journal", attempt).handle((outcome, failure) -> {
             changes().add(repair.path());
             return failure == null ? outcome : Outcome.unfinished(AsyncSteps.reason(failure));
         });
     }
 
-    private CompletableFuture<Outcome> repairStored(ActorRepair repair) {
+    private CompletableFuture<Outcome> repairStored(ActorRepair repair, ReadWindow window) {
         var path = repair.path();
         var locks = environment.effects().stateLocks();
         if (!locks.tryLock(path)) {
@@ -105,7 +118,10 @@ record ActorAccess(
         }
         var outcome = new CompletableFuture<Outcome>();
         // The lock is held until the journal has answered, even if the caller has stopped waiting.
-        return states.append(path, entries -> change(repair, entries, outcome))
+        return states.append(path, entries -> {
+                    window.record(entries);
+                    return change(repair, entries, outcome);
+                })
                 .whenCompleteAsync(
                         (any, failure) -> {
                             changes().add(path);

@@ -18,6 +18,7 @@ record EffectGauges(EffectIndex index, Clock clock) {
 
     List<Figure> read() {
         var now = clock.instant();
+        boolean isComplete = index.isComplete();
         long dead = 0;
         long oldestSeconds = 0;
         for (var effects : index.from("")) {
@@ -30,6 +31,11 @@ record EffectGauges(EffectIndex index, Clock clock) {
             }
         }
         var unused = CompletableFuture.allOf(index.includeNewShards(), index.includeChanges());
-        return List.of(DEAD.of(dead), OLDEST.of(oldestSeconds));
+        return List.of(DEAD.of(known(dead, isComplete)), OLDEST.of(known(oldestSeconds, isComplete)));
+    }
+
+    /** An incomplete index can't confirm zero. Any other value is a lower bound, which keeps an alert firing. */
+    private static double known(long value, boolean isComplete) {
+        return value == 0 && !isComplete ? Double.NaN : value;
     }
 }

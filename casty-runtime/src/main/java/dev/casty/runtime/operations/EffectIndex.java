@@ -4,16 +4,13 @@ import dev.casty.codec.CodecException;
 import dev.casty.inspect.EffectReport;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.cell.CellRepairs;
+import dev.casty.runtime.inspection.ReadWindow;
 import dev.casty.runtime.operations.NodeStates.Ownership;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentNavigableMap;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -28,15 +25,14 @@ import java.util.stream.Stream;
  * updates write to the index, and they run one at a time. Thread-safe.
  */
 final class EffectIndex {
-    private static final int MAX_EFFECTS = 250_000;
-    private static final int CONCURRENT_READS = 256;
+    private static final int BATCH_SIZE = 256;
 
     private static final long SCAN_TIMEOUT_MILLIS = 30_000;
 
     private final ActorAccess actors;
     private final AsyncSteps steps;
-    private final ConcurrentNavigableMap<String, List<EffectReport>> byActor = new ConcurrentSkipListMap<>();
-    private final AtomicInteger size = new AtomicInteger();
+    private final IndexedEffects effects =
+            new IndexedEffects(Runtime.getRuntime().maxMemory() / 8);
     private final SerialTask scans;
     private final SerialTask updates;
     /** The shards whose states have been scanned. */
@@ -44,27 +40,41 @@ final class EffectIndex {
     /** The shards of the last update. */
     private volatile Map<String, Object> updated = Map.of();
 
-    private volatile boolean isTruncated;
+    /** Whether all shards had been scanned when the last scan ended, and no shard has been acquired since. */
+    private volatile boolean isScanned;
+
+    private volatile boolean isUpdateFailing;
     private volatile String unreadable = "";
 
     EffectIndex(ActorAccess actors) {
         this.actors = actors;
         steps = actors.steps();
-        scans = new SerialTask(steps, () -> actors.states().ownership().thenCompose(this::scan));
-        updates = new SerialTask(steps, this::update);
+        scans = new SerialTask(
+                steps,
+                () -> actors.states()
+                        .ownership()
+                        .thenCompose(this::scan)
+                        .whenComplete((any, failure) -> isScanned = failure == null));
+        updates =
+                new SerialTask(steps, () -> update().whenComplete((any, failure) -> isUpdateFailing = failure != null));
     }
 
     /** Returns the effects of each actor in order, starting at a path. */
     Collection<List<EffectReport>> from(String path) {
-        return byActor.tailMap(path).values();
+        return effects.from(path);
     }
 
     /** Returns the reasons why even a refreshed index is incomplete. */
     List<String> gaps() {
-        var truncated = "it has more than " + MAX_EFFECTS + " effects, and lists the rest when half of these are gone";
-        return Stream.of(unreadable, isTruncated ? truncated : "")
+        var truncated = "it has more effects than it can index, and lists the rest when half of these are gone";
+        return Stream.of(unreadable, effects.isTruncated() ? truncated : "")
                 .filter(each -> !each.isEmpty())
                 .toList();
+    }
+
+    /** Whether the last refresh has found all effects. */
+    boolean isComplete() {
+        return isScanned && !isUpdateFailing && gaps().isEmpty();
     }
 
     /** Returns a future that completes when the index reflects all earlier changes in the scanned shards. */
@@ -86,47 +96,51 @@ final class EffectIndex {
     // ---- scans
 
     private CompletableFuture<Boolean> scan(Ownership owned) {
-        if (actors.changes().takeOverflow() || isTruncated && size.get() <= MAX_EFFECTS / 2) {
-            isTruncated = false;
+        if (actors.changes().takeOverflow() || effects.endTruncation()) {
             scanned = Map.of();
         }
         var acquired = owned.since(scanned);
         if (acquired.tokens().isEmpty()) {
             return CompletableFuture.completedFuture(true);
         }
-        byActor.keySet().stream().filter(acquired::includes).forEach(actors.changes()::add);
+        isScanned = false;
+        effects.paths().filter(acquired::includes).forEach(actors.changes()::add);
         var cursor = new AtomicReference<>("");
-        return steps.repeat(0, () -> scanPage(cursor, acquired)).whenComplete((any, failure) -> {
+        var reads = new WindowedReads(steps);
+        return steps.repeat(0, () -> scanPage(cursor, acquired, reads)).whenComplete((any, failure) -> {
             if (failure == null) {
                 scanned = owned.tokens();
             }
         });
     }
 
-    private CompletableFuture<Boolean> scanPage(AtomicReference<String> cursor, Ownership acquired) {
+    private CompletableFuture<Boolean> scanPage(
+            AtomicReference<String> cursor, Ownership acquired, WindowedReads reads) {
         var from = Objects.requireNonNull(cursor.get());
         return steps.paced(() -> steps.within(
                         SCAN_TIMEOUT_MILLIS, "the journal", actors.states().paths(from)))
                 .thenCompose(page -> {
                     cursor.set(page.next());
                     var paths = page.keys().stream().filter(acquired::includes).toList();
-                    return steps.inBatches(paths, CONCURRENT_READS, this::scanBatch)
+                    return steps.inBatches(paths, BATCH_SIZE, batch -> scanBatch(batch, reads))
                             .thenCompose(any -> updates.request())
                             .thenApply(any -> !page.isLast());
                 });
     }
 
-    private CompletableFuture<?> scanBatch(List<String> paths) {
-        var reads = AsyncSteps.forAll(
-                paths, path -> actors.states().read(path).handle((stored, failure) -> Optional.ofNullable(stored)));
-        return steps.within(SCAN_TIMEOUT_MILLIS, "the journal", reads).thenAccept(states -> {
-            for (int at = 0; at < paths.size(); at++) {
-                var path = paths.get(at);
-                if (states.get(at).map(stored -> mayHaveEffects(path, stored)).orElse(true)) {
-                    actors.changes().add(path);
-                }
-            }
-        });
+    private CompletableFuture<?> scanBatch(List<String> paths, WindowedReads reads) {
+        return AsyncSteps.forAll(paths, path -> reads.run(window -> scanState(path, window)));
+    }
+
+    private CompletableFuture<Boolean> scanState(String path, ReadWindow window) {
+        return steps.within(SCAN_TIMEOUT_MILLIS, "the journal", actors.states().read(path))
+                .handle((stored, failure) -> {
+                    window.record(failure == null ? stored.entries() : List.of());
+                    if (failure != null || mayHaveEffects(path, stored)) {
+                        actors.changes().add(path);
+                    }
+                    return true;
+                });
     }
 
     private boolean mayHaveEffects(String path, Stored stored) {
@@ -147,20 +161,21 @@ final class EffectIndex {
 
     private CompletableFuture<Boolean> update(List<String> changed, Ownership owned) {
         if (!owned.tokens().keySet().containsAll(updated.keySet())) {
-            byActor.keySet().stream().filter(path -> !owned.includes(path)).forEach(path -> put(path, List.of()));
+            effects.paths().filter(path -> !owned.includes(path)).forEach(path -> effects.put(path, List.of()));
         }
         updated = owned.tokens();
         var problem = new AtomicReference<>("");
         var paths = changed.stream().filter(owned::includes).toList();
+        var reads = new WindowedReads(steps);
         return steps.inBatches(
-                        paths, CONCURRENT_READS, batch -> AsyncSteps.forAll(batch, path -> update(path, problem::set)))
+                        paths, BATCH_SIZE, batch -> AsyncSteps.forAll(batch, path -> update(path, reads, problem::set)))
                 .whenComplete((any, failure) -> unreadable = Objects.requireNonNull(problem.get()));
     }
 
-    private CompletableFuture<Boolean> update(String path, Consumer<String> problem) {
-        return actors.list(path, false).handle((listed, failure) -> {
+    private CompletableFuture<Boolean> update(String path, WindowedReads reads, Consumer<String> problem) {
+        return actors.list(path, false, reads).handle((listed, failure) -> {
             if (failure == null) {
-                put(path, EffectPosition.sorted(listed.effects()));
+                effects.put(path, EffectPosition.sorted(listed.effects()));
             } else {
                 problem.accept("the state of " + path + " can't be read: " + AsyncSteps.reason(failure));
             }
@@ -169,19 +184,5 @@ final class EffectIndex {
             }
             return true;
         });
-    }
-
-    private synchronized void put(String path, List<EffectReport> effects) {
-        int others = size.get() - byActor.getOrDefault(path, List.of()).size();
-        int kept = Math.min(effects.size(), MAX_EFFECTS - others);
-        if (kept < effects.size()) {
-            isTruncated = true;
-        }
-        size.set(others + kept);
-        if (kept == 0) {
-            byActor.remove(path);
-        } else {
-            byActor.put(path, List.copyOf(effects.subList(0, kept)));
-        }
     }
 }

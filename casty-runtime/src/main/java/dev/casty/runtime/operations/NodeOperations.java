@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
@@ -86,7 +87,7 @@ final class NodeOperations {
         if (!path.isEmpty()) {
             return states.ownership()
                     .thenCompose(owned -> owned.includes(path)
-                            ? actors.list(path, true)
+                            ? actors.list(path, true, new WindowedReads(steps))
                                     .thenApply(
                                             listed -> matches.addAll(List.of(EffectPosition.sorted(listed.effects()))))
                             : CompletableFuture.completedFuture(matches));
@@ -116,16 +117,24 @@ final class NodeOperations {
 
     /** Answers each request with a list that has its outcome, or is empty if the actor is not this node's. */
     private CompletableFuture<byte[]> repair(List<ActorRepair> repairs) {
+        var reads = new WindowedReads(steps);
+        // The rest is reported as unfinished in time for the caller, which then repeats it.
+        long deadlineNanos = steps.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ActorAccess.JOURNAL_MILLIS / 2);
         return encode(
-                states.ownership().thenCompose(owned -> AsyncSteps.forAll(repairs, each -> repair(each, owned))),
+                states.ownership()
+                        .thenCompose(owned -> AsyncSteps.forAll(
+                                repairs,
+                                each -> isHere(each, owned)
+                                        ? actors.repair(each, reads, deadlineNanos)
+                                                .thenApply(List::of)
+                                        : CompletableFuture.completedFuture(List.<Outcome>of()))),
                 (out, outcomes) -> outcomes.forEach(each -> AdminWire.writeList(out, each, ReportCodec::writeOutcome)));
     }
 
-    private CompletableFuture<List<Outcome>> repair(ActorRepair repair, Ownership owned) {
-        boolean isHere = states.isSharded(repair.path())
+    private boolean isHere(ActorRepair repair, Ownership owned) {
+        return states.isSharded(repair.path())
                 ? owned.includes(repair.path())
                 : repair.effects().getFirst().node().equals(actors.node());
-        return isHere ? actors.repair(repair).thenApply(List::of) : CompletableFuture.completedFuture(List.of());
     }
 
     /** Answers with a list that has the action's result, or is empty if the actor is not in memory here. */

@@ -87,7 +87,11 @@ record NodeSearch(ActorAccess actors) {
     }
 
     private CompletableFuture<List<Match>> read(List<String> paths) {
-        return AsyncSteps.forAll(paths, path -> actors.read(path).thenApply(stored -> match(path, stored.entries())))
+        var reads = new WindowedReads(actors.steps());
+        return AsyncSteps.forAll(
+                        paths,
+                        path -> reads.run(
+                                window -> actors.read(path, window).thenApply(stored -> match(path, stored.entries()))))
                 .thenApply(all -> all.stream().flatMap(Optional::stream).toList());
     }
 

@@ -110,7 +110,9 @@ final class NodeStates {
         return host == null ? own : host.shardedStates().journal();
     }
 
-    private @Nullable String pathOfKey(String key) {
+    /** Returns null for a key that doesn't hold an actor's state. */
+    @Nullable
+    String pathOfKey(String key) {
         return key.startsWith("/")
                 ? key
                 : host == null ? null : host.shardedStates().pathOfKey(key);

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,7 @@ public final class SystemOperations implements Operations {
     private final NodeOperations local;
     private final NodeCalls calls;
     private final EffectGauges gauges;
+    private final ActorAccess actors;
 
     /** Creates the components, which do nothing until they are used. */
     public SystemOperations(
@@ -51,7 +53,7 @@ public final class SystemOperations implements Operations {
             @Nullable SystemHost host) {
         steps = new AsyncSteps(platform);
         states = new NodeStates(environment, journal, host);
-        var actors = new ActorAccess(node, environment, tree, states, new ActorClasses(types), steps);
+        actors = new ActorAccess(node, environment, tree, states, new ActorClasses(types), steps);
         var index = new EffectIndex(actors);
         local = new NodeOperations(actors, index, steps.nanoTime());
         calls = new NodeCalls(node, local, host, steps);
@@ -176,6 +178,11 @@ public final class SystemOperations implements Operations {
     /** Counts the actors in this node's journal, without the cluster's own keys. */
     public CompletableFuture<Long> countActors() {
         return states.count();
+    }
+
+    /** Returns a function that wakes a poller's batches of due actors, one batch at a time, within a share of the heap. */
+    public Function<List<String>, CompletableFuture<?>> paced(Consumer<String> wake) {
+        return new WakeUpPacer(actors, wake)::wakeAll;
     }
 
     public List<Figure> figures() {

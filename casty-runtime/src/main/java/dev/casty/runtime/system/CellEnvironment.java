@@ -21,6 +21,7 @@ import dev.casty.runtime.host.SystemConfig;
 import dev.casty.runtime.host.SystemHost;
 import dev.casty.runtime.host.WakeUpGate;
 import dev.casty.runtime.host.WakeUpPoller;
+import dev.casty.runtime.operations.SystemOperations;
 import dev.casty.runtime.spawn.Reactivation;
 import dev.casty.runtime.spawn.SpawnRules;
 import dev.casty.runtime.spec.TypeIndex;
@@ -61,6 +62,7 @@ final class CellEnvironment implements Environment {
     private final SystemEffects effects;
     private final EventStreams streams;
     private final Reactivator reactivator;
+    private final SystemOperations operations;
     private final @Nullable WakeUpPoller wakeUpPoller;
     private final AtomicLong lastNumber = new AtomicLong();
 
@@ -101,11 +103,17 @@ final class CellEnvironment implements Environment {
                 this::surroundings);
         effects = new SystemEffects(platform, events, gate, streams.watches());
         reactivator = new Reactivator(this, actors, gate);
+        operations =
+                new SystemOperations(config.name(), this, platform, new ActorTree(actors), this::types, journal, host);
         wakeUpPoller = journal == null ? null : newWakeUpPoller(journal, this::wake);
     }
 
     SystemShutdown shutdown() {
         return shutdown;
+    }
+
+    SystemOperations operations() {
+        return operations;
     }
 
     EventStreams streams() {
@@ -126,7 +134,12 @@ final class CellEnvironment implements Environment {
 
     WakeUpPoller newWakeUpPoller(OpenJournal polled, Consumer<String> wake) {
         return new WakeUpPoller(
-                polled, platform.clock(), platform.scheduler(), platform.callbacks(), effects.wakeControl(), wake);
+                polled,
+                platform.clock(),
+                platform.scheduler(),
+                platform.callbacks(),
+                effects.wakeControl(),
+                operations.paced(wake));
     }
 
     /** A key that is not a local path belongs to the host. */

@@ -9,7 +9,6 @@ import dev.casty.Health;
 import dev.casty.inspect.Inspector;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.SharedJournal;
-import dev.casty.runtime.cell.ActorTree;
 import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.Environment;
 import dev.casty.runtime.cell.PathTarget;
@@ -82,8 +81,7 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
             journal.onWrite(listeners::journalWritten);
         }
         environment = new CellEnvironment(this, config, platform, listeners, actors, journal, host);
-        operations = new SystemOperations(
-                config.name(), environment, platform, new ActorTree(actors), environment::types, journal, host);
+        operations = environment.operations();
         keyed = new LocalKeyedActors(environment, new BlockingReads(platform, config.askTimeout()));
     }
 

@@ -164,8 +164,11 @@ final class SystemInspector implements Inspector {
     @Override
     public CompletableFuture<Optional<StateHistory>> history(String path) {
         var actor = tree.find(Objects.requireNonNull(path, "path"));
-        Function<String, @Nullable Set<String>> sensitive =
-                actor == null ? this::sensitiveNames : any -> actor.actorType().sensitive();
+        // The search for an unknown class is slow, and each entry would repeat it.
+        var known = new HashMap<String, Optional<Set<String>>>();
+        Function<String, @Nullable Set<String>> sensitive = actor == null
+                ? type -> known.computeIfAbsent(type, this::sensitiveNames).orElse(null)
+                : any -> actor.actorType().sensitive();
         return read(path, actor)
                 .thenApplyAsync(
                         stored -> stored.entries().isEmpty()
@@ -174,11 +177,13 @@ final class SystemInspector implements Inspector {
                         platform.callbacks());
     }
 
-    private @Nullable Set<String> sensitiveNames(String storedType) {
+    private Optional<Set<String>> sensitiveNames(String storedType) {
         try {
-            return environment.types().require(storedType).sensitive();
+            return storedType.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(environment.types().require(storedType).sensitive());
         } catch (CodecException unknownClass) {
-            return null;
+            return Optional.empty();
         }
     }
 

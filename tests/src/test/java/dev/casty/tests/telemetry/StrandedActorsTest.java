@@ -66,10 +66,12 @@ class StrandedActorsTest {
         restart.run();
         advance.accept(Duration.ofMinutes(2));
         assertThat(stranded(system.get())).isOne();
+        assertThat(system.get().health().reasons()).singleElement().asString().contains("can't be reactivated: 1");
 
         isReadable = true;
         advance.accept(Duration.ofMinutes(2));
         assertThat(stranded(system.get())).isZero();
+        assertThat(system.get().health().reasons()).isEmpty();
     }
 
     private static double stranded(ActorSystem system) {
