@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  *     and rejects nodes with a different id; see {@link ClusterSystem#renameCluster}
  * @param bindHost the local address that the node listens on; {@code "127.0.0.1"} by default
  * @param advertisedHost the host that peers connect to, if it differs from {@code bindHost}, as behind a NAT or in a
- *     container. Required if the node binds to {@code "0.0.0.0"}
+ *     container. If the node binds to {@code "0.0.0.0"}, it defaults to the address that reaches the shared journal, and
+ *     is required if there is none
  * @param port the port that the node listens on; 7100 by default. With 0, the operating system chooses a port, so the
  *     node can't be named in a seed list in advance
  * @param seeds the nodes to contact in order to join, preferably the same few on all nodes. Any member can admit the
@@ -66,8 +67,9 @@ import org.jspecify.annotations.Nullable;
  * @param replaceAfter how long a replica or founder may be unreachable before another node replaces it; 60 s by
  *     default. If it is too short, state is copied on every restart; if it is too long, a second failure may leave no
  *     quorum
- * @param tls the files that nodes use to authenticate each other, or null to disable TLS, which is allowed only on the
- *     loopback address or with {@code insecure}
+ * @param tls the files that nodes use to authenticate each other, or null. Without them, TLS is off on the loopback
+ *     address and with {@code insecure}. On any other address the node needs a shared journal: it then generates a key
+ *     pair, and accepts the peers whose identities are published in that journal
  * @param insecure whether the node may run without TLS on an address other than loopback. Anyone who can reach the port
  *     can then join the cluster, and read and modify all data
  * @param advertisedPort the port that peers connect to; 0 by default, which means the same as {@code port}

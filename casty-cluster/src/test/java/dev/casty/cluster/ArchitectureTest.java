@@ -34,6 +34,7 @@ class ArchitectureTest {
             entry("session", Set.of()),
             entry("authority", Set.of()),
             entry("certificates", Set.of()),
+            entry("identity", Set.of("authority", "certificates")),
             entry(API, Set.of("authority", "placement")),
             // Membership and networking.
             entry("membership", Set.of(API, "placement")),

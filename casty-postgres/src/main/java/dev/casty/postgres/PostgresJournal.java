@@ -1,5 +1,6 @@
 package dev.casty.postgres;
 
+import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.OpenSharedJournal;
 import dev.casty.journal.QueryableStates;
@@ -7,15 +8,20 @@ import dev.casty.journal.SharedJournal;
 import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.DataSources;
 import dev.casty.postgres.database.Database;
+import dev.casty.postgres.database.LocalRoute;
 import dev.casty.postgres.database.Purpose;
 import dev.casty.postgres.database.Schema;
+import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.database.Tables;
 import dev.casty.postgres.journal.OpenOptions;
 import dev.casty.postgres.journal.PostgresLog;
 import dev.casty.postgres.journal.SharedLog;
 import dev.casty.postgres.journal.StateRefresh;
+import java.net.InetAddress;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
@@ -222,6 +228,15 @@ public final class PostgresJournal implements SharedJournal {
         var log = PostgresLog.open(database, options());
         connectors = log::connector;
         return log;
+    }
+
+    @Override
+    public Optional<InetAddress> localAddress() {
+        try {
+            return LocalRoute.to(database);
+        } catch (SQLException e) {
+            throw new JournalException(this + " can't be reached: " + SqlErrorKind.describe(e), e);
+        }
     }
 
     @Override

@@ -1,5 +1,8 @@
 package dev.casty.journal;
 
+import java.net.InetAddress;
+import java.util.Optional;
+
 /**
  * A journal that all nodes of a cluster use concurrently, such as a database. A durable clustered actor is then not
  * bound to any node, because whichever node runs it reads and writes its state in this journal.
@@ -18,4 +21,15 @@ public interface SharedJournal extends Journal {
      *     it exclusively
      */
     OpenSharedJournal openShared();
+
+    /**
+     * Returns the local address through which this process reaches the storage. A node that binds to all addresses
+     * advertises it, unless it has an {@code advertisedHost}. May block.
+     *
+     * @return nothing if the address is unknown, which is the default
+     * @throws JournalException if the storage is unreachable
+     */
+    default Optional<InetAddress> localAddress() {
+        return Optional.empty();
+    }
 }

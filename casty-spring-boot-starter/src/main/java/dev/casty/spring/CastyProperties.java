@@ -58,7 +58,8 @@ record CastyProperties(
      * @param id Name of the cluster, "casty" by default. Nodes with a different cluster id are rejected.
      * @param network Preset for the cluster's timeouts: local for one machine, lan for one data center, or wan for
      *     several data centers.
-     * @param host Address to which the node binds, 127.0.0.1 by default.
+     * @param host Address to which the node binds, 127.0.0.1 by default. With PostgreSQL, 0.0.0.0 is enough to form a
+     *     cluster across machines, with mutual TLS.
      * @param port Port on which the node listens, 7100 by default. Use 0 for any free port.
      * @param advertisedHost Host name or IP address at which other nodes reach this node, if it differs from the bind
      *     address.

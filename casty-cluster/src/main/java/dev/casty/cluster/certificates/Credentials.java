@@ -16,11 +16,11 @@ public final class Credentials {
         this.key = key;
     }
 
-    X509Certificate certificate() {
+    public X509Certificate certificate() {
         return certificate;
     }
 
-    PrivateKey key() {
+    public PrivateKey key() {
         return key;
     }
 

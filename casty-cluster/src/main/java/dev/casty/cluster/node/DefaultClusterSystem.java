@@ -12,7 +12,6 @@ import dev.casty.cluster.MemberEvent;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.transport.Transport;
 import dev.casty.cluster.transport.netty.NettyTransport;
-import dev.casty.cluster.transport.netty.TransportSettings;
 import dev.casty.inspect.Inspector;
 import dev.casty.runtime.host.HealthChecks;
 import dev.casty.runtime.host.Platform;
@@ -108,16 +107,11 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
     public static ClusterSystem start(
             ClusterConfig config, List<SystemListener> listeners, boolean holdsBackgroundWork) {
         var bind = new NodeAddress(config.bindHost(), config.port());
-        var settings = TransportSettings.builder(config.clusterId(), bind).advertised(config.advertisedAddress());
-        var tls = config.tls();
-        if (tls != null) {
-            settings.tls(tls.certificate(), tls.key(), tls.authority());
-        } else if (config.insecure()) {
-            settings.insecure();
-        }
+        var security = NodeSecurity.of(config);
+        var settings = security.transportSettings(config);
         var types = WireTypes.load();
         DependencyCheck.check(bind.toString(), config.provisions());
-        var transport = NettyTransport.bind(settings.build());
+        var transport = NettyTransport.bind(settings);
         var platform = Platform.production(transport.address().toString(), config.workers());
         DefaultClusterSystem started;
         try {
@@ -128,14 +122,18 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
             transport.close();
             throw e;
         }
-        started.join();
+        started.join(security);
         return started;
     }
 
     /** Starts the node and waits until it has joined a cluster or is its first node. Stops the node on failure. */
     public void join() {
+        join(NodeSecurity.EXPLICIT);
+    }
+
+    private void join(NodeSecurity security) {
         try {
-            startAndJoin();
+            startAndJoin(security);
         } catch (RuntimeException | Error e) {
             node.kill();
             throw e;
@@ -158,7 +156,7 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
         });
     }
 
-    private void startAndJoin() {
+    private void startAndJoin(NodeSecurity security) {
         var replication = node.wiring().replication();
         if (node.mode().hasFounders()) {
             replication.embeddedAuthority().whenFoundersAreNeeded(defaultFounders::bootstrap);
@@ -169,6 +167,7 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
         } else {
             var seeds = Stream.concat(config.seeds().stream(), node.findNodes().stream());
             requireOwnJournal();
+            security.publish(node.mode(), address(), node.wiring().loop());
             node.start(seeds.distinct().toList());
         }
         new JoinWait(node, config).await();

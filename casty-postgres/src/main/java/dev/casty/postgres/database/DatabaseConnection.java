@@ -115,6 +115,11 @@ public final class DatabaseConnection implements ConnectionHolder {
         return backend;
     }
 
+    /** Returns the JDBC URL, which may contain a password. */
+    String url() throws SQLException {
+        return connection.getMetaData().getURL();
+    }
+
     /** Sets the deadline of each later round trip. A connection that misses it is broken. */
     private void timeout(Duration timeout) throws SQLException {
         connection.setNetworkTimeout(Runnable::run, Math.toIntExact(timeout.toMillis()));

@@ -48,8 +48,8 @@ final class ConnectionAcceptor {
         var address = socketAddress(settings);
         if (!address.isUnresolved() && !address.getAddress().isLoopbackAddress()) {
             throw new IllegalArgumentException(settings.name() + " would listen at " + settings.bind()
-                    + ", which other machines can reach: configure certificates with tls(...), or call insecure() if"
-                    + " the network is trusted");
+                    + ", which other machines can reach: use a shared journal, configure certificates with tls(...),"
+                    + " or call insecure() if the network is trusted");
         }
     }
 

@@ -114,6 +114,8 @@ public final class NettyTransport implements Transport {
             case TransportSecurity.Insecure none -> new NettyTransport(settings, null);
             case TransportSecurity.MutualTls files ->
                 new NettyTransport(settings, Tls.of(settings.name(), settings.maxHandshakes(), files));
+            case TransportSecurity.Pinned pinned ->
+                new NettyTransport(settings, Tls.of(settings.name(), settings.maxHandshakes(), pinned));
         };
     }
 
@@ -183,12 +185,8 @@ public final class NettyTransport implements Transport {
                 new AcceptedConnections(settings.maxNodesPerHost()));
         loop.execute(() -> {
             endpoints.sweep();
-            if (tls != null) {
-                scheduleReload(
-                        tls,
-                        ((TransportSecurity.MutualTls) settings.security())
-                                .reload()
-                                .toNanos());
+            if (tls != null && settings.security() instanceof TransportSecurity.MutualTls files) {
+                scheduleReload(tls, files.reload().toNanos());
             }
             server.config().setAutoRead(true);
         });

@@ -68,7 +68,7 @@ final class TransportContext {
 
     /** Returns whether the peer's certificate is valid for the host. Always true without TLS. */
     boolean trusts(Channel channel, String host) {
-        return tls == null || Tls.isPeerValidFor(channel, host);
+        return tls == null || tls.isPeerValidFor(channel, host);
     }
 
     /** Stops notifying the receiver. */

@@ -62,7 +62,7 @@ public record TransportSettings(
                     + "' must consist of letters, digits and . _ : % -, with a length of at most "
                     + HandshakeFields.MAX_BYTES);
         }
-        if (WILDCARD_HOSTS.contains(advertised.host())) {
+        if (isWildcard(advertised.host())) {
             throw new IllegalArgumentException(
                     advertised.host() + " is a wildcard address that other nodes can't dial: set advertisedHost(...)");
         }
@@ -89,6 +89,11 @@ public record TransportSettings(
             throw new IllegalArgumentException("a lane's capacity must be at least " + MIN_LANE_BYTES
                     + " bytes, but was " + Math.min(laneBytes, controlLaneBytes));
         }
+    }
+
+    /** Whether a host stands for all addresses of the machine. */
+    public static boolean isWildcard(String host) {
+        return WILDCARD_HOSTS.contains(host);
     }
 
     /** Returns a builder whose advertised address defaults to the bind address. */

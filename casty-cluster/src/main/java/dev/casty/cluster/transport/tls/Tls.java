@@ -4,30 +4,26 @@ import dev.casty.cluster.transport.BlockingTasks;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
-import java.io.IOException;
 import java.security.cert.X509Certificate;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLPeerUnverifiedException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.jspecify.annotations.Nullable;
 
-/** A node's TLS state: loads and reloads its certificate files, and creates the TLS handlers for its connections. */
+/** Creates the TLS handlers for a node's connections, and checks the host names of its peers. Thread-safe. */
 public final class Tls {
-    private static final Logger LOG = LoggerFactory.getLogger(Tls.class);
     private static final int THREADS = 2;
 
-    private final String node;
-    private final TransportSecurity.MutualTls files;
-    /** Runs the handshakes' cryptography, which would stall the event loop. */
+    private final Supplier<TlsContexts> contexts;
+
+    /** Null if the certificates are pinned. */
+    private final @Nullable ReloadingContexts files;
+
+    /** Runs the handshakes' cryptography and trust decisions, which would stall the event loop. */
     private final BlockingTasks blockingTasks;
 
-    private TlsFiles pem;
-    private volatile TlsContexts contexts;
-
-    private Tls(String node, TransportSecurity.MutualTls files, int maxHandshakes, TlsFiles pem, TlsContexts contexts) {
-        this.node = node;
-        this.files = files;
-        this.pem = pem;
+    private Tls(String node, int maxHandshakes, Supplier<TlsContexts> contexts, @Nullable ReloadingContexts files) {
         this.contexts = contexts;
+        this.files = files;
         blockingTasks = BlockingTasks.bounded(node + "-io-tls", THREADS, 2 * maxHandshakes);
     }
 
@@ -36,54 +32,33 @@ public final class Tls {
      *
      * @throws IllegalArgumentException if they are unreadable or invalid
      */
-    public static Tls of(String node, int maxHandshakes, TransportSecurity.MutualTls files) {
-        try {
-            var pem = TlsFiles.read(files);
-            return new Tls(node, files, maxHandshakes, pem, TlsContexts.of(pem));
-        } catch (IOException e) {
-            throw new IllegalArgumentException(
-                    node + " cannot use TLS: " + files.certificate() + ", " + files.key() + " and " + files.authority()
-                            + " must be PEM files with a certificate for client and server use, its key, and the"
-                            + " certificate of the CA that signed it; " + describe(e),
-                    e);
-        }
+    public static Tls of(String node, int maxHandshakes, TransportSecurity.MutualTls paths) {
+        var files = new ReloadingContexts(node, paths);
+        return new Tls(node, maxHandshakes, files::current, files);
+    }
+
+    public static Tls of(String node, int maxHandshakes, TransportSecurity.Pinned pinned) {
+        var contexts = TlsContexts.of(pinned);
+        return new Tls(node, maxHandshakes, () -> contexts, null);
     }
 
     /** Reloads the files if they have changed. Blocks. */
-    public synchronized void refresh() {
-        try {
-            var found = TlsFiles.read(files);
-            if (!found.isSame(pem)) {
-                contexts = TlsContexts.of(found);
-                pem = found;
-                LOG.info("{}: reloaded {}; new connections use the new certificate", node, files.certificate());
-            }
-        } catch (IOException e) {
-            LOG.error(
-                    "{}: {} or its key or CA file changed but cannot be used, so the previous certificate stays in"
-                            + " use. Fix the files: {}",
-                    node,
-                    files.certificate(),
-                    describe(e));
+    public void refresh() {
+        if (files != null) {
+            files.refresh();
         }
     }
 
-    /** The files are local, so the exception can be shown in full. */
-    private static String describe(IOException failure) {
-        var description = TlsFailure.describe(failure);
-        return description.isEmpty() ? failure.toString() : description;
-    }
-
     TlsContexts contexts() {
-        return contexts;
+        return contexts.get();
     }
 
     public SslHandler accepting(ByteBufAllocator buffers) {
-        return withoutTimeout(contexts.accepting().newHandler(buffers, blockingTasks));
+        return withoutTimeout(contexts().accepting().newHandler(buffers, blockingTasks));
     }
 
     public SslHandler dialing(ByteBufAllocator buffers) {
-        return withoutTimeout(contexts.dialing().newHandler(buffers, blockingTasks));
+        return withoutTimeout(contexts().dialing().newHandler(buffers, blockingTasks));
     }
 
     /** The node handshake's timeout already covers the TLS handshake. */
@@ -92,12 +67,13 @@ public final class Tls {
         return handler;
     }
 
-    /** Returns whether the peer presented a certificate that is valid for the host. */
-    public static boolean isPeerValidFor(Channel channel, String host) {
+    /** Returns whether the peer's certificate is valid for the host. A pinned one identifies a process, not a host. */
+    public boolean isPeerValidFor(Channel channel, String host) {
         var handler = channel.pipeline().get(SslHandler.class);
         try {
             var chain = handler.engine().getSession().getPeerCertificates();
-            return chain[0] instanceof X509Certificate certificate && HostnameMatcher.matches(certificate, host);
+            return chain[0] instanceof X509Certificate certificate
+                    && (files == null || HostnameMatcher.matches(certificate, host));
         } catch (SSLPeerUnverifiedException e) {
             return false;
         }

@@ -10,7 +10,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
 import javax.net.ssl.SSLException;
 
-/** The server and client SSL contexts built from a node's certificate, key and CA. */
+/** The server and client SSL contexts built from a node's certificate, its key and the certificates that it trusts. */
 record TlsContexts(SslContext accepting, SslContext dialing) {
     private static final String PROTOCOL = "TLSv1.3";
     /** More round trips than a handshake needs. */
@@ -23,23 +23,40 @@ record TlsContexts(SslContext accepting, SslContext dialing) {
      */
     static TlsContexts of(TlsFiles pem) throws SSLException {
         try {
-            var contexts = new TlsContexts(
-                    common(SslContextBuilder.forServer(pem.certificate(), pem.key()), pem)
-                            .clientAuth(ClientAuth.REQUIRE)
-                            .build(),
-                    // Host names are verified by the node handshake, in the same way on both sides.
-                    common(SslContextBuilder.forClient().keyManager(pem.certificate(), pem.key()), pem)
-                            .endpointIdentificationAlgorithm(null)
-                            .build());
-            contexts.selfTest();
-            return contexts;
+            return create(
+                    SslContextBuilder.forServer(pem.certificate(), pem.key()).trustManager(pem.authority()),
+                    SslContextBuilder.forClient()
+                            .keyManager(pem.certificate(), pem.key())
+                            .trustManager(pem.authority()));
         } catch (IllegalArgumentException | IllegalStateException e) {
             throw new SSLException(e); // how Netty reports invalid files
         }
     }
 
-    private static SslContextBuilder common(SslContextBuilder builder, TlsFiles pem) {
-        return builder.trustManager(pem.authority()).protocols(PROTOCOL).sslProvider(SslProvider.JDK);
+    static TlsContexts of(TransportSecurity.Pinned own) {
+        var trust = new PinnedTrustManager(own.verifier());
+        try {
+            return create(
+                    SslContextBuilder.forServer(own.key(), own.certificate()).trustManager(trust),
+                    SslContextBuilder.forClient()
+                            .keyManager(own.key(), own.certificate())
+                            .trustManager(trust));
+        } catch (SSLException e) {
+            throw new IllegalStateException("this JVM can't use TLS 1.3 with a generated certificate: " + e, e);
+        }
+    }
+
+    private static TlsContexts create(SslContextBuilder server, SslContextBuilder client) throws SSLException {
+        var contexts = new TlsContexts(
+                common(server).clientAuth(ClientAuth.REQUIRE).build(),
+                // Host names are verified by the node handshake, in the same way on both sides.
+                common(client).endpointIdentificationAlgorithm(null).build());
+        contexts.selfTest();
+        return contexts;
+    }
+
+    private static SslContextBuilder common(SslContextBuilder builder) {
+        return builder.protocols(PROTOCOL).sslProvider(SslProvider.JDK);
     }
 
     /** Performs an in-memory handshake, to detect a mismatched key or the wrong CA before the contexts are used. */
@@ -64,7 +81,7 @@ record TlsContexts(SslContext accepting, SslContext dialing) {
         }
     }
 
-    private static void transfer(EmbeddedChannel from, EmbeddedChannel to) {
+    static void transfer(EmbeddedChannel from, EmbeddedChannel to) {
         for (Object bytes = from.readOutbound(); bytes != null; bytes = from.readOutbound()) {
             to.writeInbound(bytes);
         }

@@ -43,6 +43,7 @@ public final class TlsFailure {
         var message = String.valueOf(cause.getMessage());
         return switch (cause) {
             case PrivateKeyPem.UnusableKeyException e -> message;
+            case PinnedTrustManager.UnknownPeerException e -> message;
             case CertificateExpiredException e -> "the certificate has expired";
             case CertificateNotYetValidException e -> "the certificate is not valid yet";
             case CertPathBuilderException e -> "the certificate was not issued by the cluster's CA";

@@ -1,6 +1,8 @@
 package dev.casty.cluster.transport.tls;
 
 import java.nio.file.Path;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Objects;
 
@@ -11,6 +13,21 @@ public sealed interface TransportSecurity {
 
     /** Plaintext on any address. Any client that knows the cluster id can join, so the network must be trusted. */
     record Insecure() implements TransportSecurity {}
+
+    /** TLS 1.3 with certificates on both sides, each of which is trusted individually rather than through a CA. */
+    record Pinned(X509Certificate certificate, PrivateKey key, Verifier verifier) implements TransportSecurity {
+        /** Decides which certificates are trusted. It must accept the node's own. */
+        public interface Verifier {
+            /** Called during a handshake, on a thread that may block. */
+            boolean accepts(X509Certificate certificate, Duration handshakeAge);
+        }
+
+        /** Never reveals the key. */
+        @Override
+        public String toString() {
+            return "Pinned";
+        }
+    }
 
     /**
      * TLS 1.3 with certificates on both sides. Each must be issued by a CA dedicated to the cluster, and must list the

@@ -227,9 +227,8 @@ class TlsTest {
 
         assertThatThrownBy(() -> NettyTransport.bind(everywhere.build()))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage(
-                        "casty would listen at 0.0.0.0:0, which other machines can reach: configure certificates with"
-                                + " tls(...), or call insecure() if the network is trusted");
+                .hasMessage("casty would listen at 0.0.0.0:0, which other machines can reach: use a shared journal,"
+                        + " configure certificates with tls(...), or call insecure() if the network is trusted");
         NettyTransport.bind(everywhere.insecure().build()).close();
     }
 }
