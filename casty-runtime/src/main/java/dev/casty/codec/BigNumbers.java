@@ -50,8 +50,9 @@ final class BigNumbers {
         }
         out.packArrayHeader(2);
         out.enter();
-        write(out, value.unscaledValue());
-        out.packInt(value.scale());
+        var written = out.canonical(value);
+        write(out, written.unscaledValue());
+        out.packInt(written.scale());
         out.leave();
     }
 

@@ -20,6 +20,7 @@ import dev.casty.codec.CodecException;
 import dev.casty.codec.Unpacker;
 import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.Barrier;
+import dev.casty.runtime.host.CallSignal;
 import dev.casty.runtime.host.HostedActor;
 import dev.casty.runtime.host.PendingAsk;
 import dev.casty.runtime.stream.EventRequest;
@@ -245,7 +246,7 @@ public final class InboundMessages {
     /** Returns the message, wrapped if a message listener is observing it. */
     private Object observe(InboundMessage inbound, ActorEndpoint to, Object message) {
         var watch = replies.local().listeners().messages();
-        if (watch == null || message instanceof EventRequest) {
+        if (watch == null || message instanceof EventRequest || message instanceof CallSignal) {
             return message;
         }
         boolean isAsk = inbound.isAsk() && DeliveryTrailer.read(inbound.payload()) == null;

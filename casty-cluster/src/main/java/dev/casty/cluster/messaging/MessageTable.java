@@ -4,6 +4,8 @@ import dev.casty.cluster.link.SentType;
 import dev.casty.cluster.placement.StableHash;
 import dev.casty.codec.Codec;
 import dev.casty.codec.CodecException;
+import dev.casty.codec.Codecs;
+import dev.casty.runtime.host.CallSignal;
 import dev.casty.runtime.stream.StreamProtocol;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.MessageCodecs;
@@ -20,6 +22,13 @@ public final class MessageTable {
     private static final Map<MessageCodecs, MessageTable> KNOWN = new ConcurrentHashMap<>();
     private static final Map<Long, Codec<Object>> CODECS = new ConcurrentHashMap<>();
 
+    /** Every table has the {@link CallSignal} after the protocol's own messages. */
+    private static final MessageCodecs SIGNAL = MessageCodecs.builder()
+            .message(CallSignal.NAME, CallSignal.CODEC, Codecs.BOOLEAN)
+            .build();
+
+    private static final long SIGNAL_ID = StableHash.of(CallSignal.NAME);
+
     private final MessageSet messages;
     private final MessageCodecs codecs;
     private final long[] ids;
@@ -29,8 +38,8 @@ public final class MessageTable {
     private MessageTable(Protocol protocol, String owner) {
         messages = protocol.messages();
         codecs = protocol.codecs();
-        ids = new long[messages.size()];
-        for (int number = 0; number < ids.length; number++) {
+        ids = new long[messages.size() + 1];
+        for (int number = 0; number < messages.size(); number++) {
             var name = codecs.stableName(number);
             ids[number] = StableHash.of(name);
             sent.add(new SentCodec(new SentType(ids[number], codecs.signature(number)), codecs.message(number)));
@@ -39,6 +48,9 @@ public final class MessageTable {
             replies.add(new SentCodec(new SentType(reply, codecs.replySignature(number)), codecs.reply(number)));
             CODECS.put(ids[number], codecs.message(number));
         }
+        ids[messages.size()] = SIGNAL_ID;
+        sent.add(new SentCodec(new SentType(SIGNAL_ID, SIGNAL.signature(0)), SIGNAL.message(0)));
+        replies.add(new SentCodec(new SentType(~SIGNAL_ID, SIGNAL.replySignature(0)), SIGNAL.reply(0)));
     }
 
     public static MessageTable of(ActorType<?, ?> type) {
@@ -68,7 +80,7 @@ public final class MessageTable {
 
     /** Returns the message's index in the protocol, or -1. */
     int numberOf(Object message) {
-        return messages.indexOf(message.getClass());
+        return message instanceof CallSignal ? messages.size() : messages.indexOf(message.getClass());
     }
 
     /** Returns the message's index in the protocol, or throws if it has none. */
@@ -104,7 +116,7 @@ public final class MessageTable {
     }
 
     String name(int number) {
-        return codecs.stableName(number);
+        return number == messages.size() ? CallSignal.NAME : codecs.stableName(number);
     }
 
     @Override

@@ -36,7 +36,8 @@ public final class TransientReceiver {
 
     /** Whether the delivery should be handled. If not, it has been answered. */
     public boolean accepts(DeliveredMessage delivered) {
-        if (RequestTag.INQUIRY.equals(delivered.tag())) {
+        var tag = delivered.tag();
+        if (tag != null && tag.kind() == RequestTag.Kind.INQUIRY) {
             delivered.complete(NO_REPLY);
             return false;
         }

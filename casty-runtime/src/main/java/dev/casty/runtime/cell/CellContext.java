@@ -301,7 +301,12 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
 
     @Override
     default void call(ActorRef receiver, Object message, Duration timeout) {
-        CellEffects.call(cell(), receiver, message, timeout);
+        CellEffects.call(cell(), receiver, message, Objects.requireNonNull(timeout, "timeout"));
+    }
+
+    @Override
+    default void call(ActorRef receiver, Object message) {
+        CellEffects.call(cell(), receiver, message, null);
     }
 
     @Override

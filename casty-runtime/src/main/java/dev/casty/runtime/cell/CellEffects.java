@@ -80,7 +80,7 @@ final class CellEffects implements EffectHost {
         return ref.actorType().ref(new DeliveryTarget(sender, ref, kind));
     }
 
-    static void call(Cell cell, ActorRef receiver, Object message, Duration timeout) {
+    static void call(Cell cell, ActorRef receiver, Object message, @Nullable Duration timeout) {
         cell.checkAlive("call");
         var effects = of(cell, requireDurable(cell, "its calls", "use askAsync with ctx.pipeToSelf"));
         if (!cell.isHolding()) {

@@ -4,6 +4,7 @@ import dev.casty.ActorSpec;
 import dev.casty.runtime.ask.Ask;
 import dev.casty.runtime.ask.DeliveredMessage;
 import dev.casty.runtime.ask.RequestAttempt;
+import dev.casty.runtime.effects.ActorEffects;
 import dev.casty.runtime.host.Barrier;
 import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.runtime.host.ForwardingAddress;
@@ -113,11 +114,12 @@ final class Dormancy {
         } else if (cell.hasMessages()
                 || cell.isKeyed() && DeathWatch.isInUse(cell)
                 || !Children.list(cell).isEmpty()
-                || parts != null && parts.isDeleted() && parts.hasOpenCalls()
+                || parts != null && (parts.isDeleted() || parts.hasUnannouncedReplies()) && !hasIdleCalls(cell)
                 || parts != null && parts.hasOutbox() && parts.outbox().hasUnfinishedWork()) {
             checkLater(cell, BUSY_CHECK_NANOS);
             return;
         }
+        CellEffects.ifPresent(cell, ActorEffects::beforePassivation);
         cell.beginRetirement();
         if (persistence != null && parts != null && parts.isExpiredTombstone()) {
             CellEffects.close(cell, false);
@@ -130,6 +132,11 @@ final class Dormancy {
         } else {
             Lifecycle.stop(cell);
         }
+    }
+
+    private static boolean hasIdleCalls(Cell cell) {
+        var effects = cell.cold().effects;
+        return effects == null || effects.hasIdleCalls();
     }
 
     // ---- any thread

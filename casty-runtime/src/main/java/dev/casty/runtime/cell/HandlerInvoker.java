@@ -13,6 +13,7 @@ import dev.casty.runtime.effects.EffectMessage;
 import dev.casty.runtime.effects.RequestMessage;
 import dev.casty.runtime.host.Barrier;
 import dev.casty.runtime.host.CallResult;
+import dev.casty.runtime.host.CallSignal;
 import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.host.StateMergeRequest;
 import dev.casty.runtime.mailbox.Envelope;
@@ -342,7 +343,7 @@ final class HandlerInvoker {
             return last;
         }
         var message = envelope instanceof Continuation<?, ?> ? envelope : envelope.message();
-        return message instanceof SystemMessage || message instanceof EventRequest
+        return message instanceof SystemMessage || message instanceof EventRequest || message instanceof CallSignal
                 ? last
                 : counters.add(type, message.getClass());
     }

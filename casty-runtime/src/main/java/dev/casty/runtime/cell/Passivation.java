@@ -2,6 +2,7 @@ package dev.casty.runtime.cell;
 
 import dev.casty.ActorSpec;
 import dev.casty.runtime.durable.Persistence;
+import dev.casty.runtime.effects.ActorEffects;
 import dev.casty.runtime.host.ForwardingAddress;
 import dev.casty.runtime.spawn.Reactivation;
 import dev.casty.runtime.timer.ReceiveTimeout;
@@ -96,6 +97,7 @@ final class Passivation {
         var cold = cell.cold();
         var passivation = cold.passivation;
         if (cell.is(CellState.RUNNING) && passivation != null && hasNoWork(cold) && !cell.hasMessages()) {
+            CellEffects.ifPresent(cell, ActorEffects::beforePassivation);
             cell.enter(CellState.PASSIVATING);
             cold.forwarding = passivation.forwarding;
             if (passivation.isLocal() && cold.persistence != null) {

@@ -342,6 +342,15 @@ public final class Persistence {
         }
     }
 
+    /** Whether the state has a single owner at a time, which any node can find. False once this node has lost it. */
+    public boolean isCoordinated() {
+        try {
+            return journal.fencingToken(key) > 0;
+        } catch (JournalException lost) {
+            return false;
+        }
+    }
+
     /** Lets a thread that awaits this actor's reply do the pending write. Returns whether to spin a bit longer. */
     public boolean helpWrite(BooleanSupplier done) {
         return journal.help(done);

@@ -4,6 +4,7 @@ import dev.casty.inspect.EffectReport;
 import dev.casty.runtime.ask.DeliveredMessage;
 import dev.casty.runtime.ask.RequestAttempt;
 import dev.casty.runtime.durable.parts.StateParts;
+import dev.casty.runtime.host.CallSignal;
 import dev.casty.runtime.host.DeliveryBacklog;
 import dev.casty.runtime.host.DeliveryTerms;
 import dev.casty.runtime.host.Descriptions;
@@ -60,6 +61,11 @@ public final class ActorEffects {
                 && !activation.failures.hasFailing();
     }
 
+    /** Whether no call needs this activation, as its caller or as its receiver. */
+    public boolean hasIdleCalls() {
+        return (sender == null || sender.hasIdleCalls()) && !activation.parts.hasUnannouncedReplies();
+    }
+
     /**
      * Returns when the journal should next be polled, given the wake time of an entry. A running actor needs no wake-up
      * for work that is merely pending, which would cause a poll for each of its entries.
@@ -84,13 +90,16 @@ public final class ActorEffects {
         return sender().backlog();
     }
 
-    public void call(GeneratedRef to, Object message, Duration timeout) {
-        sender().deliver(to, message, DeliveryTerms.Kind.ORDINARY, CallSender.millisOf(timeout));
+    /** Makes a call, which has no deadline if the timeout is null. */
+    public void call(GeneratedRef to, Object message, @Nullable Duration timeout) {
+        long millis = timeout == null ? CallSender.NO_TIMEOUT : CallSender.millisOf(timeout);
+        sender().calls().requireCapacity();
+        sender().deliver(to, message, DeliveryTerms.Kind.ORDINARY, millis);
     }
 
     /** Stores the deferred reply to a {@code once} request or a call. */
     public void answer(StoredReplyTo request, @Nullable Object reply, @Nullable Throwable failure) {
-        requests().answer(request, new RequestReceiver.Answer(reply, failure));
+        requests().answer(request, new Answer(reply, failure));
     }
 
     public EventEmitter emitter() {
@@ -126,9 +135,27 @@ public final class ActorEffects {
 
     /** Returns the message to handle, or null if the delivery has been answered without a handler. */
     public @Nullable EffectMessage receive(DeliveredMessage delivered) {
+        if (delivered.message() instanceof CallSignal signal) {
+            receive(delivered, signal);
+            return null;
+        }
         return delivered.tag() == null || delivered.isClosing()
                 ? receiver().receive(delivered)
                 : requests().receive(delivered);
+    }
+
+    private void receive(DeliveredMessage delivered, CallSignal signal) {
+        boolean isAnnouncement = signal.kind() == CallSignal.Kind.READY;
+        if (delivered.delivery().crossesGenerations(activation.generation)) {
+            delivered.rejectAsOfOtherGeneration();
+        } else if (isAnnouncement && activation.parts.hasCalls()) {
+            sender().calls().announced(delivered, signal);
+        } else {
+            if (!isAnnouncement && activation.parts.hasRequests()) {
+                requests().release(signal);
+            }
+            activation.host.persistence().effects().whenDurable(delivered.replyEffect(true));
+        }
     }
 
     /** Returns the message to handle, or null if the attempt needs no handler. */
@@ -193,7 +220,7 @@ public final class ActorEffects {
             receiver().removeExpiredMarks();
         }
         if (activation.parts.hasRequests() && isCurrent()) {
-            requests().removeExpired();
+            requests().expiry.removeExpired();
         }
         clockWasSetBack();
         wake();
@@ -211,6 +238,9 @@ public final class ActorEffects {
         }
         if (isCurrent() && (activation.parts.hasOutbox() || activation.parts.hasCalls())) {
             sender().resume();
+        }
+        if (isCurrent() && activation.parts.hasUnannouncedReplies()) {
+            requests().announcer.resume();
         }
         if (isCurrent() && activation.parts.hasReminders()) {
             reminders().fireNext();
@@ -255,6 +285,13 @@ public final class ActorEffects {
         }
         activation.failures.clearAll();
         end(false);
+    }
+
+    /** Called before an idle actor leaves memory, unlike one that stops or moves. */
+    public void beforePassivation() {
+        if (isCurrent() && activation.parts.hasOpenCalls()) {
+            sender().calls().beforePassivation();
+        }
     }
 
     /** Ends all retries. The outcomes so far go into the next journal entry. */

@@ -58,7 +58,7 @@ final class DeliveryAttempt implements DeferredEffect, DeliveredMessage.Sender, 
         var receiver = resolve(destination.receiver);
         var own = ObservedMessage.followUp(content, receiver, ObservedMessage.unwrap(content));
         message = new DeliveredMessage(own, receiver, number, activation.system.events(), this)
-                .withTag(sender.tagOf(delivery));
+                .withTag(sender.tagOf(delivery, receiver));
         return this;
     }
 

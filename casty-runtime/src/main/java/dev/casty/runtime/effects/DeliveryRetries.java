@@ -78,11 +78,12 @@ final class DeliveryRetries {
 
     private RetryPolicy policy(
             Destination destination, PendingDelivery delivery, DeliveryTerms terms, Throwable failure) {
-        if (isUndecodable(failure)) {
+        boolean isCall = delivery.entry.message().isCall();
+        if (isUndecodable(failure) && !(isCall && sender.calls().waitsForever(delivery.entry))) {
             return RetryPolicy.of(sender.terms().whenUndecodable(destination, terms));
         }
         var policy = RetryPolicy.of(terms);
-        return delivery.entry.message().isCall() ? policy.withoutLimits() : policy; // a call's deadline is its limit
+        return isCall ? policy.withoutLimits() : policy; // a call's deadline is its limit
     }
 
     private void backOff(Destination destination, long nanos) {

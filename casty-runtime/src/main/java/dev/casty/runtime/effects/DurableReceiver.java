@@ -35,6 +35,9 @@ final class DurableReceiver {
             delivered.rejectAsOfOtherGeneration();
         } else if (delivered.isClosing() && last > 0) {
             marks.close(delivered.sequence(), activation.wallMillis());
+            if (activation.parts.hasRequests()) {
+                activation.parts.requests().releaseUpTo(delivered.sequence(), Long.MAX_VALUE);
+            }
             activation.commit(delivered.replyEffect(null));
             scheduleExpiry();
         } else if (delivered.number() <= last) {

@@ -90,7 +90,11 @@ final class OutboxSender {
 
     /** Whether the actor may be passivated. */
     boolean isIdle() {
-        return outbox.pending() == 0 && closer.isIdle() && !activation.parts.hasOpenCalls();
+        return outbox.pending() == 0 && closer.isIdle() && hasIdleCalls();
+    }
+
+    boolean hasIdleCalls() {
+        return calls == null ? !activation.parts.hasOpenCalls() : calls.isIdle();
     }
 
     /** Resumes sending after the actor has started or restarted. */
@@ -112,7 +116,7 @@ final class OutboxSender {
     void restarted() {
         replies.restarted();
         if (calls != null) {
-            calls.restarted();
+            calls.results.restarted();
         }
     }
 
@@ -285,6 +289,9 @@ final class OutboxSender {
             var failure = head.finalFailure;
             // A call has a result in any case, so it is never kept as a dead letter.
             if (head.isHandled || failure != null && head.entry.message().isCall()) {
+                if (!head.isHandled) {
+                    calls().undeliverable(head.entry);
+                }
                 outbox.confirm(head.entry);
                 removeHead(destination, head, !destination.channel.isPipelined());
             } else if (failure != null) {
@@ -373,12 +380,12 @@ final class OutboxSender {
 
     /** Returns the tag for an attempt, or null unless the delivery is a call. */
     @Nullable
-    RequestTag tagOf(PendingDelivery delivery) {
-        return delivery.entry.message().isCall() ? calls().tagOf(delivery.entry) : null;
+    RequestTag tagOf(PendingDelivery delivery, ActorEndpoint receiver) {
+        return delivery.entry.message().isCall() ? calls().tagOf(delivery.entry, receiver) : null;
     }
 
     boolean isWithdrawn(PendingDelivery delivery) {
-        return RequestTag.WITHDRAWAL.equals(tagOf(delivery));
+        return delivery.entry.message().isCall() && calls().isWithdrawn(delivery.entry);
     }
 
     /** Sends the withdrawal of a call at once, if the call's attempt or backoff is holding up a channel. */

@@ -1,12 +1,15 @@
 package dev.casty.runtime.effects;
 
 import dev.casty.ActorFailedException;
+import dev.casty.MailboxFullException;
 import dev.casty.UnhandledMessageException;
 import dev.casty.journal.JournalException;
 import dev.casty.runtime.ask.Ask;
 import dev.casty.runtime.ask.DeliveredMessage;
 import dev.casty.runtime.ask.FailureReply;
+import dev.casty.runtime.durable.parts.CallReplies;
 import dev.casty.runtime.durable.parts.Fingerprint;
+import dev.casty.runtime.durable.parts.RequestTable;
 import dev.casty.runtime.durable.parts.RequestTable.Request;
 import dev.casty.runtime.durable.parts.StoredReply;
 import dev.casty.runtime.host.DeliveryPosition;
@@ -35,7 +38,7 @@ public final class RequestMessage extends EffectMessage {
 
     final String key;
     final RequestTag tag;
-    final Fingerprint fingerprint;
+    final Fingerprint.OfMessage content;
 
     /** The latest attempt, which gets the reply. */
     Ask ask;
@@ -49,17 +52,36 @@ public final class RequestMessage extends EffectMessage {
 
     private boolean wasStashed;
     private boolean isHandling;
-    private RequestReceiver.@Nullable Answer answer;
+    private boolean isOverLimit;
+    private @Nullable Answer answer;
 
-    RequestMessage(RequestReceiver receiver, EffectContext activation, Ask ask, String key, Fingerprint fingerprint) {
+    RequestMessage(
+            RequestReceiver receiver, EffectContext activation, Ask ask, String key, Fingerprint.OfMessage content) {
         super(Objects.requireNonNullElse(ask.observed(), ask.message()));
         this.receiver = receiver;
         this.activation = activation;
         this.ask = ask;
         this.key = key;
-        this.fingerprint = fingerprint;
+        this.content = content;
         tag = Objects.requireNonNull(ask.tag(), "tag");
         arrivalNanos = activation.nanoTime();
+    }
+
+    Fingerprint fingerprint() {
+        return content.fingerprint();
+    }
+
+    /** Returns the size of the message. A call is encoded only for this. */
+    int bytes() {
+        return isCall() ? activation.encode(message(), activation.type()).bytes().length : content.bytes();
+    }
+
+    /** Returns the caller to store with a pending reply. No announcement is promised for a stage, which may get lost. */
+    String callerFor(long pendingStamp) {
+        if (!isCall()) {
+            return "";
+        }
+        return isOfStage(pendingStamp) && !tag.name().isEmpty() ? RequestTag.POLLING_CALLER : tag.name();
     }
 
     // ---- for the handler
@@ -80,11 +102,11 @@ public final class RequestMessage extends EffectMessage {
 
     /** Sets the reply, unless there already is one. */
     public void reply(@Nullable Object reply) {
-        answer(new RequestReceiver.Answer(reply, null));
+        answer(new Answer(reply, null));
     }
 
     public void refuse(Throwable cause) {
-        answer(new RequestReceiver.Answer(null, cause));
+        answer(new Answer(null, cause));
     }
 
     /** Notes that the handler has returned without the reply that the message requires. */
@@ -92,7 +114,7 @@ public final class RequestMessage extends EffectMessage {
         reply(receiver.noReply(message(), "its handler is void, and called neither ctx.reply nor ctx.refuse"));
     }
 
-    private void answer(RequestReceiver.Answer given) {
+    private void answer(Answer given) {
         answer = answer == null ? given : answer;
     }
 
@@ -107,6 +129,11 @@ public final class RequestMessage extends EffectMessage {
     }
 
     private StoredReplyTo replyTo(int flag) {
+        if (isCall() && !activation.parts.requests().calls().canDefer()) {
+            isOverLimit = true;
+            throw new MailboxFullException(activation.path + " can't defer its reply to " + Descriptions.name(message())
+                    + ": " + CallReplies.MAX_PENDING + " calls are already waiting for theirs");
+        }
         // A simulation repeats its random numbers after a restart, so the journal position is mixed in.
         stamp = (activation.system.random().nextLong()
                                 + activation.host.persistence().lastChange())
@@ -124,7 +151,7 @@ public final class RequestMessage extends EffectMessage {
                     failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
             if (cause == null) {
                 replyTo.send(reply);
-            } else if (tag.kind() != RequestTag.Kind.CALL || aborts(cause)) {
+            } else if (!isCall() || aborts(cause)) {
                 replyTo.fail(cause);
             } else {
                 replyTo.send(receiver.noReply(message(), "its CompletionStage failed"));
@@ -134,7 +161,7 @@ public final class RequestMessage extends EffectMessage {
     }
 
     /** Takes a reply through the handle that the running handler has received. Returns whether it is for this message. */
-    boolean accepts(StoredReplyTo request, RequestReceiver.Answer given) {
+    boolean accepts(StoredReplyTo request, Answer given) {
         boolean accepts = isHandling && stamp == request.stamp() && answer == null;
         if (accepts) {
             answer = given;
@@ -168,17 +195,22 @@ public final class RequestMessage extends EffectMessage {
         if (answer != null && answer.failure() != null) {
             activation.host.persistence().refused();
         }
-        store(answer == null && stamp == 0 ? new RequestReceiver.Answer(result, null) : answer);
+        store(answer == null && stamp == 0 ? new Answer(result, null) : answer);
     }
 
     /** Adds the request to the current change. The answer is null if the reply is pending. */
-    private void store(RequestReceiver.@Nullable Answer given) {
-        var reply = given == null ? StoredReply.PENDING : receiver.encode(given, key, fingerprint);
-        long number = tag.sourceNumber();
-        receiver.handled(
-                this,
-                new Request(key, number, given == null ? stamp : 0, receiver.expiryOf(tag), fingerprint, reply),
-                given);
+    private void store(@Nullable Answer given) {
+        long expiryMillis = receiver.expiry.ofNew(tag, given != null);
+        Request entry;
+        if (given == null) {
+            entry = new Request(
+                    key, tag.sourceNumber(), stamp, expiryMillis, fingerprint(), StoredReply.PENDING, callerFor(stamp));
+        } else {
+            long number = isCall() ? RequestTable.IMMEDIATE : tag.sourceNumber();
+            var reply = given.encode(isCall(), fingerprint(), activation);
+            entry = new Request(key, number, 0, expiryMillis, fingerprint(), reply);
+        }
+        receiver.handled(this, entry, given);
     }
 
     @Override
@@ -207,7 +239,7 @@ public final class RequestMessage extends EffectMessage {
         receiver.failed(this);
         if (ask instanceof DeliveredMessage && !ask.isDone() && activation.isCurrent() && aborts(cause)) {
             // The refusal is committed, or another copy of the call could succeed after its sender was told otherwise.
-            store(new RequestReceiver.Answer(null, cause));
+            store(new Answer(null, cause));
             activation.commitRefusal(null);
             return;
         }
@@ -222,7 +254,7 @@ public final class RequestMessage extends EffectMessage {
     }
 
     private boolean aborts(Throwable cause) {
-        return !(cause instanceof JournalException || cause instanceof UnhandledMessageException)
+        return !(cause instanceof JournalException || cause instanceof UnhandledMessageException || isOverLimit)
                 && RetryPolicy.EXTERNAL
                         .forHandlerOf(message(), activation.type())
                         .aborts(cause);

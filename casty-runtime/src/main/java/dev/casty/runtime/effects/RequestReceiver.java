@@ -2,15 +2,15 @@ package dev.casty.runtime.effects;
 
 import dev.casty.ActorFailedException;
 import dev.casty.MailboxFullException;
-import dev.casty.journal.WakeTime;
 import dev.casty.runtime.ask.Ask;
 import dev.casty.runtime.ask.DeliveredMessage;
-import dev.casty.runtime.ask.RefusalReply;
 import dev.casty.runtime.durable.EffectHolder;
 import dev.casty.runtime.durable.parts.Fingerprint;
 import dev.casty.runtime.durable.parts.RequestTable;
 import dev.casty.runtime.durable.parts.RequestTable.Request;
+import dev.casty.runtime.durable.parts.SkippedNumbers;
 import dev.casty.runtime.durable.parts.StoredReply;
+import dev.casty.runtime.host.CallSignal;
 import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.host.RequestStatus;
@@ -18,7 +18,6 @@ import dev.casty.runtime.host.RequestTag;
 import dev.casty.runtime.host.StoredReplyTo;
 import dev.casty.runtime.telemetry.EffectCounters.Count;
 import dev.casty.spi.MessageCodecs;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,24 +33,21 @@ import org.jspecify.annotations.Nullable;
  * later attempt. A request is recognized by its entry in the {@link RequestTable}. A call is recognized by its channel's
  * mark, so forgetting its reply early only makes its result unknown. Confined to the actor's thread unless noted.
  *
- * <p>An attempt whose reply is pending waits here, in memory. It is told to ask again after a while and whenever the
- * instance ends, so no caller depends on this activation.
+ * <p>A caller that has sent its address is told of a deferred reply by the {@link ReplyAnnouncer}. Any other attempt whose
+ * reply is pending waits here, in memory. It is told to ask again after a while and whenever the instance ends, so no
+ * caller depends on this activation.
  */
 final class RequestReceiver {
     private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** The limit of sources, and of the replies to calls. */
-    private static final int MAX_OTHER_ENTRIES = 10_000;
+    final RequestExpiry expiry;
+    final ReplyAnnouncer announcer;
 
     private final EffectContext activation;
     private final StashedEffects stashedDeliveries;
     private final RequestTable table;
     private final ActivationTimer poll;
-    private final ActivationTimer expiry;
-
-    /** The attempts that wait for a pending reply, by its stamp. */
-    private final Map<Long, List<Ask>> waiting = new LinkedHashMap<>();
-
+    private final WaitingAttempts waiting = new WaitingAttempts();
     private final Map<StashKey, RequestMessage> stashed = new LinkedHashMap<>();
 
     /** The stamps of the requests whose handlers have returned a stage that is still running. */
@@ -61,24 +57,22 @@ final class RequestReceiver {
 
     private record StashKey(String key, long number, Fingerprint message) {
         static StashKey of(RequestMessage request) {
-            return new StashKey(request.key, request.tag.sourceNumber(), request.fingerprint);
+            return new StashKey(request.key, request.tag.sourceNumber(), request.fingerprint());
         }
     }
-
-    /** A reply or a {@link RequestStatus}, or a refusal if the failure is not null. */
-    record Answer(@Nullable Object reply, @Nullable Throwable failure) {}
 
     RequestReceiver(EffectContext activation, StashedEffects stashedDeliveries) {
         this.activation = activation;
         this.stashedDeliveries = stashedDeliveries;
         table = activation.parts.requests();
         poll = new ActivationTimer(activation, this::poll);
-        expiry = new ActivationTimer(activation, this::removeExpired);
+        expiry = new RequestExpiry(activation);
+        announcer = new ReplyAnnouncer(activation);
     }
 
     /** Whether the actor may be passivated. */
     boolean isIdle() {
-        return waiting.isEmpty() && runningStages.isEmpty();
+        return waiting.isEmpty() && runningStages.isEmpty() && !table.calls().hasUnannounced();
     }
 
     // ---- arrival
@@ -110,7 +104,11 @@ final class RequestReceiver {
         if (ask instanceof DeliveredMessage call) {
             var type = Fingerprint.ofType(activation.type().codecs().stableName(numberOf(ask.message())));
             return new RequestMessage(
-                    this, activation, ask, RequestTable.CALL + call.delivery().id(), type);
+                    this,
+                    activation,
+                    ask,
+                    RequestTable.CALL + call.delivery().id(),
+                    new Fingerprint.OfMessage(type, type, 0));
         }
         var key = (tag.kind() == RequestTag.Kind.ID ? RequestTable.ID : RequestTable.SOURCE) + tag.name();
         var fingerprint = Fingerprint.of(
@@ -137,12 +135,22 @@ final class RequestReceiver {
             call.rejectAsEarly();
         } else if (kind == RequestTag.Kind.WITHDRAWAL) {
             return withdraw(call);
-        } else if (table.hasCapacity(RequestTable.CALL, MAX_OTHER_ENTRIES)) {
+        } else if (table.calls()
+                .hasCapacity(call.sequence(), !request.tag.name().isEmpty())) {
             return true;
         } else {
-            rejectAsFull(call, MAX_OTHER_ENTRIES + " unanswered calls");
+            rejectAsFull(call, ReplyReleases.TOO_MANY);
         }
         return false;
+    }
+
+    /** Removes the replies that a caller has committed. */
+    void release(CallSignal signal) {
+        if (signal.kind() == CallSignal.Kind.RELEASE) {
+            announcer.release(RequestTable.CALL + signal.id());
+        } else {
+            table.releaseUpTo(signal.sequence(), signal.number());
+        }
     }
 
     private boolean withdraw(DeliveredMessage call) {
@@ -159,29 +167,30 @@ final class RequestReceiver {
     private boolean admitsOnce(RequestMessage request) {
         var known = table.get(request.key);
         boolean isId = request.tag.kind() == RequestTag.Kind.ID;
-        if (known == null && isId && mayHaveEvicted(request.tag.number())) {
-            var reason = "an earlier attempt may have been handled, and its id may have been evicted since;"
-                    + " increase the count of @RequestRetention";
-            whenDurable(request.ask.replyEffect(noReply(request.message(), reason)));
-        } else if (known == null && isId && mayHaveExpired(request)) {
-            var reason = "an earlier attempt may have been handled, and its id may have expired since;"
-                    + " make the time of @RequestRetention longer than the ask's timeout";
-            whenDurable(request.ask.replyEffect(noReply(request.message(), reason)));
+        if (known == null && isId && expiry.mayHaveEvicted(request.tag.number())) {
+            replyWithNone(
+                    request,
+                    "an earlier attempt may have been handled, and its id may have been evicted since;"
+                            + " increase the count of @RequestRetention");
+        } else if (known == null && isId && expiry.mayHaveExpired(request)) {
+            replyWithNone(
+                    request,
+                    "an earlier attempt may have been handled, and its id may have expired since;"
+                            + " make the time of @RequestRetention longer than the ask's timeout");
         } else if (known == null) {
-            int limit = limitOf(isId ? RequestTable.ID : RequestTable.SOURCE);
-            if (table.hasCapacity(isId ? RequestTable.ID : RequestTable.SOURCE, limit)) {
+            var prefix = isId ? RequestTable.ID : RequestTable.SOURCE;
+            if (table.hasCapacity(prefix, expiry.limitOf(prefix))) {
                 return true;
             }
-            rejectAsFull(request.ask, limit + (isId ? " unanswered requests" : " sources"));
+            rejectAsFull(request.ask, expiry.limitOf(prefix) + (isId ? " unanswered requests" : " sources"));
         } else if (request.tag.sourceNumber() > known.number()) {
             return true;
         } else if (request.tag.sourceNumber() < known.number()) {
-            activation.count(Count.REQUESTS_REPEATED);
-            boolean isVoid = activation.type().messages().replyOf(numberOf(request.message())) == void.class;
-            var reason = "it has already handled a later number of this source, and keeps only the latest reply";
-            whenDurable(request.ask.replyEffect(isVoid ? null : noReply(request.message(), reason)));
-        } else if (numberOf(known.message()) != numberOf(request.message())
-                || known.message().differsFrom(request.fingerprint)) {
+            skip(request);
+        } else if (MessageCodecs.numberOfStored(
+                                activation.type(), known.message().type())
+                        != numberOf(request.message())
+                || request.content.differsFrom(known.message())) {
             activation.count(Count.REQUESTS_IN_CONFLICT);
             // The id is left out, because it is the client's text and may be a secret.
             var text = activation.path + " did not handle " + Descriptions.name(request.message()) + ": its "
@@ -194,32 +203,66 @@ final class RequestReceiver {
         return false;
     }
 
+    /** Answers a number below the mark of its source. */
+    private void skip(RequestMessage request) {
+        activation.count(Count.REQUESTS_REPEATED);
+        if (new SkippedNumbers(table, request.tag.name()).contains(request.tag.number())) {
+            replyWithNone(
+                    request,
+                    "this number never succeeded, and a later number of its source has been handled since;"
+                            + " send the request with once(id) if it is still needed");
+        } else if (activation.type().messages().replyOf(numberOf(request.message())) == void.class) {
+            whenDurable(request.ask.replyEffect(null));
+        } else {
+            replyWithNone(
+                    request, "it has already handled a later number of this source, and keeps only the latest reply");
+        }
+    }
+
     private void repeat(RequestMessage request, @Nullable Request known) {
-        var ask = request.ask;
         if (known == null) {
-            whenDurable(ask.replyEffect(noReply(request.message(), "no reply is stored")));
+            replyWithNone(request, "no reply is stored");
         } else if (RequestMessage.isOfStage(known.stamp()) && !runningStages.contains(known.stamp())) {
-            whenDurable(
-                    ask.replyEffect(noReply(request.message(), "it was handled, but its CompletionStage was lost")));
+            replyWithNone(request, "it was handled, but its CompletionStage was lost");
+        } else if (known.isDiscarded()) {
+            replyWithNone(request, "it was handled, but its reply was discarded to limit the size of the state");
         } else if (known.reply().isPending()) {
-            awaitReply(ask, known, this::whenDurable);
+            awaitAgain(request, known);
         } else {
             try {
-                whenDurable(replyEffect(ask, decode(known)));
+                whenDurable(Answer.of(known, activation).sendTo(request.ask, activation.path));
             } catch (RuntimeException e) { // from a codec, or from the constructor of the reply
-                fail(ask, "can't read its stored reply to", e);
+                fail(request.ask, "can't read its stored reply to", e);
             }
         }
     }
 
-    /** The delivery of a call is confirmed at once, so that the messages behind it proceed. */
-    private void awaitReply(Ask ask, Request pending, Consumer<DeferredEffect> afterCommit) {
-        if (ask instanceof DeliveredMessage && !RequestTag.INQUIRY.equals(ask.tag())) {
-            afterCommit.accept(ask.replyEffect(RequestStatus.PENDING));
+    /** A caller or receiver that was upgraded since the call registers its address now. */
+    private void awaitAgain(RequestMessage request, Request pending) {
+        var caller = request.callerFor(pending.stamp());
+        if (caller.isEmpty() || caller.equals(pending.caller()) || RequestTag.isAddress(pending.caller())) {
+            awaitReply(request, pending, this::whenDurable);
         } else {
-            waiting.computeIfAbsent(pending.stamp(), any -> new ArrayList<>(1)).add(ask);
-            poll.setWithin(POLL_NANOS);
+            table.setCaller(pending, caller);
+            table.writeSoon();
+            awaitReply(request, pending.withCaller(caller), activation::commit);
         }
+    }
+
+    /** The delivery of a call is confirmed at once, so that the messages behind it proceed. */
+    private void awaitReply(RequestMessage request, Request pending, Consumer<DeferredEffect> afterCommit) {
+        var ask = request.ask;
+        boolean polls = !request.isCall() || RequestTag.INQUIRY.equals(ask.tag());
+        if (polls && waiting.add(pending.stamp(), ask, request.bytes())) {
+            poll.setWithin(POLL_NANOS);
+        } else {
+            boolean promises = RequestTag.isAddress(request.callerFor(pending.stamp()));
+            afterCommit.accept(ask.replyEffect(promises ? RequestStatus.PROMISED : RequestStatus.PENDING));
+        }
+    }
+
+    private void replyWithNone(RequestMessage request, String reason) {
+        whenDurable(request.ask.replyEffect(noReply(request.message(), reason)));
     }
 
     private void rejectAsFull(Ask ask, String content) {
@@ -246,18 +289,35 @@ final class RequestReceiver {
         } else {
             activation.count(Count.REQUESTS_HANDLED);
         }
-        table.put(entry, limitOf(entry.prefix()));
-        if (answer == null) {
-            awaitReply(request.ask, entry, activation::hold);
-        } else {
-            activation.hold(replyEffect(request.ask, answer));
+        if (request.tag.kind() == RequestTag.Kind.SOURCE) {
+            advance(request, table.get(request.key));
         }
-        scheduleExpiry();
+        expiry.put(entry);
+        if (answer == null) {
+            awaitReply(request, entry, activation::hold);
+        } else {
+            activation.hold(answer.sendTo(request.ask, activation.path));
+        }
+        expiry.schedule();
+    }
+
+    private void advance(RequestMessage request, @Nullable Request mark) {
+        var skipped = new SkippedNumbers(table, request.tag.name());
+        skipped.advance(mark == null ? -1 : mark.number(), request.tag.number());
+        if (mark != null && mark.reply().state() == StoredReply.State.REFUSED) {
+            skipped.addFailure(mark.number());
+        }
     }
 
     void failed(RequestMessage request) {
         current = null;
         stashed.remove(StashKey.of(request), request);
+        if (request.tag.kind() == RequestTag.Kind.SOURCE
+                && activation.isCurrent()
+                && activation.host.persistence().exists()) {
+            new SkippedNumbers(table, request.tag.name()).addFailure(request.tag.number());
+            activation.commit();
+        }
     }
 
     void stashed(RequestMessage request) {
@@ -330,16 +390,17 @@ final class RequestReceiver {
             activation.hold(deadLetter(answer, "its request is answered, has expired, or went to another actor"));
             return;
         }
-        long expiryMillis = pending.prefix().equals(RequestTable.ID) ? retentionEndMillis() : pending.expiresMillis();
-        resolve(pending, answer, expiryMillis);
+        resolve(pending, answer, expiry.ofAnswered(pending));
     }
 
     private void resolve(Request pending, Answer answer, long expiryMillis) {
-        var reply = encode(answer, pending.key(), pending.message());
-        table.put(pending.answered(reply, expiryMillis), limitOf(pending.prefix()));
-        var attempts = waiting.remove(pending.stamp());
-        if (attempts != null) {
-            attempts.forEach(each -> activation.hold(new LaterReply(each, replyEffect(each, answer))));
+        var answered = pending.answered(answer.encode(pending.isCall(), pending.message(), activation), expiryMillis);
+        expiry.put(answered);
+        for (var each : waiting.take(pending.stamp())) {
+            activation.hold(new LaterReply(each, answer.sendTo(each, activation.path)));
+        }
+        if (answered.isUnannounced()) {
+            announcer.announceAfterCommit(answered.key());
         }
     }
 
@@ -368,53 +429,6 @@ final class RequestReceiver {
         return activation.deadLetter(activation.path, content, "a reply that can't be stored: " + reason);
     }
 
-    // ---- replies in their stored and sent forms
-
-    StoredReply encode(Answer answer, String key, Fingerprint message) {
-        var codecs = activation.type().codecs();
-        StoredReply.Encoder encoder = activation.host.persistence().state()::encode;
-        var failure = answer.failure();
-        if (failure != null) {
-            return key.startsWith(RequestTable.CALL)
-                    ? StoredReply.refused(RequestStatus.reasonOf(failure))
-                    : StoredReply.refused(failure, codecs, encoder);
-        } else if (answer.reply() instanceof RequestStatus status) {
-            return StoredReply.none(status.text());
-        }
-        int number = numberOf(message);
-        return number < 0
-                ? StoredReply.none(activation.path + " no longer accepts " + message.type())
-                : StoredReply.done(answer.reply(), codecs, number, encoder);
-    }
-
-    private Answer decode(Request known) {
-        var reply = known.reply();
-        var codecs = activation.type().codecs();
-        var surroundings = activation.host.surroundings();
-        return switch (reply.state()) {
-            case DONE -> new Answer(reply.reply(codecs, numberOf(known.message()), surroundings), null);
-            case REFUSED ->
-                known.prefix().equals(RequestTable.CALL)
-                        ? new Answer(new RequestStatus(RequestStatus.Kind.REFUSED, reply.reason()), null)
-                        : new Answer(null, reply.exception(codecs, surroundings));
-            case PENDING, NO_REPLY -> new Answer(new RequestStatus(RequestStatus.Kind.NO_REPLY, reply.reason()), null);
-        };
-    }
-
-    private DeferredEffect replyEffect(Ask ask, Answer answer) {
-        var failure = answer.failure();
-        if (failure == null) {
-            return ask.replyEffect(answer.reply());
-        }
-        ask.reportRefusal(failure);
-        if (ask instanceof DeliveredMessage) {
-            return ask.replyEffect(new RequestStatus(RequestStatus.Kind.REFUSED, RequestStatus.reasonOf(failure)));
-        }
-        var text = activation.path + " answered " + Descriptions.name(ask.message()) + " with a failure: "
-                + Descriptions.describe(failure);
-        return new RefusalReply(ask, text, failure);
-    }
-
     RequestStatus noReply(Object message, String reason) {
         var text = activation.path + " has no reply to " + Descriptions.name(message) + ": " + reason;
         return new RequestStatus(RequestStatus.Kind.NO_REPLY, text);
@@ -428,61 +442,10 @@ final class RequestReceiver {
         return activation.type().messages().indexOf(message.getClass());
     }
 
-    private int numberOf(Fingerprint message) {
-        return MessageCodecs.numberOfStored(activation.type(), message.type());
-    }
-
-    // ---- retention
-
-    private int limitOf(String prefix) {
-        return prefix.equals(RequestTable.ID) ? activation.type().retainedRequests() : MAX_OTHER_ENTRIES;
-    }
-
-    /** Whether an id that was answered within this many milliseconds may have been evicted by newer ones. */
-    private boolean mayHaveEvicted(long millis) {
-        return millis > 0 && table.oldestIdExpiryIfFull(limitOf(RequestTable.ID)) >= retentionEndMillis() - millis;
-    }
-
-    /** Whether the ref has been retrying for about as long as an id is kept. */
-    private boolean mayHaveExpired(RequestMessage retry) {
-        long retentionMillis = activation.type().requestRetention().toMillis();
-        long ageMillis = retry.tag.number() - TimeUnit.NANOSECONDS.toMillis(retry.ask.nanosLeft());
-        // The age of a remote attempt excludes its time in transit, hence the margin.
-        return retry.tag.number() >= retentionMillis && ageMillis >= retentionMillis / 2;
-    }
-
-    long expiryOf(RequestTag tag) {
-        return switch (tag.kind()) {
-            case ID -> retentionEndMillis();
-            case SOURCE -> WakeTime.NEVER;
-            default -> activation.wallMillis() + Math.clamp(tag.number(), 0, CallSender.MAX_TIMEOUT_MILLIS);
-        };
-    }
-
-    private long retentionEndMillis() {
-        return activation.wallMillis() + activation.type().requestRetention().toMillis();
-    }
-
-    void removeExpired() {
-        if (table.removeExpired(activation.wallMillis())) {
-            activation.commit();
-        }
-        scheduleExpiry();
-    }
-
-    /** Waits at least as long as a poll, so that a steady stream of expiries shares journal entries. */
-    private void scheduleExpiry() {
-        long next = table.nextExpiryMillis();
-        if (next != WakeTime.NEVER) {
-            long nanos = TimeUnit.MILLISECONDS.toNanos(next - activation.wallMillis());
-            expiry.setWithin(Math.clamp(nanos, POLL_NANOS, TimeUnit.HOURS.toNanos(1)));
-        }
-    }
-
     // ---- lifecycle
 
     private void poll() {
-        releaseWaiting();
+        waiting.releaseAll();
         for (var each : List.copyOf(stashed.values())) {
             if (each.isExpired()) {
                 stashed.remove(StashKey.of(each));
@@ -496,14 +459,9 @@ final class RequestReceiver {
 
     /** Tells all attempts in memory to ask again, because the instance or the activation has ended. */
     void releaseAll() {
-        releaseWaiting();
+        waiting.releaseAll();
         stashed.values().forEach(each -> askAgain(each.ask));
         stashed.clear();
-    }
-
-    private void releaseWaiting() {
-        waiting.values().forEach(attempts -> attempts.forEach(each -> each.complete(RequestStatus.PENDING)));
-        waiting.clear();
     }
 
     /** Releases an attempt whose request is not stored. For a call, a status would confirm its delivery. */
@@ -518,12 +476,12 @@ final class RequestReceiver {
     /** Ends the pending requests, and lets the marks of sources expire, as part of the deleting handler's change. */
     void deleted() {
         for (var each : table.all()) {
-            long expiryMillis = each.expiresMillis() == WakeTime.NEVER ? retentionEndMillis() : each.expiresMillis();
+            long expiryMillis = each.expiryAfterDeletion(expiry.retentionEndMillis());
             if (each.reply().isPending()) {
                 var text = activation.path + " deleted its state before it replied";
                 resolve(each, new Answer(new RequestStatus(RequestStatus.Kind.NO_REPLY, text), null), expiryMillis);
             } else if (expiryMillis != each.expiresMillis()) {
-                table.put(each.answered(each.reply(), expiryMillis), MAX_OTHER_ENTRIES);
+                expiry.put(each.answered(each.reply(), expiryMillis));
             }
         }
     }

@@ -48,6 +48,7 @@ public final class SystemEffects {
     private final Platform platform;
     private final EventBus events;
     private final WakeUpGate wakeControl;
+    private final RetentionClock retentionClock;
     private final EventWatches eventWatches;
     private final FailureRegistry registry;
     private final HandoverCache<CompletableFuture<DeliveryAttempt.Result>> attemptsInFlight;
@@ -65,6 +66,7 @@ public final class SystemEffects {
         this.platform = platform;
         this.events = events;
         this.wakeControl = wakeControl;
+        retentionClock = new RetentionClock(platform.clock());
         registry = new FailureRegistry(platform.clock(), platform.scheduler(), platform.callbacks(), events);
         attemptsInFlight = new HandoverCache<>(platform.clock());
         holdCheck = wakeControl.isOpen()
@@ -127,6 +129,10 @@ public final class SystemEffects {
     }
 
     // ---- the wall clock
+
+    RetentionClock retentionClock() {
+        return retentionClock;
+    }
 
     ClockCorrectionWatch clockWatch() {
         return clockWatch;

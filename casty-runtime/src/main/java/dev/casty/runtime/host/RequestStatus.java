@@ -22,6 +22,9 @@ public record RequestStatus(Kind kind, String text) {
 
     public static final RequestStatus PENDING = new RequestStatus(Kind.PENDING, "");
 
+    /** There is no reply yet, and the caller gets a {@link CallSignal} when there is one. */
+    public static final RequestStatus PROMISED = new RequestStatus(Kind.PENDING, "promised");
+
     private static final int MAX_REASON_LENGTH = 2000;
 
     /** Returns the reason that an exception gives for a refusal. */

@@ -4,7 +4,8 @@ package dev.casty.runtime.host;
  * Marks an ask whose reply the receiver stores and repeats: a {@code once} request, or an attempt of a call. Such an ask
  * is answered with the handler's reply or with a {@link RequestStatus}.
  *
- * @param name the id or the source; empty for a call, which its {@link DeliveryPosition} identifies
+ * @param name the id or the source. A call is identified by its {@link DeliveryPosition}, and this is the caller's address
+ *     in Base64, or {@link #POLLING_CALLER}. It is empty if the caller predates {@link CallSignal}s
  * @param number the position in the source, or the milliseconds left until a call's deadline. For an id, it is the
  *     caller's timeout in milliseconds if an earlier attempt may have been handled, and otherwise 0
  */
@@ -19,10 +20,17 @@ public record RequestTag(Kind kind, String name, long number) {
         /** Takes the place of a call in its channel, so that no late copy of the call is handled. */
         WITHDRAWAL,
         /** Asks for the reply to a call that was delivered earlier. It never reaches a handler. */
-        INQUIRY
+        INQUIRY,
+        /** A kind of its own, so that older versions reject it rather than forget its reply too early. */
+        CALL_WITHOUT_DEADLINE
     }
 
+    /** The name of a caller that releases its replies, but can't be notified of a deferred one. */
+    public static final String POLLING_CALLER = "-";
+
     public static final RequestTag WITHDRAWAL = new RequestTag(Kind.WITHDRAWAL, "", 0);
+
+    /** The inquiry that the receiver holds for a while if the reply is pending. One with a name is answered at once. */
     public static final RequestTag INQUIRY = new RequestTag(Kind.INQUIRY, "", 0);
 
     /** Returns the position in the source, or 0 for any other kind. */
@@ -30,7 +38,8 @@ public record RequestTag(Kind kind, String name, long number) {
         return kind == Kind.SOURCE ? number : 0;
     }
 
-    public static RequestTag call(long millisLeft) {
-        return new RequestTag(Kind.CALL, "", millisLeft);
+    /** Whether the name in a call's tag is an address. */
+    public static boolean isAddress(String caller) {
+        return !caller.isEmpty() && !caller.equals(POLLING_CALLER);
     }
 }

@@ -2,7 +2,6 @@ package dev.casty.runtime.inspection;
 
 import dev.casty.codec.Surroundings;
 import dev.casty.journal.Entry;
-import dev.casty.journal.WakeTime;
 import dev.casty.runtime.durable.format.EntryWriter;
 import dev.casty.runtime.durable.format.FormatGuard;
 import dev.casty.runtime.durable.format.StateEncoder;
@@ -70,8 +69,7 @@ public final class OfflineDeletion {
 
     private void endRequests(long nowMillis) {
         for (var each : parts.requests().all()) {
-            long expiryMillis =
-                    each.expiresMillis() == WakeTime.NEVER ? nowMillis + RETENTION.toMillis() : each.expiresMillis();
+            long expiryMillis = each.expiryAfterDeletion(nowMillis + RETENTION.toMillis());
             var reply =
                     each.reply().isPending() ? StoredReply.none(path + " was deleted before it replied") : each.reply();
             parts.requests().put(each.answered(reply, expiryMillis), Integer.MAX_VALUE);

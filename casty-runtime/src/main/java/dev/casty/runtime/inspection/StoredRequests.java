@@ -19,6 +19,7 @@ public final class StoredRequests {
     /** Describes each request that the actor remembers, oldest first, without its reply. */
     public static List<String> requests(StoredState state) {
         return parts(state, EntryWriter.REQUESTS).requests().all().stream()
+                .filter(each -> !each.prefix().equals(RequestTable.SKIPPED))
                 .map(each ->
                         each.key() + (each.prefix().equals(RequestTable.SOURCE) ? " at " + each.number() : "") + ": "
                                 + each.message().type() + ", " + describe(each.reply())
@@ -32,8 +33,8 @@ public final class StoredRequests {
     public static List<String> calls(StoredState state) {
         return parts(state, EntryWriter.CALLS).calls().all().stream()
                 .map(each -> each.id() + " to " + StoredDeliveries.path(each.receiver()) + ": "
-                        + each.message().type() + ", " + describe(each.reply()) + ", deadline "
-                        + Instant.ofEpochMilli(each.deadlineMillis()))
+                        + each.message().type() + ", " + describe(each.reply())
+                        + (each.hasDeadline() ? ", deadline " + Instant.ofEpochMilli(each.deadlineMillis()) : ""))
                 .toList();
     }
 

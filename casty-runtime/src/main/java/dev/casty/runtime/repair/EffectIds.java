@@ -1,6 +1,7 @@
 package dev.casty.runtime.repair;
 
 import dev.casty.runtime.durable.parts.Reminder;
+import dev.casty.runtime.durable.parts.RequestTable;
 import java.util.List;
 
 /** The ids of effects other than deliveries. The suffixes follow a delivery id, as in the keys of failure histories. */
@@ -9,6 +10,7 @@ public final class EffectIds {
     static final String RESULT = " result";
     static final String STASHED = " stashed";
     static final String WITHDRAWAL = " withdrawal";
+    static final String DEFERRED = " deferred";
     static final String CLEANUP = "cleanup";
 
     private EffectIds() {}
@@ -16,6 +18,11 @@ public final class EffectIds {
     /** Includes the due time, so that a repeated repair can't affect the next tick. */
     static String of(Reminder reminder) {
         return reminder.name() + "@" + reminder.dueMillis();
+    }
+
+    /** Returns the id under which the receiver of a call lists a deferred reply that the caller has yet to fetch. */
+    public static String ofDeferredReply(RequestTable.Request call) {
+        return call.key().substring(RequestTable.CALL.length()) + DEFERRED;
     }
 
     public static boolean isReminder(String id) {
@@ -33,6 +40,8 @@ public final class EffectIds {
         if (isReminder(id)) {
             return List.of("reminder " + base(id));
         }
-        return id.endsWith(RESULT) || id.endsWith(STASHED) ? List.of(id) : List.of(base(id), base(id) + REPLY);
+        return id.endsWith(RESULT) || id.endsWith(DEFERRED) || id.endsWith(STASHED)
+                ? List.of(id)
+                : List.of(base(id), base(id) + REPLY);
     }
 }

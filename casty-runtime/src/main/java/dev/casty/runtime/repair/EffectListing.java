@@ -11,6 +11,7 @@ import dev.casty.runtime.durable.parts.CallTable;
 import dev.casty.runtime.durable.parts.DeadLetterNote;
 import dev.casty.runtime.durable.parts.DeliverySequence;
 import dev.casty.runtime.durable.parts.OutboxEntry;
+import dev.casty.runtime.durable.parts.RequestTable.Request;
 import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.host.DeliveryTerms;
 import dev.casty.runtime.host.Descriptions;
@@ -21,6 +22,7 @@ import dev.casty.stream.Emitted;
 import io.netty.buffer.Unpooled;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -92,6 +94,9 @@ public final class EffectListing {
         if (parts.hasCalls()) {
             parts.calls().all().forEach(this::addCall);
         }
+        if (parts.hasUnannouncedReplies()) {
+            parts.requests().all().stream().filter(Request::isUnannounced).forEach(this::addDeferredReply);
+        }
         if (parts.hasStash()) {
             parts.stash()
                     .items()
@@ -158,6 +163,11 @@ public final class EffectListing {
         } else {
             add(call.id() + EffectIds.RESULT, Kind.REPLY, self(), call.message().simpleName(), since);
         }
+    }
+
+    private void addDeferredReply(Request call) {
+        var caller = receiverAt(Base64.getDecoder().decode(call.caller()));
+        add(EffectIds.ofDeferredReply(call), Kind.REPLY, caller, call.message().simpleName(), knownSince);
     }
 
     private void add(String id, Kind kind, Receiver receiver, String message, @Nullable Instant since) {

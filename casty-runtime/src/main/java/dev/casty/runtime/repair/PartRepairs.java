@@ -12,6 +12,7 @@ import dev.casty.runtime.durable.parts.CallTable;
 import dev.casty.runtime.durable.parts.DeadLetterNote;
 import dev.casty.runtime.durable.parts.OutboxEntry;
 import dev.casty.runtime.durable.parts.Reminder;
+import dev.casty.runtime.durable.parts.RequestTable;
 import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.event.EventBus;
 import java.util.Objects;
@@ -113,6 +114,8 @@ public final class PartRepairs {
             return dropStashed(effect, id);
         } else if (effect.id().endsWith(EffectIds.RESULT)) {
             return dropResult(effect, id);
+        } else if (effect.id().endsWith(EffectIds.DEFERRED)) {
+            return dropDeferredReply(effect, RequestTable.CALL + id);
         } else if (effect.kind() == Kind.CALL && !effect.id().endsWith(EffectIds.WITHDRAWAL)) {
             return dropCall(effect);
         }
@@ -161,6 +164,19 @@ public final class PartRepairs {
             report(effect);
             parts.calls().remove(id);
             listener.callChanged(id);
+        }
+        return exists;
+    }
+
+    /** A caller that still waits learns of the loss only at its deadline, or when its call is dropped too. */
+    private boolean dropDeferredReply(EffectReport effect, String key) {
+        var call = parts.hasRequests() ? parts.requests().get(key) : null;
+        boolean exists = call != null && call.isUnannounced();
+        if (exists) {
+            report(effect);
+            parts.requests().release(key);
+            parts.requests().writeSoon();
+            listener.forget(effect.id());
         }
         return exists;
     }

@@ -69,6 +69,43 @@ class CallsTest {
     }
 
     @Test
+    void aCallWithoutADeadlineIsRetriedUntilItSucceeds() {
+        walletFaults.failures = Integer.MAX_VALUE;
+        run(Step.FLAKY_WITHOUT_DEADLINE);
+        assertThat(resultsAfter(600)).isEmpty();
+        assertThat(simulation.system().inspector().stuckEffects()).hasSize(1);
+        simulation.setClock(Duration.ofDays(100_000));
+        simulation.crash();
+        walletFaults.failures = 0;
+
+        assertThat(resultsAfter(60)).containsExactly("Done[reply=10]");
+    }
+
+    @Test
+    void aTimelyReplyOutlastsDowntimeBeyondTheDeadline() {
+        simulation.slowDisk(Duration.ofMillis(50), Duration.ofMillis(50));
+        run(Step.CREDIT);
+        simulation.advance(Duration.ofMillis(70)); // the wallet has committed the call, but not the payer its result
+        simulation.setClock(Duration.ofDays(3));
+        simulation.crash();
+
+        assertThat(resultsAfter(10)).containsExactly("Done[reply=10]");
+        assertThat(balance()).isEqualTo(10);
+    }
+
+    @Test
+    void aCallWhoseDeadlinePassesDuringDowntimeIsNotHandledAfterwards() {
+        walletFaults.failures = 1;
+        run(Step.FLAKY);
+        simulation.runUntilIdle();
+        simulation.setClock(Duration.ofDays(3));
+        simulation.crash();
+
+        assertThat(resultsAfter(10)).containsExactly("Unknown[]");
+        assertThat(balance()).isZero();
+    }
+
+    @Test
     void theDeadlineWithdrawsACallAndTheChannelProceeds() {
         walletFaults.failures = Integer.MAX_VALUE;
         run(Step.FLAKY, Step.DELIVER_CREDIT);

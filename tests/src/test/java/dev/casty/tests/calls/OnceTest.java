@@ -22,6 +22,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -95,6 +98,82 @@ class OnceTest {
                 .allSatisfy(
                         each -> assertThatThrownBy(() -> once.ask(each)).isInstanceOf(RequestConflictException.class));
         assertThat(balance()).isOne();
+    }
+
+    @Test
+    void theTrailingZerosOfADecimalAreNoConflict() {
+        for (var first : List.of("10", "10.0", "1E+1")) {
+            var once = wallet().once(first);
+            Stream.of(first, "10.00", "10")
+                    .forEach(each -> once.ask(new Wallet.Transfer(List.of(), new BigDecimal(each))));
+
+            assertThatThrownBy(() -> once.ask(new Wallet.Transfer(List.of(), new BigDecimal("100.0"))))
+                    .isInstanceOf(RequestConflictException.class);
+        }
+        assertThat(balance()).isEqualTo(3);
+    }
+
+    @Test
+    void aClockThatJumpsPastTheRetentionAndBackErasesNoIds() {
+        wallet().once("a").ask(new Wallet.Credit(1));
+        simulation.advance(Duration.ofMinutes(30));
+        simulation.setClock(Duration.ofDays(2));
+        simulation.system().stop(wallet());
+        simulation.advance(Duration.ofMinutes(1));
+        assertThat(balance()).isOne();
+        simulation.setClock(Duration.ofDays(-2));
+
+        assertThat(wallet().once("a").ask(new Wallet.Credit(1))).isOne();
+    }
+
+    @Test
+    void aJumpOfTheClockThatLastsIsBelieved() {
+        simulation.setClock(Duration.ofDays(-2));
+        wallet().once("a").ask(new Wallet.Credit(1));
+        simulation.advance(Duration.ofMinutes(61));
+        wallet().once("b").ask(new Wallet.Credit(1));
+        simulation.advance(Duration.ofMinutes(62));
+
+        assertThat(wallet().once("b").ask(new Wallet.Credit(1))).isEqualTo(3);
+    }
+
+    @Test
+    void largeRepliesAreDiscardedButTheirIdsStayKnown() {
+        var approver = ApproverRef.of(simulation.system(), "bob");
+        var quote = new Approver.Quote(3_000_000);
+        IntStream.range(0, 7).forEach(id -> approver.once("id " + id).ask(quote));
+
+        assertThat(approver.once("id 1").ask(quote)).hasSize(quote.length());
+        assertThatThrownBy(() -> approver.once("id 0").ask(quote))
+                .isInstanceOf(NoReplyException.class)
+                .hasMessageContaining("it was handled, but its reply was discarded");
+        approver.ask(new Approver.Decide(Approver.Decision.RESIGN));
+        assertThatThrownBy(() -> approver.once("id 6").ask(quote)).hasMessageContaining("its reply was discarded");
+    }
+
+    @Test
+    void aLowerNumberThatNeverSucceededIsNotReportedAsASuccess() {
+        var wallet = wallet();
+        wallet.once("orders", 1).ask(new Wallet.Credit(1));
+        faults.failures = 1;
+        assertThatThrownBy(() -> wallet.once("orders", 2).ask(new Wallet.Flaky(1)))
+                .hasRootCauseMessage("flaky");
+        assertThatThrownBy(() -> wallet.once("orders", 3).ask(new Wallet.Debit(9)))
+                .hasRootCauseMessage("short by 8");
+        faults.failures = 1;
+        assertThatThrownBy(() -> wallet.once("orders", 4).ask(new Wallet.Flaky(1)))
+                .hasRootCauseMessage("flaky");
+        LongStream.rangeClosed(2, 50)
+                .forEach(each -> wallet.once("orders", 2 * each).ask(new Wallet.Flaky(1)));
+        simulation.crash();
+
+        for (long number : List.of(2L, 3L, 99L)) {
+            assertThatThrownBy(() -> wallet().once("orders", number).ask(new Wallet.Debit(1)))
+                    .isInstanceOf(NoReplyException.class)
+                    .hasMessageContaining("never succeeded");
+        }
+        List.of(1L, 4L, 98L).forEach(number -> wallet().once("orders", number).ask(new Wallet.Debit(1)));
+        assertThat(balance()).isEqualTo(50);
     }
 
     @Test

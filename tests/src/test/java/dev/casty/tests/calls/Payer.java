@@ -28,7 +28,8 @@ final class Payer {
         DELIVER_RELEASE,
         DELIVER_CREDIT,
         THROW,
-        DELETE
+        DELETE,
+        FLAKY_WITHOUT_DEADLINE
     }
 
     record Run(WalletRef wallet, List<Step> steps) {}
@@ -80,6 +81,7 @@ final class Payer {
                 case CREDIT -> ctx.call(wallet, new Wallet.Credit(10), TIMEOUT);
                 case DEBIT -> ctx.call(wallet, new Wallet.Debit(10), TIMEOUT);
                 case FLAKY -> ctx.call(wallet, new Wallet.Flaky(10), TIMEOUT);
+                case FLAKY_WITHOUT_DEADLINE -> ctx.call(wallet, new Wallet.Flaky(10));
                 case INVALID -> ctx.call(wallet, new Wallet.Invalid(), TIMEOUT);
                 case GATED -> ctx.call(wallet, new Wallet.Gated(10), TIMEOUT);
                 case HOLD -> ctx.call(wallet, new Wallet.Hold(), TIMEOUT);

@@ -10,11 +10,7 @@ import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
 import dev.casty.annotation.OnResult;
 import dev.casty.annotation.Prefix;
-import dev.casty.journal.Entry;
-import dev.casty.journal.JournalException;
 import dev.casty.journal.MemoryJournal;
-import dev.casty.journal.OpenJournal;
-import dev.casty.journal.Receipt;
 import dev.casty.testkit.Simulation;
 import dev.casty.tests.calls.Locker.Open;
 import dev.casty.tests.calls.Locker.Refusal;
@@ -120,24 +116,16 @@ class RefusalsTest {
         try (var from = source.open();
                 var to = journal.open()) {
             byte[] emptyMap = {(byte) 0x80};
-            append(to, 1, emptyMap);
-            append(to, 2, from.read("/locker-7").entries().getFirst().payload());
+            OlderRelease.append(to, "/locker-7", 1, emptyMap);
+            OlderRelease.append(
+                    to,
+                    "/locker-7",
+                    2,
+                    from.read("/locker-7").entries().getFirst().payload());
         }
 
         Simulation.run(
                 1, journal, each -> assertThat(LockerRef.all(each.system())).hasSize(1));
-    }
-
-    private static void append(OpenJournal journal, long sequence, byte[] payload) {
-        journal.append("/locker-7", sequence, Entry.Kind.CHANGE, payload, new Receipt() {
-            @Override
-            public void safe() {}
-
-            @Override
-            public void failed(JournalException cause) {
-                throw cause;
-            }
-        });
     }
 
     @Test

@@ -62,7 +62,7 @@ interface Site {
     }
 
     final class Clustered implements Site {
-        private final ClusterSimulation simulation;
+        final ClusterSimulation simulation;
         private int down = -1;
 
         Clustered(ClusterSimulation simulation) {

@@ -4,19 +4,32 @@ import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.host.DeliveryPosition;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the calls whose results a durable actor has yet to handle, by delivery id. The {@link Outbox} transports a call;
- * this table keeps its deadline and its outcome. Confined to the actor's thread.
+ * this table keeps its deadline and its outcome. A call whose receiver has promised to announce its deferred reply needs
+ * no running actor. Confined to the actor's thread.
  */
 public final class CallTable extends KeyedPart<CallTable.Call> {
     private static final int OWN_PARTS = 9;
+
+    /** The number of calls that need a running actor: to send them, to poll for the reply, or to handle the result. */
+    private int active;
+
+    private int promisedWithDeadline;
+    private long promisedBytes;
+    private int withoutDeadline;
+
+    /** Zero (immediately) until the actor has resumed its calls, because the start hook may write an entry before. */
+    private long checkMillis;
 
     /**
      * A call.
      *
      * @param receiver the receiver's encoded address
-     * @param timeoutMillis limits the wait if the wall clock is set back
+     * @param deadlineMillis {@link WakeTime#NEVER} for a call without a deadline
+     * @param timeoutMillis the time from the call to its deadline, which limits the wait if the wall clock is set back
      * @param isOrphan whether the incarnation that made the call has been deleted
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -31,6 +44,20 @@ public final class CallTable extends KeyedPart<CallTable.Call> {
             StoredReply reply) {
         public String id() {
             return DeliveryPosition.id(sequence, number);
+        }
+
+        public boolean hasDeadline() {
+            return deadlineMillis != WakeTime.NEVER;
+        }
+
+        /** Whether the reply is pending, and the receiver has promised to announce it. */
+        public boolean isPromised() {
+            return reply.isPending() && !reply.reason().isEmpty();
+        }
+
+        /** Returns the time of the promise, which is stored as the reason of the pending reply. */
+        public long promisedMillis() {
+            return Long.parseLong(reply.reason());
         }
 
         private Call with(boolean orphan, StoredReply outcome) {
@@ -57,6 +84,47 @@ public final class CallTable extends KeyedPart<CallTable.Call> {
         note(call.id(), call.with(call.isOrphan(), outcome));
     }
 
+    /** Records that the receiver has promised to announce its reply. */
+    public void promise(Call call, long nowMillis) {
+        resolve(call, new StoredReply(StoredReply.State.PENDING, call.reply().value(), Long.toString(nowMillis)));
+    }
+
+    /** Moves a deadline after the wall clock has jumped. */
+    public void moveDeadline(Call call, long deadlineMillis) {
+        note(
+                call.id(),
+                new Call(
+                        call.sequence(),
+                        call.number(),
+                        call.receiver(),
+                        call.message(),
+                        deadlineMillis,
+                        call.timeoutMillis(),
+                        call.isOrphan(),
+                        call.reply()));
+    }
+
+    /** Whether a call needs a running actor. */
+    public boolean hasActiveCalls() {
+        return active > 0;
+    }
+
+    /** Returns the approximate size of the calls whose replies are promised. */
+    public long promisedBytes() {
+        return promisedBytes;
+    }
+
+    /** Returns when the promised calls that have a deadline next need the actor, or {@link WakeTime#NEVER}. */
+    public long checkMillis() {
+        return promisedWithDeadline == 0 ? WakeTime.NEVER : checkMillis;
+    }
+
+    /** Sets the {@link #checkMillis}. It is written with the next entry, which needs an element to exist. */
+    public void checkAt(long millis) {
+        checkMillis = millis;
+        note("", null);
+    }
+
     /** Ends a call with an unknown outcome, as part of the current change. */
     public void abandon(Call call) {
         add(call.with(call.isOrphan(), StoredReply.none("an operator has dropped the call")));
@@ -73,7 +141,38 @@ public final class CallTable extends KeyedPart<CallTable.Call> {
         theirs.all().stream()
                 .filter(each -> base.get(each.id()) == null && get(each.id()) == null)
                 .forEach(this::add);
+        for (var other : theirs.all()) {
+            var ours = get(other.id());
+            if (ours != null && ours.reply().isPending() && !other.reply().isPending()) {
+                add(ours.with(ours.isOrphan(), other.reply())); // the receiver may have released it
+            }
+        }
         base.all().stream().map(Call::id).filter(id -> theirs.get(id) == null).forEach(this::remove);
+    }
+
+    @Override
+    void replaced(@Nullable Call previous, @Nullable Call current) {
+        count(previous, -1);
+        count(current, 1);
+    }
+
+    private void count(@Nullable Call call, int sign) {
+        if (call == null) {
+            return;
+        }
+        withoutDeadline += call.hasDeadline() ? 0 : sign;
+        if (call.isPromised()) {
+            promisedWithDeadline += call.hasDeadline() ? sign : 0;
+            promisedBytes += (long) sign
+                    * (ENTRY_BYTES + call.receiver().length + call.message().bytes().length);
+        } else {
+            active += sign;
+        }
+    }
+
+    @Override
+    public boolean needsNewestMarker() {
+        return withoutDeadline > 0;
     }
 
     @Override
@@ -103,9 +202,8 @@ public final class CallTable extends KeyedPart<CallTable.Call> {
                 StoredReply.read(in));
     }
 
-    /** Returns zero (immediately) unless empty, because only a running actor learns the outcomes. */
     @Override
     public long wakeMillis() {
-        return isEmpty() ? WakeTime.NEVER : 0;
+        return hasActiveCalls() ? 0 : checkMillis();
     }
 }

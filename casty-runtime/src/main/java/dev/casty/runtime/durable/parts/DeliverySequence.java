@@ -97,7 +97,7 @@ public final class DeliverySequence {
     }
 
     /** Returns the number up to which every delivery is confirmed or dead-lettered. */
-    long settledUpTo() {
+    public long settledUpTo() {
         return pending.isEmpty() ? lastNumber : pending.getFirst().number() - 1;
     }
 

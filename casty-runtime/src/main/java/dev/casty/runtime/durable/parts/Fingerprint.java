@@ -4,6 +4,7 @@ import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.spi.MessageCodecs;
 import io.netty.buffer.Unpooled;
+import java.math.BigDecimal;
 
 /**
  * A hash of a message, which detects a reused request id without storing the message. It guards against mistakes, and is
@@ -13,7 +14,7 @@ import io.netty.buffer.Unpooled;
  * {@linkplain Packer#forComparison written as maps}.
  *
  * @param type the stable name of the message's class
- * @param signature the hash of the type's signature
+ * @param signature the hash of the type's signature, inverted if the content's decimals had trailing zeros
  */
 public record Fingerprint(String type, int signature, long content) {
     static final int SIZE = 3;
@@ -21,12 +22,52 @@ public record Fingerprint(String type, int signature, long content) {
     private static final long FNV_OFFSET = 0xcbf29ce484222325L;
     private static final long FNV_PRIME = 0x100000001b3L;
 
+    /** Larger powers of ten keep their exponent, because expanding one could take any amount of memory. */
+    private static final int MAX_EXPANDED_ZEROS = 18;
+
+    /**
+     * The fingerprint of an incoming message.
+     *
+     * @param fingerprint the form to store, which ignores the trailing zeros of decimals
+     * @param literal the form that older versions have stored, which includes them
+     * @param bytes the size of the message
+     */
+    public record OfMessage(Fingerprint fingerprint, Fingerprint literal, int bytes) {
+        /** Whether two messages of the same class differ. Two versions of a class can't be compared, and never do. */
+        public boolean differsFrom(Fingerprint stored) {
+            boolean isSameVersion = stored.signature == literal.signature || stored.signature == ~literal.signature;
+            return isSameVersion && stored.content != fingerprint.content && stored.content != literal.content;
+        }
+    }
+
     /** Returns the fingerprint of a message with the given number. */
-    public static Fingerprint of(Object message, MessageCodecs codecs, int number, StoredReply.Encoder encoder) {
-        var bytes = encoder.encode(out -> codecs.message(number).write(out.forComparison(), message));
-        long content = hash(new Unpacker(Unpooled.wrappedBuffer(bytes)), bytes);
-        return new Fingerprint(
-                codecs.stableName(number), codecs.signature(number).hashCode(), content);
+    public static OfMessage of(Object message, MessageCodecs codecs, int number, StoredReply.Encoder encoder) {
+        var codec = codecs.message(number);
+        var hasTrailingZeros = new boolean[1];
+        var bytes = encoder.encode(out -> codec.write(
+                out.forComparison(decimal -> {
+                    var canonical = canonical(decimal);
+                    hasTrailingZeros[0] |= canonical.scale() != decimal.scale();
+                    return canonical;
+                }),
+                message));
+        var type = codecs.stableName(number);
+        int signature = codecs.signature(number).hashCode();
+        if (!hasTrailingZeros[0]) {
+            var fingerprint = new Fingerprint(type, signature, hash(bytes));
+            return new OfMessage(fingerprint, fingerprint, bytes.length);
+        }
+        // Older versions take the inverted signature for another version of the class, so they report no conflict.
+        var literal = encoder.encode(out -> codec.write(out.forComparison(), message));
+        return new OfMessage(
+                new Fingerprint(type, ~signature, hash(bytes)),
+                new Fingerprint(type, signature, hash(literal)),
+                bytes.length);
+    }
+
+    private static BigDecimal canonical(BigDecimal value) {
+        var stripped = value.stripTrailingZeros();
+        return stripped.scale() < 0 && stripped.scale() >= -MAX_EXPANDED_ZEROS ? stripped.setScale(0) : stripped;
     }
 
     /** Returns the fingerprint of a call, whose id no other message can have. */
@@ -34,9 +75,13 @@ public record Fingerprint(String type, int signature, long content) {
         return new Fingerprint(type, 0, 0);
     }
 
-    /** Whether two messages of the same class differ. Two versions of a class can't be compared, and never do. */
-    public boolean differsFrom(Fingerprint other) {
-        return signature == other.signature && content != other.content;
+    /** Returns the name of the message's class without its package, for logs. */
+    public String simpleName() {
+        return new StoredMessage(type, "", new byte[0]).simpleName();
+    }
+
+    private static long hash(byte[] bytes) {
+        return hash(new Unpacker(Unpooled.wrappedBuffer(bytes)), bytes);
     }
 
     private static long hash(Unpacker in, byte[] bytes) {

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * @param <V> the type of the values, which are compared by identity
  */
 abstract class KeyedPart<V> implements StatePart {
+    /** The approximate size of an element without its message or reply. */
+    static final int ENTRY_BYTES = 128;
+
     private final SequencedMap<String, V> values = new LinkedHashMap<>();
 
     /** The previous value of each key that the running handler has changed. */
@@ -25,6 +28,7 @@ abstract class KeyedPart<V> implements StatePart {
 
     private final Set<String> unwritten = new LinkedHashSet<>();
     private final int valueSize;
+    private boolean isUrgent;
 
     /** Takes the number of array elements that {@link #write} writes. */
     KeyedPart(int valueSize) {
@@ -40,6 +44,11 @@ abstract class KeyedPart<V> implements StatePart {
 
     /** Called when a rollback has put a removed value back as the oldest one. */
     void restored(V value) {}
+
+    /** Whether a new value keeps the position of the previous one, instead of becoming the newest. */
+    boolean keepsPosition(V previous, V current) {
+        return false;
+    }
 
     /** Returns the value of a key, or null. */
     public @Nullable V get(String key) {
@@ -63,15 +72,23 @@ abstract class KeyedPart<V> implements StatePart {
         }
     }
 
-    /** Sets a key between two handlers. No rollback undoes that, and it waits for the next entry. */
-    final void note(String key, V value) {
+    /** Sets or removes a key between two handlers. No rollback undoes that, and it waits for the next entry. */
+    final void note(String key, @Nullable V value) {
         unwritten.add(key);
         replace(key, value);
     }
 
+    /** Makes the changes that wait for the next entry trigger one. */
+    public final void writeSoon() {
+        isUrgent = !unwritten.isEmpty();
+    }
+
     /** Returns the previous value. */
     private @Nullable V replace(String key, @Nullable V value) {
-        var previous = values.remove(key);
+        var previous = values.get(key);
+        if (previous != null && (value == null || !keepsPosition(previous, value))) {
+            values.remove(key);
+        }
         if (value != null) {
             values.put(key, value);
         }
@@ -101,11 +118,12 @@ abstract class KeyedPart<V> implements StatePart {
 
     @Override
     public final boolean canWait() {
-        return before.isEmpty();
+        return before.isEmpty() && !isUrgent;
     }
 
     @Override
     public final void accept() {
+        isUrgent = false;
         before.clear();
         unwritten.clear();
     }

@@ -3,8 +3,11 @@ package dev.casty.runtime.durable.parts;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.journal.WakeTime;
+import dev.casty.runtime.host.DeliveryPosition;
+import dev.casty.runtime.host.RequestTag;
 import dev.casty.runtime.host.StoredReplyTo;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedSet;
@@ -20,12 +23,31 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
     public static final String ID = "id:";
     public static final String SOURCE = "source:";
     public static final String CALL = "call:";
+    /** See {@link SkippedNumbers}. */
+    public static final String SKIPPED = "skipped:";
+
+    public static final int MAX_SOURCES = 10_000;
+
+    /** The number of a call that was answered at once, so that the confirmation of its delivery carries the reply. */
+    public static final long IMMEDIATE = 1;
 
     private static final int OWN_PARTS = 3;
 
+    /** The size of the replies to {@code once} requests that a tombstone keeps, which replicas must be able to store. */
+    private static final long TOMBSTONE_REPLY_BYTES = 1 << 20;
+
+    private static final StoredReply DISCARDED = StoredReply.none("");
+
     private final TreeSet<Request> byExpiry = new TreeSet<>(RequestTable::compareExpiry);
 
-    private final Map<String, Group> groups = Map.of(ID, new Group(), SOURCE, new Group(), CALL, new Group());
+    private final Map<String, Group> groups = Map.of(ID, new Group(), SOURCE, new Group(), SKIPPED, new Group());
+
+    private final CallReplies calls = new CallReplies();
+
+    /** The {@code once} requests with a reply that takes space, oldest first. */
+    private final SequencedSet<String> withReply = new LinkedHashSet<>();
+
+    private long replyBytes;
 
     /** The requests with one prefix, which share a limit. */
     private static final class Group {
@@ -38,19 +60,58 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
     /**
      * A handled request.
      *
-     * @param number its position in its source, or 0
+     * @param number its position in its source, {@link #IMMEDIATE}, or 0
      * @param stamp identifies it to its {@code ReplyTo} while the reply is pending, and is 0 afterwards
      * @param expiresMillis when it is forgotten, or {@link WakeTime#NEVER}
+     * @param caller for a call whose reply was deferred, the name in its {@link RequestTag}; otherwise empty
      */
     public record Request(
-            String key, long number, long stamp, long expiresMillis, Fingerprint message, StoredReply reply) {
-        public Request answered(StoredReply answer, long newExpiryMillis) {
-            return new Request(key, number, 0, newExpiryMillis, message, answer);
+            String key,
+            long number,
+            long stamp,
+            long expiresMillis,
+            Fingerprint message,
+            StoredReply reply,
+            String caller) {
+        public Request(
+                String key, long number, long stamp, long expiresMillis, Fingerprint message, StoredReply reply) {
+            this(key, number, stamp, expiresMillis, message, reply, "");
         }
 
-        /** Returns {@link #ID}, {@link #SOURCE} or {@link #CALL}. */
+        public Request answered(StoredReply answer, long newExpiryMillis) {
+            return new Request(key, number, 0, newExpiryMillis, message, answer, caller);
+        }
+
+        public Request withCaller(String name) {
+            return new Request(key, number, stamp, expiresMillis, message, reply, name);
+        }
+
+        /** Returns {@link #ID}, {@link #SOURCE}, {@link #SKIPPED} or {@link #CALL}. */
         public String prefix() {
-            return key.startsWith(ID) ? ID : key.startsWith(SOURCE) ? SOURCE : CALL;
+            return isCall() ? CALL : key.startsWith(ID) ? ID : key.startsWith(SOURCE) ? SOURCE : SKIPPED;
+        }
+
+        public boolean isCall() {
+            return key.startsWith(CALL);
+        }
+
+        /** Whether this is a deferred reply that its caller must be told to fetch. */
+        public boolean isUnannounced() {
+            return !reply.isPending() && RequestTag.isAddress(caller);
+        }
+
+        /** Whether the reply was discarded to stay within the size limit. The request is still known. */
+        public boolean isDiscarded() {
+            return reply.state() == StoredReply.State.NO_REPLY && reply.reason().isEmpty();
+        }
+
+        boolean isImmediate() {
+            return number == IMMEDIATE;
+        }
+
+        /** Returns when the request expires if the state is deleted. A call stays until its caller releases it. */
+        public long expiryAfterDeletion(long retentionEndMillis) {
+            return expiresMillis == WakeTime.NEVER && !isCall() ? retentionEndMillis : expiresMillis;
         }
     }
 
@@ -79,9 +140,15 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
         return group.size - (prefix.equals(SOURCE) ? 0 : group.answered.size()) < limit;
     }
 
-    /** Adds or replaces a request, and evicts the oldest answered ones beyond the limit. */
+    /** Adds or replaces a request, and evicts the oldest answered ones beyond the limit. Calls have their own limit. */
     public void put(Request request, int limit) {
         edit(request.key(), request);
+        if (request.isCall()) {
+            for (var key = calls.nextToEvict(); key != null && request.isImmediate(); key = calls.nextToEvict()) {
+                edit(key, null);
+            }
+            return;
+        }
         var group = group(request.prefix());
         while (group.size > limit
                 && !request.prefix().equals(SOURCE)
@@ -90,6 +157,48 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
             edit(group.answered.getFirst(), null);
         }
     }
+
+    /** Discards the oldest replies to {@code once} requests beyond a size. The requests stay, so none is handled again. */
+    public void limitReplies(long maxBytes) {
+        while (replyBytes > maxBytes) {
+            var oldest = Objects.requireNonNull(get(withReply.getFirst()), "request");
+            edit(oldest.key(), oldest.answered(DISCARDED, oldest.expiresMillis()));
+        }
+    }
+
+    /** Reduces the table to what a tombstone keeps. */
+    void limitForTombstone() {
+        limitReplies(TOMBSTONE_REPLY_BYTES);
+        accept(); // the tombstone is a snapshot
+    }
+
+    // ---- calls
+
+    public CallReplies calls() {
+        return calls;
+    }
+
+    /** Removes the reply to a call between two handlers, unless it is pending. */
+    public void release(String key) {
+        var call = get(key);
+        if (call != null && !call.reply().isPending()) {
+            note(key, null);
+        }
+    }
+
+    /** Releases the replies that were given at once to the calls of a sequence, up to a number. */
+    public void releaseUpTo(long sequence, long number) {
+        for (var each : List.copyOf(calls.upTo(sequence, number))) {
+            release(CALL + DeliveryPosition.id(sequence, each.number()));
+        }
+    }
+
+    /** Changes how the caller of a call is notified, between two handlers. */
+    public void setCaller(Request call, String caller) {
+        note(call.key(), call.withCaller(caller));
+    }
+
+    // ---- expiry
 
     /** Returns the expiry time of the next id to be evicted, or {@link Long#MIN_VALUE} if there is none or no need. */
     public long oldestIdExpiryIfFull(int limit) {
@@ -131,48 +240,92 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
         }
     }
 
+    /** A request whose reply is discarded must not outlive newer ones. */
+    @Override
+    boolean keepsPosition(Request previous, Request current) {
+        return previous.isDiscarded() != current.isDiscarded()
+                && previous.number() == current.number()
+                && !previous.reply().isPending()
+                && !current.reply().isPending();
+    }
+
     @Override
     void replaced(@Nullable Request previous, @Nullable Request current) {
+        boolean moves = previous == null || current == null || !keepsPosition(previous, current);
         if (previous != null) {
             byExpiry.remove(previous);
-            group(previous.prefix()).answered.remove(previous.key());
-            group(previous.prefix()).size--;
+            removeFromIndexes(previous, moves);
         }
         if (current != null) {
             byExpiry.add(current);
-            group(current.prefix()).size++;
-            if (!current.reply().isPending()) {
-                group(current.prefix()).answered.add(current.key());
-            }
+            addToIndexes(current);
+        }
+    }
+
+    private void removeFromIndexes(Request request, boolean moves) {
+        if (request.isCall()) {
+            calls.remove(request);
+            return;
+        }
+        var group = group(request.prefix());
+        group.size--;
+        if (moves) {
+            group.answered.remove(request.key());
+        }
+        if (withReply.remove(request.key())) {
+            replyBytes -= request.reply().bytes();
+        }
+    }
+
+    private void addToIndexes(Request request) {
+        if (request.isCall()) {
+            calls.add(request);
+            return;
+        }
+        var group = group(request.prefix());
+        group.size++;
+        if (!request.reply().isPending()) {
+            group.answered.add(request.key());
+        }
+        if (request.reply().bytes() > 0 && !request.prefix().equals(SKIPPED)) {
+            withReply.add(request.key());
+            replyBytes += request.reply().bytes();
         }
     }
 
     /** Otherwise a newer id would be evicted in its place, and could be handled again. */
     @Override
     void restored(Request request) {
-        if (!request.reply().isPending()) {
+        if (!request.reply().isPending() && !request.isCall()) {
             group(request.prefix()).answered.addFirst(request.key());
         }
     }
 
+    @Override
+    public boolean needsNewestMarker() {
+        return calls.hasCallsWithoutDeadline();
+    }
+
+    /** The caller is stored as the class of a call's reply, which older versions keep but never read. */
     @Override
     void write(Request request, Packer out) {
         out.packLong(request.number());
         out.packLong(request.stamp());
         out.packLong(request.expiresMillis());
         request.message().write(out);
-        request.reply().write(out);
+        (request.isCall() ? request.reply().withType(request.caller()) : request.reply()).write(out);
     }
 
     @Override
     Request read(String key, Unpacker in) {
-        return new Request(
+        var request = new Request(
                 key, in.unpackLong(), in.unpackLong(), in.unpackLong(), Fingerprint.read(in), StoredReply.read(in));
+        return request.isCall() ? request.withCaller(request.reply().value().type()) : request;
     }
 
     /** Expiry alone is no reason to reactivate a live actor. */
     @Override
     public long wakeMillis() {
-        return WakeTime.NEVER;
+        return calls.hasUnannounced() ? 0 : WakeTime.NEVER;
     }
 }

@@ -105,6 +105,12 @@ public final class StateParts {
         return hasCalls() && !calls().isEmpty();
     }
 
+    /** Whether the caller of a deferred reply has yet to fetch it. Other threads get an estimate. */
+    public boolean hasUnannouncedReplies() {
+        return all[REQUESTS] instanceof RequestTable requests
+                && requests.calls().hasUnannounced();
+    }
+
     public EventLog events() {
         return (EventLog) part(EVENTS, EventLog::new);
     }
@@ -140,13 +146,17 @@ public final class StateParts {
 
     /** Whether a reminder is set or a delivery is pending. */
     public boolean hasPendingWork() {
-        return hasPendingReminder() || hasOpenCalls() || hasOutbox() && outbox().pending() > 0;
+        return hasPendingReminder()
+                || hasOpenCalls()
+                || hasUnannouncedReplies()
+                || hasOutbox() && outbox().pending() > 0;
     }
 
     /** Whether a delivery, a call or a stashed message is unfinished. Other threads get an estimate. */
     public boolean hasMessages() {
         return all[OUTBOX] instanceof Outbox outbox && outbox.pending() > 0
                 || all[CALLS] instanceof CallTable calls && !calls.isEmpty()
+                || hasUnannouncedReplies()
                 || all[STASH] instanceof DurableStash stash && !stash.isEmpty();
     }
 
@@ -192,6 +202,9 @@ public final class StateParts {
         outbox().wakeAt(0);
         if (hasCalls()) {
             calls().orphanAll();
+        }
+        if (hasRequests()) {
+            requests().limitForTombstone();
         }
         tombstone().delete(permanently, outbox().sequences());
     }

@@ -87,6 +87,18 @@ public record StoredReply(State state, StoredMessage value, String reason) {
         return state == State.PENDING;
     }
 
+    /** Returns the approximate size of the reply or the refusal. */
+    int bytes() {
+        return value.bytes().length + value.signature().length() + reason.length();
+    }
+
+    /** Returns this outcome with another name for the class of its value. */
+    StoredReply withType(String type) {
+        return type.equals(value.type())
+                ? this
+                : new StoredReply(state, new StoredMessage(type, value.signature(), value.bytes()), reason);
+    }
+
     /**
      * Decodes the reply to the message with the given number.
      *

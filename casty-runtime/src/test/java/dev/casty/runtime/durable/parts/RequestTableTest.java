@@ -13,6 +13,18 @@ class RequestTableTest {
     }
 
     @Test
+    void anIdWhoseReplyIsDiscardedIsStillEvictedFirst() {
+        put("id:a");
+        put("id:b");
+        table.limitReplies("no".length());
+        assertThat(table.all()).extracting(Request::isDiscarded).containsExactly(true, false);
+
+        put("id:c");
+
+        assertThat(table.all()).extracting(Request::key).containsExactly("id:b", "id:c");
+    }
+
+    @Test
     void anEvictionThatIsRolledBackLeavesTheOldestIdFirst() {
         put("id:a");
         put("id:b");

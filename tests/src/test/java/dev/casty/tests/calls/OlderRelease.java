@@ -1,0 +1,41 @@
+package dev.casty.tests.calls;
+
+import dev.casty.codec.Surroundings;
+import dev.casty.journal.Entry;
+import dev.casty.journal.JournalException;
+import dev.casty.journal.MemoryJournal;
+import dev.casty.journal.OpenJournal;
+import dev.casty.journal.Receipt;
+import dev.casty.runtime.durable.format.EntryWriter;
+import dev.casty.runtime.durable.format.StateEncoder;
+import dev.casty.runtime.durable.parts.StateParts;
+import java.util.Objects;
+
+/** Changes a stored state as release 5c442b65 would. */
+final class OlderRelease {
+    private OlderRelease() {}
+
+    /** That release doesn't know the addresses of callers, so it announces no replies. */
+    static void forgetCallers(MemoryJournal journal, String key) {
+        try (var open = journal.open()) {
+            var stored = open.read(key);
+            var parts = StateParts.read(stored.entries());
+            parts.requests().all().forEach(each -> parts.requests().setCaller(each, ""));
+            var encoder = new StateEncoder(Surroundings.NONE);
+            var change = EntryWriter.write(Objects.requireNonNull(parts.changes(encoder)), encoder);
+            append(open, key, stored.sequence() + 1, change);
+        }
+    }
+
+    static void append(OpenJournal journal, String key, long sequence, byte[] change) {
+        journal.append(key, sequence, Entry.Kind.CHANGE, change, new Receipt() {
+            @Override
+            public void safe() {}
+
+            @Override
+            public void failed(JournalException cause) {
+                throw cause;
+            }
+        });
+    }
+}
