@@ -7,7 +7,7 @@ import dev.casty.annotation.On;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 
-/** A large document that is due for a review as soon as it is saved. */
+/** A large document that is reviewed after a delay. */
 @Actor
 @Durable
 @Keyed(value = "scan", idle = "1h")
@@ -15,7 +15,9 @@ final class Scan {
     static final int COUNT = 400;
     static final CountDownLatch UNREVIEWED = new CountDownLatch(COUNT);
 
-    record Save(int bytes) {}
+    record Save(int bytes, Duration delay) {}
+
+    record IsReviewed() {}
 
     record Review() {}
 
@@ -27,9 +29,14 @@ final class Scan {
     @On
     int save(Save order, ScanContext ctx) {
         content = new byte[order.bytes()];
-        ctx.remind("review", Duration.ofMillis(1), new Review());
+        ctx.remind("review", order.delay(), new Review());
         ctx.stop();
         return content.length;
+    }
+
+    @On
+    boolean isReviewed(IsReviewed query) {
+        return isReviewed;
     }
 
     @On

@@ -46,7 +46,7 @@ class SmallHeapTest {
     public static void main(String[] arguments) throws InterruptedException {
         try (var system = start(arguments[0])) {
             for (int each = 0; each < Scan.COUNT; each++) {
-                ScanRef.of(system, each).ask(new Scan.Save(500_000));
+                ScanRef.of(system, each).ask(new Scan.Save(500_000, Duration.ofMillis(1)));
             }
         }
         try (var system = start(arguments[0])) {
