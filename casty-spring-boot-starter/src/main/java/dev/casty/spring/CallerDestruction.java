@@ -124,7 +124,7 @@ final class CallerDestruction extends ShutdownStep {
         return Stream.concat(Stream.of(type.toClass()), parts.flatMap(each -> classesIn(each, depth + 1)));
     }
 
-    /** The instances stay registered, because a later lookup, as for an event listener, would otherwise create new ones. */
+    /** The instances stay registered, because a later lookup, as of an event listener, would create new ones. */
     private static void destroy(DefaultListableBeanFactory beans, Set<String> names) {
         var instances = new LinkedHashMap<String, Object>();
         for (var name : beans.getSingletonNames()) {

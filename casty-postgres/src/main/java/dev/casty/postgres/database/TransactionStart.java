@@ -53,7 +53,7 @@ final class TransactionStart {
             """ + assertion(condition);
     }
 
-    /** Returns a statement that fails unless the condition holds. It is separate so that the settings shape its plan. */
+    /** Returns a statement that fails unless the condition holds. The settings apply to its plan. */
     static String guard(String condition) {
         return "SELECT " + assertion(condition);
     }

@@ -26,8 +26,8 @@ public final class BatchStateRead {
     private static final int PIECES = 2;
 
     /**
-     * The result ends with the first row that exceeds the limit, which has no payload. The offsets make the planner look
-     * up each actor and its entries, even if the tables were small when it made the plan.
+     * The result ends with the first row that exceeds the limit, which has no payload. The offsets make the planner
+     * look up each actor and its entries, even if the tables were small when it made the plan.
      */
     private static final String READ = """
         SELECT place, last, sequence, pieces, snapshot, entries, CASE WHEN total <= ? THEN payload END, total > ?
