@@ -200,10 +200,6 @@ public final class PostgresJournal implements SharedJournal {
         return migrates;
     }
 
-    boolean wasOpened() {
-        return connectors != null;
-    }
-
     /**
      * Returns a connector that accepts only the database on which this journal was last opened.
      *
