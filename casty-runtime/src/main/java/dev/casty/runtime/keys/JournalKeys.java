@@ -2,6 +2,7 @@ package dev.casty.runtime.keys;
 
 import dev.casty.journal.Entry;
 import dev.casty.journal.OpenJournal;
+import dev.casty.runtime.inspection.ReadWindow;
 import dev.casty.runtime.inspection.ReservedFields;
 import dev.casty.runtime.repair.ActorClasses;
 import dev.casty.spi.ActorType;
@@ -26,8 +27,7 @@ public record JournalKeys(
     /** Large, because a file journal visits all of its recently used keys for each page. */
     private static final int KEYS_PER_PAGE = 8192;
 
-    /** Limits the number of states in memory. */
-    private static final int CONCURRENT_READS = 128;
+    private static final int MAX_CONCURRENT_READS = 128;
 
     /** Returns the keys of a class in the journal of a local system. */
     public static JournalKeys local(KeyType<?> key, OpenJournal journal, BlockingReads reads) {
@@ -40,13 +40,17 @@ public record JournalKeys(
 
     @Override
     public boolean hasState(String name) {
-        return !withState(List.of(name)).isEmpty();
+        return !withState(List.of(name), new ReadWindow(1)).isEmpty();
     }
 
-    private List<String> withState(List<String> names) {
+    private List<String> withState(List<String> names, ReadWindow window) {
         var states = names.stream().map(name -> journal.readAsync(scope + name)).toList();
         return IntStream.range(0, names.size())
-                .filter(at -> isState.test(reads.await(states.get(at)).entries()))
+                .filter(at -> {
+                    var entries = reads.await(states.get(at)).entries();
+                    window.record(entries);
+                    return isState.test(entries);
+                })
                 .mapToObj(names::get)
                 .toList();
     }
@@ -57,6 +61,7 @@ public record JournalKeys(
     }
 
     private final class Listing {
+        private final ReadWindow window = new ReadWindow(MAX_CONCURRENT_READS);
         private List<String> unread = List.of();
         private @Nullable String cursor = "";
 
@@ -73,8 +78,8 @@ public record JournalKeys(
                         .filter(name -> key.parse(name) != null)
                         .toList();
             }
-            var batch = unread.subList(0, Math.min(CONCURRENT_READS, unread.size()));
-            var found = withState(batch);
+            var batch = unread.subList(0, Math.min(window.size(), unread.size()));
+            var found = withState(batch, window);
             unread = unread.subList(batch.size(), unread.size());
             return found;
         }

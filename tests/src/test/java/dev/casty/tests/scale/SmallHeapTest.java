@@ -59,6 +59,8 @@ class SmallHeapTest {
                             .actors())
                     .hasSize(200);
 
+            assertThat(ScanRef.all(system).count()).isEqualTo(Scan.COUNT);
+
             system.startBackgroundWork();
             assertThat(Scan.UNREVIEWED.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
                     .isTrue();
