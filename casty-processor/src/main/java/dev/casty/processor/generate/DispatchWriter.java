@@ -16,6 +16,7 @@ import dev.casty.processor.generate.codec.MessageCodecsWriter;
 import dev.casty.processor.generate.output.BehaviorNames;
 import dev.casty.processor.generate.output.Erasure;
 import dev.casty.processor.generate.output.MemberEmitter;
+import dev.casty.processor.generate.output.MemberNames;
 import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.generate.state.StateWriter;
@@ -69,10 +70,8 @@ final class DispatchWriter {
         return file.build(type);
     }
 
-    /** Returns the name of a nested class, avoiding a user's class in the unnamed package, which can't be qualified. */
     private static ClassName nested(ActorModel actor, String name) {
-        boolean hides = actor.types().shapes().containsKey(ClassName.get("", name));
-        return actor.dispatch().name().nestedClass(hides ? name + "_" : name);
+        return MemberNames.nested(actor, actor.dispatch().name(), name);
     }
 
     // static final CartDispatch TYPE = new CartDispatch();
@@ -245,7 +244,7 @@ final class DispatchWriter {
     //     return Wire.CODECS;
     // }
     private static void addMessageCodecs(ActorModel actor, TypeSpec.Builder dispatch) {
-        dispatch.addMethod(getter("codecs", RuntimeTypes.MESSAGE_CODECS, CodeBlock.of("Wire.CODECS")));
+        dispatch.addMethod(getter("codecs", RuntimeTypes.MESSAGE_CODECS, CodeBlock.of("$T.CODECS", nested(actor, "Wire"))));
     }
 
     private static TypeName stateType(ActorModel actor) {
@@ -254,14 +253,14 @@ final class DispatchWriter {
     }
 
     private static void addCodecs(ActorModel actor, KotlinDefaults defaults, TypeSpec.Builder dispatch) {
-        var exceptions = new ExceptionsWriter(actor, actor.dispatch().name().nestedClass("Wire"));
-        var codecs = new CodecTable(exceptions.types(), nested(actor, "Encoding"), defaults);
+        var exceptions = new ExceptionsWriter(actor, nested(actor, "Wire"));
+        var codecs = new CodecTable(exceptions.types(), nested(actor, "Encoding"), MemberNames.allocator(actor), defaults);
         ArgumentsWriter.emit(actor, codecs, dispatch);
         if (actor.durability() instanceof Durable durable) {
             StateWriter.emit(actor, durable, codecs, nested(actor, "State"), dispatch);
             EventTypeWriter.emit(actor, codecs, nested(actor, "Emissions"), dispatch);
         }
-        MessageCodecsWriter.emit(actor, exceptions, codecs, dispatch);
+        MessageCodecsWriter.emit(actor, exceptions, codecs, nested(actor, "Wire"), dispatch);
         codecs.emit(dispatch);
     }
 

@@ -80,6 +80,7 @@ final class ErrorRecovery {
                 actor.ambiguousNames(),
                 actor.resolved(),
                 actor.javaLangNames(),
+                actor.unqualifiable(),
                 warnings(),
                 actor.mayShareNames(),
                 actor.kotlinProblems());

@@ -8,6 +8,7 @@ import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
 import dev.casty.processor.generate.output.Erasure;
+import dev.casty.processor.generate.output.MemberNames;
 import dev.casty.processor.generate.output.MethodModifiers;
 import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.model.ActorModel;
@@ -43,11 +44,8 @@ final class OnceWriter {
         }
     }
 
-    /** Avoids a user's class in the unnamed package, which can't be qualified. */
     private ClassName nested(String name) {
-        boolean hides = actor.types().shapes().containsKey(ClassName.get("", name))
-                || actor.declaration().name().topLevelClassName().equals(ClassName.get("", name));
-        return actor.ref().name().nestedClass(hides ? name + "_" : name);
+        return MemberNames.nested(actor, actor.ref().name(), name);
     }
 
     // public Once once(String id) {

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  * @param resolved whether the compiler resolved all types in signatures and annotations, apart from generated ones. If
  *     not, the compiler reports the error and the processor must not add follow-up errors
  * @param javaLangNames the {@code java.lang} names that are shadowed by a class in the actor's package
+ * @param unqualifiable the classes of the unnamed package that generated code uses, and therefore must not hide
  * @param warnings the warnings that generated code must suppress because it uses deprecated declarations
  * @param mayShareNames whether the user declared that another actor may have the same stable names, because no cluster
  *     runs both
@@ -54,6 +55,7 @@ public record ActorModel(
         List<AmbiguousName> ambiguousNames,
         boolean resolved,
         Set<String> javaLangNames,
+        Set<String> unqualifiable,
         Set<String> warnings,
         boolean mayShareNames,
         List<KotlinProblem> kotlinProblems) {
@@ -64,6 +66,7 @@ public record ActorModel(
         exceptions = List.copyOf(exceptions);
         ambiguousNames = List.copyOf(ambiguousNames);
         javaLangNames = Set.copyOf(javaLangNames);
+        unqualifiable = Set.copyOf(unqualifiable);
         warnings = Set.copyOf(warnings);
         kotlinProblems = List.copyOf(kotlinProblems);
     }

@@ -134,6 +134,7 @@ public final class ActorReader {
                 types.ambiguousNames(),
                 types.isResolved(),
                 ShadowedNames.in(compilation.elements(), actor),
+                types.unqualifiable(),
                 types.warnings(),
                 StableNames.mayBeShared(actor),
                 new KotlinActorReader(compilation, types, durability).read(actor, behaviors, table.kotlinClasses()));

@@ -48,15 +48,16 @@ public final class CodecTable {
     private final TypeTable types;
     private final ClassName holder;
     private final KotlinDefaults defaults;
-    private final NameAllocator names = new NameAllocator();
+    private final NameAllocator names;
     private final Map<TypeName, String> constants = new LinkedHashMap<>();
     private final List<FieldSpec> named = new ArrayList<>();
     private final List<FieldSpec> composed = new ArrayList<>();
     private final Deque<Runnable> unwritten = new ArrayDeque<>();
     private final List<TypeSpec> classes = new ArrayList<>();
 
-    /** {@code holder} is the nested class that will contain the constants. */
-    public CodecTable(TypeTable types, ClassName holder, KotlinDefaults defaults) {
+    /** {@code holder} is the nested class that will contain the constants, and {@code names} allocates its members. */
+    public CodecTable(TypeTable types, ClassName holder, NameAllocator names, KotlinDefaults defaults) {
+        this.names = names;
         this.defaults = defaults;
         this.types = types;
         this.holder = holder;

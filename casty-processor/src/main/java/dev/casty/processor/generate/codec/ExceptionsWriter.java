@@ -7,6 +7,7 @@ import com.palantir.javapoet.NameAllocator;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
 import dev.casty.processor.generate.output.CodecNames;
+import dev.casty.processor.generate.output.MemberNames;
 import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.ExceptionModel;
@@ -35,7 +36,7 @@ public final class ExceptionsWriter {
     public ExceptionsWriter(ActorModel actor, ClassName holder) {
         this.actor = actor;
         serializability = actor.serializability();
-        var names = new NameAllocator();
+        var names = MemberNames.allocator(actor);
         for (var each : actor.exceptions()) {
             if (!hasCustomCodec(each) && isEncodable(each)) {
                 records.put(each, holder.nestedClass(names.newName(CodecNames.of(each.name()) + "Parts")));

@@ -17,15 +17,15 @@ public record BehaviorNames(BehaviorModel model, String constant, String handler
     public static final List<String> RESERVED = List.of("BASE", "MESSAGES", "STATE", "SUPERVISION", "TYPE");
 
     public static BehaviorNames base(ActorModel actor) {
-        return new BehaviorNames(actor.base(), "BASE", "BaseHandlers");
+        return new BehaviorNames(actor.base(), "BASE", MemberNames.allocator(actor).newName("BaseHandlers"));
     }
 
     /** Allocates unique names for the nested behaviors, in order. */
     public static List<BehaviorNames> of(ActorModel actor) {
         var constants = new NameAllocator();
         RESERVED.forEach(constants::newName);
-        var classes = new NameAllocator();
-        List.of("BaseHandlers", "Encoding", "State").forEach(classes::newName);
+        var classes = MemberNames.allocator(actor);
+        classes.newName("BaseHandlers");
         var names = new ArrayList<BehaviorNames>();
         for (var each : actor.behaviors()) {
             var simpleName = each.declaration().name().simpleName();

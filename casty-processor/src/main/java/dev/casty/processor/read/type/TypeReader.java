@@ -42,6 +42,7 @@ public final class TypeReader {
     private final TypeElement owner;
     private final Map<String, AmbiguousName> ambiguous = new LinkedHashMap<>();
     private final Set<String> warnings = new TreeSet<>();
+    private final Set<String> unqualifiable = new TreeSet<>();
     private boolean resolved = true;
 
     public TypeReader(Compilation compilation, TypeElement owner) {
@@ -78,8 +79,11 @@ public final class TypeReader {
         resolved = false;
     }
 
-    /** Records that generated code uses a declaration, which may be deprecated. */
+    /** Records that generated code uses a declaration, which may be deprecated or in the unnamed package. */
     public void recordUse(Element element) {
+        if (element instanceof TypeElement type && ClassName.get(type).packageName().isEmpty()) {
+            unqualifiable.add(ClassName.get(type).topLevelClassName().simpleName());
+        }
         if (compilation.elements().isDeprecated(element)) {
             warnings.add(isForRemoval(element) ? "removal" : "deprecation");
         }
@@ -98,6 +102,11 @@ public final class TypeReader {
 
     public List<AmbiguousName> ambiguousNames() {
         return List.copyOf(ambiguous.values());
+    }
+
+    /** Returns the top-level classes of the unnamed package that were used. */
+    public Set<String> unqualifiable() {
+        return unqualifiable;
     }
 
     public Set<String> warnings() {
