@@ -1,6 +1,7 @@
 package dev.casty.processor;
 
 import dev.casty.processor.evolution.Evolution;
+import dev.casty.processor.evolution.Findings;
 import dev.casty.processor.evolution.NullMarks;
 import dev.casty.processor.evolution.SchemaRules;
 import dev.casty.processor.model.ActorModel;
@@ -171,38 +172,64 @@ final class SchemaGate {
                     : findings.incompatibilities();
         }
         if (!findings.risks().isEmpty()) {
-            if (isUpdating || baseline.isStrict()) {
+            if (baseline.isStrict() || isUpdating && !mayPredateTheCheck(evolution, findings)) {
                 return findings.risks();
             }
-            findings.risks()
-                    .forEach(each -> addRemark(
-                            Kind.NOTE,
-                            "the next update of " + file.name() + " will fail with " + each.code() + ": "
-                                    + each.summary()));
+            findings.risks().forEach(each -> addRemark(isUpdating ? Kind.WARNING : Kind.NOTE, tolerated(each, file)));
         }
-        var nullMarks = new NullMarks(evolution);
         if (!isUpdating) {
-            if (findings.omissions().isEmpty() && !nullMarks.unrecorded().isEmpty()) {
-                addRemark(
-                        Kind.NOTE,
-                        file.name()
-                                + " does not list all nullable Kotlin properties, so making them non-null would go"
-                                + " unnoticed. Compile once with -A"
-                                + UPDATE + "=true");
-            }
-            if (findings.omissions().isEmpty()
-                    && !now.missingIn(NullMarks.unmarked(baseline.schema())).isEmpty()) {
-                addRemark(
-                        Kind.NOTE,
-                        file.name() + " does not list all keys, routes, messages and replies, so"
-                                + " changing them would go unnoticed. Compile once with -A" + UPDATE + "=true");
-            }
-            return findings.omissions();
+            return omissions(evolution, findings, compilation);
         }
         if (!now.facts().isEmpty()) {
-            updates.add(file, ActorFacts.subject(actor), ActorFacts.version(actor), nullMarks.marked());
+            var facts = new NullMarks(evolution).marked().with(findings.waivers());
+            updates.add(file, ActorFacts.subject(actor), ActorFacts.version(actor), facts);
         }
         return List.of();
+    }
+
+    /**
+     * Returns whether an earlier release, which didn't ask for {@code @Dropped} or {@code @Defaulted}, has accepted
+     * these sources. An error could no longer save any values then.
+     */
+    private boolean mayPredateTheCheck(Evolution evolution, Findings findings) {
+        return findings.omissions().isEmpty() && SchemaRules.areRisksWaivable(evolution, findings, named.isPresent());
+    }
+
+    private String tolerated(Violation risk, SchemaFile file) {
+        return risk.code() + " is tolerated, because " + file.name() + " predates that check: " + risk.summary()
+                + (isUpdating ? ". The file now records this as accepted" : "");
+    }
+
+    /** Returns what a file must list but doesn't, and adds a note about the lines that are optional. */
+    private List<Violation> omissions(Evolution evolution, Findings findings, Compilation compilation) {
+        if (evolution.recorded().facts().isEmpty() && wasOverlooked(evolution.actor(), compilation)) {
+            findings.omissions().forEach(each -> addRemark(Kind.WARNING, DiagnosticFormatter.of(each)));
+            return List.of();
+        }
+        if (findings.omissions().isEmpty()) {
+            var advice = " would go unnoticed. Compile once with -A" + UPDATE + "=true";
+            if (!new NullMarks(evolution).unrecorded().isEmpty()) {
+                addRemark(
+                        Kind.NOTE,
+                        evolution.file() + " does not list all nullable Kotlin properties, so making them non-null"
+                                + advice);
+            }
+            if (!evolution.current().missingIn(NullMarks.unmarked(evolution.recorded())).isEmpty()) {
+                addRemark(
+                        Kind.NOTE,
+                        evolution.file() + " does not list all keys, routes, messages and replies, so changing them"
+                                + advice);
+            }
+        }
+        return findings.omissions();
+    }
+
+    /** Earlier releases found a module's file only for sources below {@code src/main}, and otherwise left it empty. */
+    private boolean wasOverlooked(ActorModel actor, Compilation compilation) {
+        return named.isEmpty()
+                && ModuleFolder.of(compilation, actor.declaration().origin().element(), environment.getFiler())
+                        .filter(each -> !each.hasStandardLayout())
+                        .isPresent();
     }
 
     private void addRemark(Kind kind, String text) {

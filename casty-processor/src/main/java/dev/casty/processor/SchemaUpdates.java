@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.tools.Diagnostic.Kind;
 
@@ -38,6 +39,12 @@ final class SchemaUpdates {
         if (accepted.isEmpty()) {
             return;
         }
+        var outcome = EclipseOutcome.of(environment.getFiler(), sources).orElse(null);
+        if (outcome != null) {
+            write(". They are removed again if the build fails", (file, update) ->
+                    outcome.restoreOnFailure(file.path(), update.before(), update.after()));
+            return;
+        }
         if (!environment.getClass().getName().equals(JAVAC)
                 || environment.getOptions().containsKey(KAPT)) {
             write(". This compiler doesn't report its outcome to Casty, so revert the file if the build fails");
@@ -54,11 +61,16 @@ final class SchemaUpdates {
     }
 
     private void write(String caveat) {
+        write(caveat, (file, update) -> {});
+    }
+
+    private void write(String caveat, BiConsumer<SchemaFile, SchemaFile.Update> onWritten) {
         accepted.forEach((file, actors) -> {
             try {
-                int added = file.update(known -> with(known, actors));
-                if (added > 0) {
-                    print(Kind.NOTE, file.name() + " has " + added + " new lines" + caveat);
+                var update = file.update(known -> with(known, actors));
+                onWritten.accept(file, update);
+                if (update.newLines() > 0) {
+                    print(Kind.NOTE, file.name() + " has " + update.newLines() + " new lines" + caveat);
                 }
             } catch (SchemaException e) {
                 print(Kind.ERROR, e.summary());

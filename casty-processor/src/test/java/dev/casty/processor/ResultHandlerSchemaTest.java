@@ -31,4 +31,22 @@ class ResultHandlerSchemaTest {
         module.deleteLines(" calls ");
         assertThat(module.check(STOCK + cart("", ""))).isEmpty();
     }
+
+    @Test
+    void theCallerChecksTheMessageAndTheReplyOfAReceiverThatIsNotDurable() {
+        var program = "@Actor final class Bank { record Charge(int cents) {} @On int charge(Charge order) { return 0; } }"
+                + cart("", "@OnResult(Bank.class) void charged(Bank.Charge call, dev.casty.Result<Integer> result) {}");
+        var module = new SchemaModule(temp).release(program);
+
+        assertThat(module.update(program.replace("int cents", "int euros")))
+                .singleElement()
+                .asString()
+                .contains("[CASTY-0225] the stored values of cents in Charge");
+        assertThat(module.update(program.replace("int charge", "short charge").replace("Integer", "Short")))
+                .singleElement()
+                .asString()
+                .contains("[CASTY-0221] the reply to Charge changed from int to short");
+        assertThat(module.update(program.replace("Bank", "Gateway").replace("final class Gateway", "@StableName(\"shop.Bank\") final class Gateway")))
+                .isEmpty();
+    }
 }

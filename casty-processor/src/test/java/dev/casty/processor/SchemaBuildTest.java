@@ -3,9 +3,12 @@ package dev.casty.processor;
 import static dev.casty.processor.SchemaModule.UPDATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.depth.Slow;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import javax.annotation.processing.Processor;
@@ -73,6 +76,16 @@ class SchemaBuildTest {
                 .hasSize(isChecked ? 1 : 0);
     }
 
+    @ParameterizedTest
+    @CsvSource({"src, WARNING", "src/main/java, ERROR"})
+    void anEmptyFileThatEarlierReleasesOverlookedOnlyCausesAWarning(String root, String kind) {
+        assertThat(compile(till(root), "-proc:only"))
+                .filteredOn(each -> each.contains("[CASTY-0223]"))
+                .singleElement()
+                .asString()
+                .startsWith(kind);
+    }
+
     @Test
     void theFileIsFoundFromTheOutputIfTheCompilerHidesItsSources() {
         assertThat(compile(WrappedProcessor.withoutSources(new CastyProcessor()), till("src"), UPDATE))
@@ -132,6 +145,37 @@ class SchemaBuildTest {
     void aFailedBuildLeavesTheFileUnchanged(String other) {
         assertThat(compile(till("src").add("Other.java", other), UPDATE)).anyMatch(each -> each.startsWith("ERROR"));
         assertThat(file).isEmptyFile();
+    }
+
+    @Slow
+    @Test
+    void aFailedRunOfTheEclipseCompilerLeavesTheFileUnchanged() throws Exception {
+        var sources = till("src");
+        var broken = till("src").add("Other.java", "class Other { int count() { return \"\"; } }");
+
+        assertThat(runEclipseCompiler(broken)).contains("Type mismatch", "has 4 new lines");
+        assertThat(file).isEmptyFile();
+
+        runEclipseCompiler(sources);
+        assertThat(file).content().contains("test.Till keeps coins: int");
+    }
+
+    private String runEclipseCompiler(Sources sources) throws Exception {
+        var classPath = System.getProperty("java.class.path");
+        var out = Files.createDirectories(module.resolve("out")).toString();
+        var command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                classPath,
+                "org.eclipse.jdt.internal.compiler.batch.Main"));
+        command.addAll(List.of("-21", "-d", out, "-s", out, "-cp", classPath, UPDATE));
+        command.addAll(List.of("-processor", CastyProcessor.class.getName()));
+        sources.files().forEach(each -> command.add(each.toString()));
+        var process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        process.waitFor();
+        return output;
     }
 
     @Test

@@ -135,7 +135,7 @@ class SchemaLossTest {
     }
 
     @Test
-    void aFileInTheFirstFormatToleratesOldRemovalsUntilItIsUpdated() {
+    void aFileInTheFirstFormatToleratesOldRemovals() {
         var module = new SchemaModule(temp).release(cart("", "int count; int old;"));
         var removed = cart("", "int count;");
         assertThat(module.check(removed)).singleElement().asString().contains("[CASTY-0225]");
@@ -143,7 +143,7 @@ class SchemaLossTest {
         module.deleteLines("# format");
 
         assertThat(module.check(removed)).isEmpty();
-        assertThat(module.update(removed)).singleElement().asString().contains("[CASTY-0225]");
+        assertThat(module.update(cart("", "int count; int renamed;"))).singleElement().asString().contains("[CASTY-0225]");
         assertThat(module.check(cart("", "")))
                 .singleElement()
                 .asString()
@@ -151,6 +151,27 @@ class SchemaLossTest {
                         "casty.schema does not record yet that Cart has no persisted fields",
                         "its stored values would be lost: shop.Cart keeps count: int",
                         "its stored values would be lost: shop.Cart keeps old: int");
+    }
+
+    @Test
+    void anUpdateAcceptsTheRemovalsInAFileOfTheFirstFormatButNoLaterOnes() {
+        var module = new SchemaModule(temp).release(cart("", "record Line(int a, int b) {} Line line; int count; int old;"));
+        module.deleteLines("# format");
+        var removed = "record Line(int a) {} Line line; int count;";
+
+        assertThat(module.remarks(cart("", removed), SchemaModule.UPDATE))
+                .filteredOn(each -> each.startsWith("WARNING: CASTY-0225 is tolerated"))
+                .hasSize(2);
+
+        assertThat(module.text()).contains("# format: 2", "shop.Cart waives old: Dropped", "$Line waives b: Dropped");
+        assertThat(module.remarks(cart("", removed))).isEmpty();
+        assertThat(module.update(cart("", removed.replace("int count;", ""))))
+                .singleElement()
+                .asString()
+                .contains("[CASTY-0225] the stored values of count in Cart");
+        assertThat(module.update(cart(
+                        "@StateVersion(2)", removed + "record N(int count) {} @Migrate(from = 1) static N up(N n) { return n; }")))
+                .isEmpty();
     }
 
     @Test

@@ -14,6 +14,7 @@ import dev.casty.processor.schema.Verb;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Compares the fields of an actor, or the components of a record or behavior, with their stored counterparts, and
@@ -86,9 +87,23 @@ record FieldChanges(Evolution evolution, String written, String read, Verb verb)
                         + ", add @StableName(\"" + first + "\") to it;");
     }
 
-    /** Reports new components that the constructor may not accept as null or zero. */
-    Optional<Violation> checkDefaults() {
-        var missing = evolution.added(written, read, verb).stream()
+    // shop.Cart waives note: Dropped
+    /** Returns the lines that stand in for the missing annotations. */
+    List<Fact> waivers() {
+        return Stream.concat(
+                        lost().stream().map(each -> waiver(DROPPED, each.name())),
+                        withoutDefault().stream().map(each -> waiver(DEFAULTED, each.name())))
+                .toList();
+    }
+
+    private Fact waiver(String annotation, String name) {
+        return new Fact(written, Verb.WAIVES, name, annotation);
+    }
+
+    /** An actor's new field keeps the value that the constructor assigns. */
+    private List<Fact> withoutDefault() {
+        return evolution.added(written, read, verb).stream()
+                .filter(any -> verb == Verb.HAS)
                 .filter(each -> ContainerKind.of(SchemaType.parse(each.type())) != ContainerKind.OPTIONAL)
                 .filter(each -> !isAcknowledged(DEFAULTED, each.name()))
                 .filter(each -> !wasCheckedInSource(each))
@@ -96,6 +111,11 @@ record FieldChanges(Evolution evolution, String written, String read, Verb verb)
                         kotlinProperty(each).filter(FieldChanges::hasOwnValue).isEmpty())
                 .filter(each -> evolution.declarations().mayRejectMissing(read, each.name()))
                 .toList();
+    }
+
+    /** Reports new components that the constructor may not accept as null or zero. */
+    Optional<Violation> checkDefaults() {
+        var missing = withoutDefault();
         var names = names(missing);
         if (!missing.isEmpty() && isKotlin(missing.get(0))) {
             return Optional.of(withoutKotlinDefault(missing.get(0), NameList.format(names)));
@@ -165,6 +185,9 @@ record FieldChanges(Evolution evolution, String written, String read, Verb verb)
     }
 
     private boolean isAcknowledged(String annotation, String name) {
+        if (evolution.recorded().facts().contains(waiver(annotation, name))) {
+            return true;
+        }
         var onActor = evolution.declarations().acknowledged(evolution.className(), annotation);
         return verb == Verb.KEEPS
                 ? onActor.contains(name)

@@ -7,25 +7,50 @@ import dev.casty.processor.schema.SchemaType;
 import dev.casty.processor.schema.Verb;
 import java.util.stream.Stream;
 
-/** Checks that an actor keeps the {@code @OnResult} methods of the calls that its stored states may contain. */
+/**
+ * Checks that an actor keeps the {@code @OnResult} methods of the calls that its stored states may contain, and that
+ * their messages and replies stay readable, unless the receiver's own check covers those.
+ */
 final class ResultHandlerRule {
-    private ResultHandlerRule() {}
+    private final Evolution evolution;
+    private final TypeComparison types;
 
-    static Stream<Violation> check(Evolution evolution) {
-        return evolution.recorded().parts(evolution.subject(), Verb.CALLS).stream()
-                .filter(each -> !isHandled(evolution, each))
-                .map(each -> removed(evolution, each));
+    ResultHandlerRule(Evolution evolution, TypeComparison types) {
+        this.evolution = evolution;
+        this.types = types;
     }
 
-    private static boolean isHandled(Evolution evolution, Fact call) {
+    Stream<Violation> check() {
+        return evolution.recorded().parts(evolution.subject(), Verb.CALLS).stream()
+                .flatMap(this::check);
+    }
+
+    private Stream<Violation> check(Fact call) {
+        var receiver = call.type();
         var messages = evolution.actor().calls().results().stream()
                 .flatMap(each -> each.message().stream())
                 .toList();
-        return evolution.current().part(call.subject(), Verb.CALLS, evolution.currentName(call, messages)).stream()
-                .anyMatch(each -> each.type().equals(call.type()));
+        var name = evolution.currentName(call, messages);
+        if (!evolution.current().facts().contains(new Fact(call.subject(), Verb.CALLS, name, receiver))) {
+            return Stream.of(removed(call));
+        }
+        if (!receiver.equals(evolution.subject())) { // MessageRule checks the actor's own messages
+            compare(call, Verb.TAKES, name, "");
+            compare(call, Verb.ANSWERS, name, "the reply to ");
+        }
+        return Stream.empty();
     }
 
-    private static Violation removed(Evolution evolution, Fact call) {
+    private void compare(Fact call, Verb verb, String currentName, String prefix) {
+        var what = prefix + SchemaType.parse(call.name()).label();
+        for (var before : evolution.recorded().part(call.type(), verb, call.name())) {
+            for (var now : evolution.current().part(call.type(), verb, currentName)) {
+                types.compare(before, now.type(), what, evolution.origin(), TypeComparison.Use.STORED);
+            }
+        }
+    }
+
+    private Violation removed(Fact call) {
         return Violation.of(
                         Code.REMOVED,
                         evolution.origin(),

@@ -18,11 +18,11 @@ public final class SchemaRules {
     public static Findings check(Evolution original, boolean mayBeShared) {
         var downgrade = MigrationRule.downgrade(original);
         if (downgrade.isPresent()) {
-            return new Findings(List.of(downgrade.get()), List.of(), List.of());
+            return new Findings(List.of(downgrade.get()), List.of(), List.of(), List.of());
         }
         var changedKeys = StableKeyRule.check(original);
         if (!changedKeys.isEmpty()) {
-            return new Findings(changedKeys, List.of(), List.of());
+            return new Findings(changedKeys, List.of(), List.of(), List.of());
         }
         var known = new StateVersions(original.recorded(), original.subject())
                 .advancedTo(ActorFacts.version(original.actor()));
@@ -32,7 +32,7 @@ public final class SchemaRules {
         var types = new TypeComparison(evolution);
         new StateRule(evolution, types).check().forEach(incompatibilities::add);
         new RouteRule(evolution).check().forEach(incompatibilities::add);
-        ResultHandlerRule.check(evolution).forEach(incompatibilities::add);
+        new ResultHandlerRule(evolution, types).check().forEach(incompatibilities::add);
         // An actor without facts has no messages or arguments that leave the process.
         if (evolution.current().hasSubject(evolution.subject())) {
             new MessageRule(evolution, types).check().forEach(incompatibilities::add);
@@ -49,7 +49,14 @@ public final class SchemaRules {
         return new Findings(
                 incompatibilities,
                 risks,
+                types.waivers(),
                 new UpToDateRule(required, predecessors).check().toList());
+    }
+
+    /** Returns whether no risk remains once the file has the waivers. */
+    public static boolean areRisksWaivable(Evolution evolution, Findings findings, boolean mayBeShared) {
+        var waived = evolution.recorded().with(findings.waivers());
+        return check(evolution.with(waived, evolution.current(), evolution.file()), mayBeShared).risks().isEmpty();
     }
 
     /** Returns the other classes with the actor's stable name, if the actor declares that there may be any. */

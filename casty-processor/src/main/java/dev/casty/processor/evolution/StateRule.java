@@ -35,9 +35,7 @@ final class StateRule {
             return Stream.of(formChanged(durable, others.get(0)));
         }
         fields.forEach(each -> compareField(durable, each));
-        new FieldChanges(evolution, subject, subject, Verb.KEEPS)
-                .checkLosses("")
-                .ifPresent(types::addRisk);
+        types.checkRisks(new FieldChanges(evolution, subject, subject, Verb.KEEPS));
         saved.forEach(each -> evolution
                 .current()
                 .parts(subject, Verb.SAVES)

@@ -25,6 +25,7 @@ final class TypeComparison {
 
     private final List<Violation> found = new ArrayList<>();
     private final List<Violation> risks = new ArrayList<>();
+    private final List<Fact> waivers = new ArrayList<>();
     private final Set<Pair> seen = new HashSet<>();
     private final Queue<Pair> pending = new ArrayDeque<>();
 
@@ -94,9 +95,15 @@ final class TypeComparison {
                         "if no data of the old type remains, delete the line from " + evolution.file()));
     }
 
-    /** Records a change that the source must acknowledge. */
-    void addRisk(Violation risk) {
-        risks.add(risk);
+    /** Records the removed and added parts that the source must acknowledge. */
+    void checkRisks(FieldChanges changes) {
+        changes.checkLosses(migration).or(changes::checkDefaults).ifPresent(risks::add);
+        waivers.addAll(changes.waivers());
+    }
+
+    /** Returns the lines that would accept the risks that were found. */
+    List<Fact> waivers() {
+        return waivers;
     }
 
     /** Compares the parts of all types that were reached, and adds everything that was found to the two lists. */
@@ -224,8 +231,7 @@ final class TypeComparison {
                 gone.forEach(each -> found.add(RemovalError.of(evolution, each, pair.read())));
             }
         }
-        var components = new FieldChanges(evolution, pair.written(), pair.read(), Verb.HAS);
-        components.checkLosses(migration).or(components::checkDefaults).ifPresent(risks::add);
+        checkRisks(new FieldChanges(evolution, pair.written(), pair.read(), Verb.HAS));
         for (var written : evolution.recorded().of(pair.written())) {
             for (var read : readers(pair, written)) {
                 if (!read.type().isEmpty()) {

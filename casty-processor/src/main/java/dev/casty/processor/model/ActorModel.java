@@ -103,6 +103,11 @@ public record ActorModel(
                 .toList();
     }
 
+    /** Returns whether the class's own annotations show that journals store its messages and replies. */
+    public boolean expectsStoredMessages() {
+        return key instanceof KeyModel.Keyed || calls.retention() != null;
+    }
+
     /** Returns the hooks of one kind. A valid actor has at most one. */
     public List<Hook> hooks(Hook.Kind kind) {
         return hooks.stream().filter(each -> each.kind() == kind).toList();

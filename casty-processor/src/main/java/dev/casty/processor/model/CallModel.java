@@ -56,13 +56,18 @@ public record CallModel(
         }
     }
 
-    /** The facts about a called actor that its callers need. */
+    /**
+     * The facts about a called actor that its callers need.
+     *
+     * @param expectsStoredMessages see {@link ActorModel#expectsStoredMessages}
+     */
     public record Receiver(
             Declaration declaration,
             String stableName,
             ClassName ref,
             List<Message> messages,
-            SerializabilityCheck serializability) {}
+            SerializabilityCheck serializability,
+            boolean expectsStoredMessages) {}
 
     /** The values of {@code @RequestRetention}, with its defaults. */
     public record RequestRetention(DurationText time, int count, Origin origin) {}

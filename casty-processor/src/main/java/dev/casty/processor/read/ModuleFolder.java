@@ -19,9 +19,9 @@ import javax.tools.StandardLocation;
  * folder.
  *
  * @param path the folder
- * @param isTest whether the class is a test source of that module
+ * @param sourceRoot the class's source folder, relative to the module
  */
-public record ModuleFolder(Path path, boolean isTest) {
+public record ModuleFolder(Path path, Path sourceRoot) {
     /** The search stops at these, so that a module never picks up the schema file of an enclosing project. */
     private static final List<String> MARKERS =
             List.of("casty.schema", "pom.xml", "build.gradle", "build.gradle.kts", "src/main", ".git");
@@ -85,10 +85,16 @@ public record ModuleFolder(Path path, boolean isTest) {
         return Stream.iterate(sourceRoot, each -> each != null, Path::getParent)
                 .filter(folder -> MARKERS.stream().anyMatch(each -> Files.exists(folder.resolve(each))))
                 .findFirst()
-                .map(folder -> new ModuleFolder(folder, isTest(folder.relativize(sourceRoot))));
+                .map(folder -> new ModuleFolder(folder, folder.relativize(sourceRoot)));
     }
 
-    private static boolean isTest(Path sourceRoot) {
+    /** Returns whether the class is below {@code src/main}. */
+    public boolean hasStandardLayout() {
+        return sourceRoot.startsWith(Path.of("src", "main"));
+    }
+
+    /** Returns whether the class is a test source of the module. */
+    public boolean isTest() {
         for (var name : sourceRoot) {
             if (name.toString().equals("main")) {
                 return false;

@@ -42,10 +42,15 @@ public final class ActorFacts {
     private final Set<String> described = new HashSet<>();
 
     private ActorFacts(ActorModel actor, boolean hasReplies) {
+        this(actor, hasReplies, subject(actor), actor.serializability());
+    }
+
+    private ActorFacts(
+            ActorModel actor, boolean hasReplies, String subject, SerializabilityCheck serializability) {
         this.actor = actor;
         this.hasReplies = hasReplies;
-        subject = subject(actor);
-        serializability = actor.serializability();
+        this.subject = subject;
+        this.serializability = serializability;
     }
 
     /** Returns the actor's name in a schema. */
@@ -61,11 +66,12 @@ public final class ActorFacts {
      * @param isClustered whether the program may run on several nodes
      */
     public static Schema of(ActorModel actor, boolean isClustered) {
-        boolean isStored =
-                actor.key() instanceof KeyModel.Keyed || actor.calls().retention() != null;
-        var facts = collect(actor, isClustered || isStored);
+        var facts = collect(actor, isClustered || actor.expectsStoredMessages());
         facts.addKey();
         facts.addRoutes();
+        if (!isClustered) {
+            actor.calls().results().forEach(facts::addCalledMessage);
+        }
         return new Schema(facts.facts);
     }
 
@@ -187,6 +193,21 @@ public final class ActorFacts {
         add(subject, Verb.CALLS, handler.message().orElseThrow().stableName(), Fact.escaped(receiver.stableName()));
     }
 
+    // shop.Hotel takes shop.Hotel$Book: shop.Hotel$Book
+    // shop.Hotel answers shop.Hotel$Book: int
+    /** The caller stores the message and the reply, so it describes them if the receiver doesn't. */
+    private void addCalledMessage(CallModel.ResultHandler handler) {
+        var receiver = Objects.requireNonNull(handler.receiver(), "receiver");
+        if (!receiver.expectsStoredMessages()) {
+            var message = handler.message().orElseThrow();
+            var called = new ActorFacts(
+                    actor, true, Fact.escaped(receiver.stableName()), receiver.serializability());
+            called.add(called.subject, Verb.TAKES, message.stableName(), called.text(message.type()));
+            called.addReply(message);
+            facts.addAll(called.facts);
+        }
+    }
+
     /** Records void replies too, to distinguish them from a file that was written before the program was clustered. */
     private void addReply(Message message) {
         if (message.reply().equals(TypeName.VOID)) {
@@ -217,7 +238,7 @@ public final class ActorFacts {
         if (type instanceof WildcardTypeName wildcard) {
             return text(wildcard.upperBounds().get(0));
         }
-        return switch (actor.types().shape(type)) {
+        return switch (serializability.types().shape(type)) {
             case Array(var component) -> text(component) + SchemaType.ARRAY;
             case Reference reference -> "ref";
             case AnyReference(var isUnion) -> isUnion ? "UnionRef" : "ActorRef";

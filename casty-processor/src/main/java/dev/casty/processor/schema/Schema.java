@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * An immutable set of schema facts. A part may have several facts, one for each type that its values were stored as.
@@ -47,6 +48,11 @@ public final class Schema {
         return parts(subject, verb).stream()
                 .filter(each -> each.name().equals(name))
                 .toList();
+    }
+
+    /** Returns this schema with more facts. */
+    public Schema with(Collection<Fact> others) {
+        return new Schema(Stream.concat(facts.stream(), others.stream()).toList());
     }
 
     /** Returns this schema without some facts. */

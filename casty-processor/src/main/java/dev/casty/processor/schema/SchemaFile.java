@@ -17,6 +17,9 @@ public record SchemaFile(Path path) {
     private static final int MAX_TRIES = 500;
     private static final long PAUSE_MILLIS = 20;
 
+    /** The text of the file before and after an update. */
+    public record Update(String before, String after, int newLines) {}
+
     /** Returns the file name, for use in messages. */
     public String name() {
         return String.valueOf(path.getFileName());
@@ -45,8 +48,8 @@ public record SchemaFile(Path path) {
         }
     }
 
-    /** Applies a change to the file's latest contents, creating it if necessary. Returns the number of new lines. */
-    public int update(UnaryOperator<Schema> change) throws SchemaException {
+    /** Applies a change to the file's latest contents, creating it if necessary. */
+    public Update update(UnaryOperator<Schema> change) throws SchemaException {
         try {
             try (var channel = FileChannel.open(lockFile(), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
                 lock(channel);
@@ -62,17 +65,18 @@ public record SchemaFile(Path path) {
     }
 
     /** Replaces the file atomically, because other compilations read it without the lock. */
-    private int write(UnaryOperator<Schema> change) throws IOException, SchemaException {
+    private Update write(UnaryOperator<Schema> change) throws IOException, SchemaException {
         var target = exists() ? path.toRealPath() : path.toAbsolutePath();
-        var current = text();
+        var previous = exists() ? Files.readString(path) : "";
+        var current = SchemaText.parse(previous, name());
         var before = current.baseline().schema();
         var after = change.apply(before);
         var text = current.with(after);
-        if (!exists() || !text.equals(Files.readString(path))) {
+        if (!text.equals(previous)) {
             var written = Files.writeString(target.resolveSibling(name() + ".new"), text);
             Files.move(written, target, StandardCopyOption.ATOMIC_MOVE);
         }
-        return after.missingIn(before).size();
+        return new Update(previous, text, after.missingIn(before).size());
     }
 
     /**

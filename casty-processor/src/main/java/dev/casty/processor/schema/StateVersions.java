@@ -61,7 +61,9 @@ public record StateVersions(Schema schema, String actor) {
         var stillUsed = typesUsedBy(
                 facts.stream().filter(each -> !each.verb().isOfType()).toList());
         facts.removeIf(each -> types.contains(each) && !stillUsed.contains(each));
-        Stream.concat(state.stream(), types.stream()).forEach(each -> facts.add(archived(current, each)));
+        var moved = Stream.concat(state.stream(), types.stream()).toList();
+        var waivers = moved.stream().flatMap(each -> schema.parts(each.subject(), Verb.WAIVES).stream());
+        Stream.concat(moved.stream(), waivers).forEach(each -> facts.add(archived(current, each)));
         return new Schema(facts);
     }
 

@@ -38,7 +38,9 @@ public enum Verb {
     /** An enum has a constant. */
     IS,
     /** A sealed type permits a subtype. */
-    PERMITS;
+    PERMITS,
+    /** A part changed before the annotation that acknowledges the change existed. The type is that annotation. */
+    WAIVES;
 
     static Optional<Verb> of(String word) {
         return Stream.of(values()).filter(each -> each.toString().equals(word)).findFirst();

@@ -86,7 +86,8 @@ public final class CallReader {
                 actor.stableName(),
                 actor.ref().name(),
                 actor.protocol().messages(),
-                actor.serializability());
+                actor.serializability(),
+                actor.expectsStoredMessages());
     }
 
     private static RequestRetention retention(TypeElement actor, AnnotationMirror annotation) {
