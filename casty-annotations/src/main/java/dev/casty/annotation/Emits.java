@@ -32,12 +32,13 @@ public @interface Emits {
 
     /**
      * The followers: {@link Keyed} actor classes to which the events are delivered, in order, and retried until they are
-     * handled. A durable follower processes each event exactly once, and a non-durable one at least once. The
-     * retries end if a durable follower refuses or stashes the event.
+     * handled. A durable follower processes each event exactly once, and a non-durable one at least once. The retries
+     * continue after a stash. They end only if a durable follower refuses the event or deletes its state while the event
+     * is stashed, or if an operator drops it.
      *
      * <p>For each event class, a follower must have a handler for that class or for {@code Emitted<E>}, or list the class
      * in {@link Ignores}. Each part of the follower's key is the event's component with the same name and type, or else
-     * that part of the emitter's key.
+     * that part of the emitter's key, or else the component with that {@link StableName} and type.
      */
     Class<?>[] to() default {};
 }

@@ -40,6 +40,10 @@ import java.lang.annotation.Target;
  * message is enough; if several are annotated, their values must be the same. A method that overrides a handler
  * inherits its {@code @Retry} unless it declares its own.
  *
+ * <p>The values are stored with each delivery, call and one-shot reminder when it is committed, so a changed annotation
+ * applies only to new ones. The running code decides which exceptions {@link #abortOn} covers, and how the ticks of a
+ * repeating reminder are retried. Events and compensations use only the backoff, and are never given up.
+ *
  * <p>Durations are written as in {@link Supervised#within}, for example {@code "500ms"} or {@code "1m30s"}. The
  * compiler checks all values.
  *

@@ -54,7 +54,8 @@ final class EclipseOutcome {
     private static boolean isMainProgram() {
         return StackWalker.getInstance()
                 .walk(frames -> frames.reduce((callee, caller) -> caller))
-                .filter(each -> each.getClassName().equals(MAIN) && each.getMethodName().equals("main"))
+                .filter(each ->
+                        each.getClassName().equals(MAIN) && each.getMethodName().equals("main"))
                 .isPresent();
     }
 

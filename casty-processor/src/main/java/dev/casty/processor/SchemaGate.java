@@ -214,7 +214,10 @@ final class SchemaGate {
                         evolution.file() + " does not list all nullable Kotlin properties, so making them non-null"
                                 + advice);
             }
-            if (!evolution.current().missingIn(NullMarks.unmarked(evolution.recorded())).isEmpty()) {
+            if (!evolution
+                    .current()
+                    .missingIn(NullMarks.unmarked(evolution.recorded()))
+                    .isEmpty()) {
                 addRemark(
                         Kind.NOTE,
                         evolution.file() + " does not list all keys, routes, messages and replies, so changing them"

@@ -41,8 +41,9 @@ final class SchemaUpdates {
         }
         var outcome = EclipseOutcome.of(environment.getFiler(), sources).orElse(null);
         if (outcome != null) {
-            write(". They are removed again if the build fails", (file, update) ->
-                    outcome.restoreOnFailure(file.path(), update.before(), update.after()));
+            write(
+                    ". They are removed again if the build fails",
+                    (file, update) -> outcome.restoreOnFailure(file.path(), update.before(), update.after()));
             return;
         }
         if (!environment.getClass().getName().equals(JAVAC)

@@ -95,6 +95,18 @@ class EventsTest {
     }
 
     @Test
+    void pendingEventsMustNotBeReadAsAnotherTypeWithTheSameComponents() {
+        var twin = "record Bought(int cents) {}";
+        var module = new SchemaModule(temp).release(audit("Sold") + twin);
+
+        assertThat(module.update(audit("Bought") + twin))
+                .singleElement()
+                .asString()
+                .contains("[CASTY-0222] Audit no longer accepts Emitted<Sold>");
+        assertThat(module.update(audit("Sold").replace("Sold", "Bought"))).isEmpty();
+    }
+
+    @Test
     void eachEventTypeOfEmittedIsCheckedSeparately() {
         var module = new SchemaModule(temp).release(audit("Sold"));
 

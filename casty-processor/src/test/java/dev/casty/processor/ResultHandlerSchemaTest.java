@@ -34,8 +34,12 @@ class ResultHandlerSchemaTest {
 
     @Test
     void theCallerChecksTheMessageAndTheReplyOfAReceiverThatIsNotDurable() {
-        var program = "@Actor final class Bank { record Charge(int cents) {} @On int charge(Charge order) { return 0; } }"
-                + cart("", "@OnResult(Bank.class) void charged(Bank.Charge call, dev.casty.Result<Integer> result) {}");
+        var program =
+                "@Actor final class Bank { record Charge(int cents) {} @On int charge(Charge order) { return 0; } }"
+                        + cart(
+                                "",
+                                "@OnResult(Bank.class) void charged(Bank.Charge call, dev.casty.Result<Integer>"
+                                        + " result) {}");
         var module = new SchemaModule(temp).release(program);
 
         assertThat(module.update(program.replace("int cents", "int euros")))
@@ -46,7 +50,8 @@ class ResultHandlerSchemaTest {
                 .singleElement()
                 .asString()
                 .contains("[CASTY-0221] the reply to Charge changed from int to short");
-        assertThat(module.update(program.replace("Bank", "Gateway").replace("final class Gateway", "@StableName(\"shop.Bank\") final class Gateway")))
+        assertThat(module.update(program.replace("Bank", "Gateway")
+                        .replace("final class Gateway", "@StableName(\"shop.Bank\") final class Gateway")))
                 .isEmpty();
     }
 }

@@ -143,7 +143,10 @@ class SchemaLossTest {
         module.deleteLines("# format");
 
         assertThat(module.check(removed)).isEmpty();
-        assertThat(module.update(cart("", "int count; int renamed;"))).singleElement().asString().contains("[CASTY-0225]");
+        assertThat(module.update(cart("", "int count; int renamed;")))
+                .singleElement()
+                .asString()
+                .contains("[CASTY-0225]");
         assertThat(module.check(cart("", "")))
                 .singleElement()
                 .asString()
@@ -155,7 +158,8 @@ class SchemaLossTest {
 
     @Test
     void anUpdateAcceptsTheRemovalsInAFileOfTheFirstFormatButNoLaterOnes() {
-        var module = new SchemaModule(temp).release(cart("", "record Line(int a, int b) {} Line line; int count; int old;"));
+        var module =
+                new SchemaModule(temp).release(cart("", "record Line(int a, int b) {} Line line; int count; int old;"));
         module.deleteLines("# format");
         var removed = "record Line(int a) {} Line line; int count;";
 
@@ -170,7 +174,8 @@ class SchemaLossTest {
                 .asString()
                 .contains("[CASTY-0225] the stored values of count in Cart");
         assertThat(module.update(cart(
-                        "@StateVersion(2)", removed + "record N(int count) {} @Migrate(from = 1) static N up(N n) { return n; }")))
+                        "@StateVersion(2)",
+                        removed + "record N(int count) {} @Migrate(from = 1) static N up(N n) { return n; }")))
                 .isEmpty();
     }
 

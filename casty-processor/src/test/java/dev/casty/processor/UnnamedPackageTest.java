@@ -62,13 +62,17 @@ class UnnamedPackageTest {
 
     /** Returns the names in the program's generated code, except those that the program and its top-level classes have. */
     private List<String> generatedNames(Pattern pattern) {
-        var code = String.join("\n", compile("plain", PROGRAM.formatted("int first")).generated().values());
+        var code = String.join(
+                "\n",
+                compile("plain", PROGRAM.formatted("int first")).generated().values());
         return pattern.matcher(code.replaceAll("(?s)/\\*.*?\\*/|\"[^\"\\n]*\"", ""))
                 .results()
                 .map(each -> each.group(1))
                 .distinct()
                 .filter(each -> !each.matches("(Till|Audit|Shops)(Ref|Context|Dispatch)"))
-                .filter(each -> !Pattern.compile("(?<![.\\w])" + each + "\\b").matcher(PROGRAM).find())
+                .filter(each -> !Pattern.compile("(?<![.\\w])" + each + "\\b")
+                        .matcher(PROGRAM)
+                        .find())
                 .toList();
     }
 
@@ -87,6 +91,8 @@ class UnnamedPackageTest {
     void anActorMayHaveTheNameOfAnyNestedClass() {
         var names = generatedNames(NESTED_CLASS).stream().filter(each -> !each.startsWith("Till_"));
 
-        assertThat(names).contains("Wire", "Once").allSatisfy(each -> compile(each, PROGRAM.formatted("").replace("Till", each)));
+        assertThat(names)
+                .contains("Wire", "Once")
+                .allSatisfy(each -> compile(each, PROGRAM.formatted("").replace("Till", each)));
     }
 }

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
  * @param waivers the lines that would accept the risks of removed and added parts
  * @param omissions what the file doesn't list yet
  */
-public record Findings(List<Violation> incompatibilities, List<Violation> risks, List<Fact> waivers, List<Violation> omissions) {
+public record Findings(
+        List<Violation> incompatibilities, List<Violation> risks, List<Fact> waivers, List<Violation> omissions) {
     public Findings {
         incompatibilities = List.copyOf(incompatibilities);
         risks = List.copyOf(risks);

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Checks that a follower that takes {@code Emitted} for several event types, or once did, still takes each of them.
- * {@link MessageRule} compares two versions that have a single type.
+ * Checks that a follower still takes {@code Emitted} for each event type that it took before. {@link MessageRule}
+ * covers a single type that has at most been renamed.
  */
 final class FollowedTypeRule {
     private final Evolution evolution;
@@ -27,11 +27,20 @@ final class FollowedTypeRule {
                 .toList();
     }
 
-    /** Returns whether a line is about an {@code Emitted} whose single event type is now one of several. */
+    /** Returns whether a line is about an {@code Emitted} whose single event type is now one of several, or replaced. */
     static boolean covers(Evolution evolution, Fact takes) {
+        var arguments = SchemaType.parse(takes.type()).arguments();
         return takes.name().equals(FollowedType.EMITTED.reflectionName())
-                && !SchemaType.parse(takes.type()).arguments().isEmpty()
-                && evolution.actor().protocol().messages().stream().anyMatch(Message::followsSeveral);
+                && !arguments.isEmpty()
+                && (evolution.actor().protocol().messages().stream().anyMatch(Message::followsSeveral)
+                        || isReplaced(evolution, takes, arguments.getFirst()));
+    }
+
+    /** If the old class still exists, the new one is not its new name, however similar their components are. */
+    private static boolean isReplaced(Evolution evolution, Fact takes, SchemaType event) {
+        return evolution.declarations().find(event.text(), "").isPresent()
+                && evolution.current().part(takes.subject(), Verb.TAKES, takes.name()).stream()
+                        .anyMatch(each -> !evolution.recorded().facts().contains(each));
     }
 
     Stream<Violation> check() {

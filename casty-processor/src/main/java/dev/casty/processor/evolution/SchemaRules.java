@@ -56,7 +56,9 @@ public final class SchemaRules {
     /** Returns whether no risk remains once the file has the waivers. */
     public static boolean areRisksWaivable(Evolution evolution, Findings findings, boolean mayBeShared) {
         var waived = evolution.recorded().with(findings.waivers());
-        return check(evolution.with(waived, evolution.current(), evolution.file()), mayBeShared).risks().isEmpty();
+        return check(evolution.with(waived, evolution.current(), evolution.file()), mayBeShared)
+                .risks()
+                .isEmpty();
     }
 
     /** Returns the other classes with the actor's stable name, if the actor declares that there may be any. */

@@ -244,7 +244,8 @@ final class DispatchWriter {
     //     return Wire.CODECS;
     // }
     private static void addMessageCodecs(ActorModel actor, TypeSpec.Builder dispatch) {
-        dispatch.addMethod(getter("codecs", RuntimeTypes.MESSAGE_CODECS, CodeBlock.of("$T.CODECS", nested(actor, "Wire"))));
+        dispatch.addMethod(
+                getter("codecs", RuntimeTypes.MESSAGE_CODECS, CodeBlock.of("$T.CODECS", nested(actor, "Wire"))));
     }
 
     private static TypeName stateType(ActorModel actor) {
@@ -254,7 +255,8 @@ final class DispatchWriter {
 
     private static void addCodecs(ActorModel actor, KotlinDefaults defaults, TypeSpec.Builder dispatch) {
         var exceptions = new ExceptionsWriter(actor, nested(actor, "Wire"));
-        var codecs = new CodecTable(exceptions.types(), nested(actor, "Encoding"), MemberNames.allocator(actor), defaults);
+        var codecs =
+                new CodecTable(exceptions.types(), nested(actor, "Encoding"), MemberNames.allocator(actor), defaults);
         ArgumentsWriter.emit(actor, codecs, dispatch);
         if (actor.durability() instanceof Durable durable) {
             StateWriter.emit(actor, durable, codecs, nested(actor, "State"), dispatch);

@@ -45,8 +45,7 @@ public final class ActorFacts {
         this(actor, hasReplies, subject(actor), actor.serializability());
     }
 
-    private ActorFacts(
-            ActorModel actor, boolean hasReplies, String subject, SerializabilityCheck serializability) {
+    private ActorFacts(ActorModel actor, boolean hasReplies, String subject, SerializabilityCheck serializability) {
         this.actor = actor;
         this.hasReplies = hasReplies;
         this.subject = subject;
@@ -200,8 +199,7 @@ public final class ActorFacts {
         var receiver = Objects.requireNonNull(handler.receiver(), "receiver");
         if (!receiver.expectsStoredMessages()) {
             var message = handler.message().orElseThrow();
-            var called = new ActorFacts(
-                    actor, true, Fact.escaped(receiver.stableName()), receiver.serializability());
+            var called = new ActorFacts(actor, true, Fact.escaped(receiver.stableName()), receiver.serializability());
             called.add(called.subject, Verb.TAKES, message.stableName(), called.text(message.type()));
             called.addReply(message);
             facts.addAll(called.facts);

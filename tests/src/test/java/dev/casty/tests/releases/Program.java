@@ -145,7 +145,9 @@ final class Program {
     }
 
     List<Type> actors() {
-        return Stream.concat(Stream.of(emitter, receiver, service), followers.stream().map(each -> each.actor))
+        return Stream.concat(
+                        Stream.of(emitter, receiver, service),
+                        followers.stream().map(each -> each.actor))
                 .toList();
     }
 

@@ -85,14 +85,30 @@ record ProgramSource(Program program) {
         var emitter = program.emitter;
         var text = (PROGRAM + join(program.followers.stream().map(this::follower)))
                 .replace("<result handler>", program.hasResultHandler ? RESULT_HANDLER : "")
-                .replace("<call>", program.hasResultHandler ? "ctx.call(order.bank(), <Bank>.<Charge>.sample(), Duration.ofDays(1));" : "")
-                .replace("<bank>", program.service.prefix.isEmpty() ? "simulation.actor(\"bank\", <Bank>Ref.spec())" : "<Bank>Ref.of(simulation.system())")
+                .replace(
+                        "<call>",
+                        program.hasResultHandler
+                                ? "ctx.call(order.bank(), <Bank>.<Charge>.sample(), Duration.ofDays(1));"
+                                : "")
+                .replace(
+                        "<bank>",
+                        program.service.prefix.isEmpty()
+                                ? "simulation.actor(\"bank\", <Bank>Ref.spec())"
+                                : "<Bank>Ref.of(simulation.system())")
                 .replace("<version>", String.valueOf(program.version))
                 .replace("<followers>", classes(program.followers.stream().filter(each -> each.isListed)))
-                .replace("<followers of Till>", classes(program.followers.stream().filter(each -> each.followsTill)))
-                .replace("<unstash>", join(program.followers.stream().filter(each -> each.stashes).map(ProgramSource::unstash)))
+                .replace(
+                        "<followers of Till>",
+                        classes(program.followers.stream().filter(each -> each.followsTill)))
+                .replace(
+                        "<unstash>",
+                        join(program.followers.stream()
+                                .filter(each -> each.stashes)
+                                .map(ProgramSource::unstash)))
                 .replace("<fields>", join(emitter.variables.stream().map(each -> declaration(each) + ";")))
-                .replace("<assignments>", join(emitter.variables.stream().map(each -> each.name + " = " + value(each) + ";")))
+                .replace(
+                        "<assignments>",
+                        join(emitter.variables.stream().map(each -> each.name + " = " + value(each) + ";")))
                 .replace("<state>", values(emitter.variables));
         for (var each : program.actors()) {
             text = text.replace("<" + each.id + " class>", actor(each))
@@ -120,7 +136,9 @@ record ProgramSource(Program program) {
                         follower.isDurable ? "@Durable" : "",
                         follower.ignoresRefunds ? "@Ignores(<Account>.<Refunded>.class)" : "",
                         handlers,
-                        follower.followsTill ? handler(follower, "Emitted<Till.Opened>", "\"Opened 901=\" + message.event().owner()") : "")
+                        follower.followsTill
+                                ? handler(follower, "Emitted<Till.Opened>", "\"Opened 901=\" + message.event().owner()")
+                                : "")
                 .replace("<Self", "<" + follower.actor.id);
     }
 

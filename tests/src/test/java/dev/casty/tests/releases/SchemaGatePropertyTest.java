@@ -95,7 +95,8 @@ class SchemaGatePropertyTest {
         accepted++;
         var actual = recover(first, second);
         assertThat(parse(actual.stored()).map(Sighting::destination))
-                .containsExactlyInAnyOrderElementsOf(parse(expected.stored()).map(Sighting::destination).toList());
+                .containsExactlyInAnyOrderElementsOf(
+                        parse(expected.stored()).map(Sighting::destination).toList());
         checkValues(valuesOf(expected.stored()), valuesOf(actual.stored()), program);
 
         var destinations = new HashMap<String, String>();

@@ -15,7 +15,8 @@ enum SourceChange {
     RENAME_VARIABLE_KEEPING_ITS_NAME(ofVariable(SourceChange::renameKeepingItsName)),
     WIDEN_VARIABLE(ofVariable((program, holder, variable) -> variable.type = "long")),
     RETYPE_VARIABLE(ofVariable((program, holder, variable) -> variable.type = "String")),
-    ADD_VARIABLE(ofVariable((program, holder, any) -> holder.variables.add(program.variable(holder, unstoredName(program, holder))))),
+    ADD_VARIABLE(ofVariable(
+            (program, holder, any) -> holder.variables.add(program.variable(holder, unstoredName(program, holder))))),
     REORDER_VARIABLES(ofVariable((program, holder, any) -> Collections.reverse(holder.variables))),
     REMOVE_VARIABLE(ofVariable((program, holder, variable) -> holder.variables.remove(variable))),
     DROP_VARIABLE(ofVariable((program, holder, variable) -> {
@@ -71,13 +72,18 @@ enum SourceChange {
             var holder = program.any(
                     program.random.nextBoolean()
                             ? List.of(program.payment, program.refund)
-                            : Stream.concat(Stream.of(program.emitter), program.records().stream()).toList());
+                            : Stream.concat(Stream.of(program.emitter), program.records().stream())
+                                    .toList());
             change.apply(program, holder, program.any(holder.variables));
         };
     }
 
     private static Consumer<Program> ofKey(BiConsumer<Program, Type> change) {
-        return program -> change.accept(program, program.any(program.actors().stream().filter(each -> !each.key.isEmpty()).toList()));
+        return program -> change.accept(
+                program,
+                program.any(program.actors().stream()
+                        .filter(each -> !each.key.isEmpty())
+                        .toList()));
     }
 
     private static Consumer<Program> ofFollower(Consumer<Follower> change) {

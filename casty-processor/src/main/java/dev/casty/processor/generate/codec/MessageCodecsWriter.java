@@ -43,7 +43,11 @@ public final class MessageCodecsWriter {
     //     private record OutOfStockParts(String item) {}
     // }
     public static void emit(
-            ActorModel actor, ExceptionsWriter exceptions, CodecTable codecs, ClassName holder, TypeSpec.Builder dispatch) {
+            ActorModel actor,
+            ExceptionsWriter exceptions,
+            CodecTable codecs,
+            ClassName holder,
+            TypeSpec.Builder dispatch) {
         var all = new MessageCodecsWriter(actor, codecs).all(exceptions.all(codecs));
         dispatch.addType(SourceFile.nestedClass(holder.simpleName())
                 .addField(SourceFile.constant(RuntimeTypes.MESSAGE_CODECS, "CODECS")

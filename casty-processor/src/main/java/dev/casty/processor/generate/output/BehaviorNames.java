@@ -17,7 +17,8 @@ public record BehaviorNames(BehaviorModel model, String constant, String handler
     public static final List<String> RESERVED = List.of("BASE", "MESSAGES", "STATE", "SUPERVISION", "TYPE");
 
     public static BehaviorNames base(ActorModel actor) {
-        return new BehaviorNames(actor.base(), "BASE", MemberNames.allocator(actor).newName("BaseHandlers"));
+        return new BehaviorNames(
+                actor.base(), "BASE", MemberNames.allocator(actor).newName("BaseHandlers"));
     }
 
     /** Allocates unique names for the nested behaviors, in order. */

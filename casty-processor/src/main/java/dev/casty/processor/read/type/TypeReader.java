@@ -81,7 +81,8 @@ public final class TypeReader {
 
     /** Records that generated code uses a declaration, which may be deprecated or in the unnamed package. */
     public void recordUse(Element element) {
-        if (element instanceof TypeElement type && ClassName.get(type).packageName().isEmpty()) {
+        if (element instanceof TypeElement type
+                && ClassName.get(type).packageName().isEmpty()) {
             unqualifiable.add(ClassName.get(type).topLevelClassName().simpleName());
         }
         if (compilation.elements().isDeprecated(element)) {
