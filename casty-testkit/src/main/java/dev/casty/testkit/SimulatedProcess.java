@@ -7,10 +7,17 @@ import dev.casty.runtime.time.Scheduler;
 /** A simulated process. Once it is killed, its blocked handlers never resume and its timers never fire. */
 final class SimulatedProcess implements Scheduler {
     private final SimulationScheduler scheduler;
+    /** The context class loader of the thread that started the process, which determines its actor classes. */
+    private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
+
     private boolean killed;
 
     SimulatedProcess(SimulationScheduler scheduler) {
         this.scheduler = scheduler;
+    }
+
+    ClassLoader loader() {
+        return loader;
     }
 
     void kill() {

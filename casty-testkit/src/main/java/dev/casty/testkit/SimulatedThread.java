@@ -57,6 +57,9 @@ final class SimulatedThread extends Runner {
         if (process != null && process.isKilled()) {
             return;
         }
+        if (process != null) {
+            thread.setContextClassLoader(process.loader());
+        }
         try {
             if (step.work() instanceof Task task) {
                 run(task);
