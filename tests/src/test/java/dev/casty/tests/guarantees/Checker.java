@@ -10,9 +10,11 @@ import dev.casty.tests.guarantees.program.Printer;
 import dev.casty.tests.guarantees.program.Program;
 import dev.casty.tests.guarantees.program.Shrinker;
 import dev.casty.tests.guarantees.program.Storage;
+import dev.casty.tests.guarantees.trace.Trace;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Generates, runs, judges and shrinks programs. A seed gives the same result as long as the selection is the same. */
@@ -31,12 +33,17 @@ public record Checker(Selection selection) {
     }
 
     public Program generate(Storage storage, long seed) {
-        return Generator.generate(storage, seed, selection.features(), selection.faults());
+        return Generator.generate(storage, seed, selection.features(), selection.faults(), selection.required());
     }
 
     /** Runs a program and returns its violations of the selected kinds. */
     public List<Violation> check(Program program) {
-        return run(program, selection.kinds()).stream()
+        return check(program, any -> {});
+    }
+
+    /** Like {@link #check(Program)}, and passes the trace to an observer unless the run fails. */
+    public List<Violation> check(Program program, Consumer<Trace> observer) {
+        return run(program, selection.kinds(), observer).stream()
                 .filter(each -> selection.kinds().contains(each.kind()))
                 .toList();
     }
@@ -54,14 +61,16 @@ public record Checker(Selection selection) {
     }
 
     private static List<Violation> find(Program program, Set<Kind> awaited, Kind kind) {
-        return run(program, awaited).stream()
+        return run(program, awaited, any -> {}).stream()
                 .filter(each -> each.kind() == kind)
                 .toList();
     }
 
-    private static List<Violation> run(Program program, Set<Kind> awaited) {
+    private static List<Violation> run(Program program, Set<Kind> awaited, Consumer<Trace> observer) {
         try {
-            return Oracle.check(Runner.run(program, awaited));
+            var trace = Runner.run(program, awaited);
+            observer.accept(trace);
+            return Oracle.check(trace);
         } catch (AssertionError e) {
             var cause = e.getCause() == null ? e : e.getCause();
             if (cause instanceof RunawayException) {

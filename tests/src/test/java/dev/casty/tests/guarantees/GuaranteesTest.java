@@ -52,7 +52,7 @@ class GuaranteesTest {
 
     @Test
     void aKeyedActorWhoseReminderDeletesItOnAFullDiskDoesNotRestartForever() {
-        var features = EnumSet.complementOf(EnumSet.of(Feature.OUTBOX, Feature.REPAIR));
+        var features = EnumSet.range(Feature.CHANGE, Feature.ONCE);
         check(new Checker(new Selection(features, Selection.ALL.faults(), Selection.ALL.kinds())), Storage.FILE, 3852);
     }
 

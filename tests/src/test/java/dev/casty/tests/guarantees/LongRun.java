@@ -24,15 +24,16 @@ import java.util.stream.Stream;
 /** Checks many seeds from the command line, and exits with 1 if any of them has a violation. */
 public final class LongRun {
     private static final String USAGE = """
-        usage: LongRun file|replicas|shared FIRST_SEED COUNT [OPTION...]
+        usage: LongRun file|replicas|shared[,...] FIRST_SEED COUNT [OPTION...]
           features=A,B  faults=A,B  kinds=A,B   use only these; with -A,-B all but these; may be empty
+          always=DEPLOY                         use these features in every program: KEYS and those after it
           rules=3,4                             report only these rules
           shrink=N                              seconds of shrinking for each kind (default 3); 0 prints only counts
           print=test|line|trace                 the form of a shrunk program (default test)
           seconds=N                             start no new seed after this time\
         """;
     private static final Set<String> OPTIONS =
-            Set.of("features", "faults", "kinds", "rules", "shrink", "print", "seconds");
+            Set.of("features", "faults", "kinds", "always", "rules", "shrink", "print", "seconds");
 
     private record Finding(Program program, Violation violation) {}
 
@@ -43,7 +44,10 @@ public final class LongRun {
     private LongRun(Map<String, String> options) {
         this.options = options;
         var selection = new Selection(
-                choose("features", Feature.class), choose("faults", Fault.class), choose("kinds", Kind.class));
+                choose("features", Feature.class),
+                choose("faults", Fault.class),
+                choose("kinds", Kind.class),
+                options.containsKey("always") ? choose("always", Feature.class) : Set.of());
         if (options.containsKey("rules")) {
             selection = selection.rules(values("rules").map(Integer::valueOf).collect(toSet()));
         }
@@ -60,23 +64,25 @@ public final class LongRun {
             System.err.println(USAGE);
             System.exit(2);
         }
-        var run = new LongRun(options);
-        run.search(
-                Storage.valueOf(arguments[0].toUpperCase(Locale.ROOT)),
-                Long.parseLong(arguments[1]),
-                Integer.parseInt(arguments[2]));
-        run.printCounterexamples();
-        System.exit(run.findings.isEmpty() ? 0 : 1);
+        boolean hasFindings = false;
+        for (var storage : arguments[0].toUpperCase(Locale.ROOT).split(",", -1)) {
+            var run = new LongRun(options);
+            run.search(Storage.valueOf(storage), Long.parseLong(arguments[1]), Integer.parseInt(arguments[2]));
+            run.printCounterexamples();
+            hasFindings |= !run.findings.isEmpty();
+        }
+        System.exit(hasFindings ? 1 : 0);
     }
 
     private void search(Storage storage, long first, int count) {
         long start = System.currentTimeMillis();
         long limitMillis = 1_000L * number("seconds", Integer.MAX_VALUE);
+        var coverage = new Coverage();
         int done = 0;
         for (; done < count && System.currentTimeMillis() - start < limitMillis; done++) {
             var program = checker.generate(storage, first + done);
             var seen = EnumSet.noneOf(Kind.class);
-            for (var violation : checker.check(program)) {
+            for (var violation : checker.check(program, coverage::add)) {
                 if (seen.add(violation.kind())) {
                     findings.computeIfAbsent(violation.kind(), any -> new ArrayList<>())
                             .add(new Finding(program, violation));
@@ -87,6 +93,7 @@ public final class LongRun {
         System.out.printf(
                 "%s: %d seeds from %d, %d ms each, %d kinds of violation%n",
                 storage, done, first, each, findings.size());
+        System.out.println("exercised: " + coverage);
         findings.forEach((kind, all) -> System.out.printf(
                 "rule %2d %-34s %5d seeds, first %s%n",
                 kind.rule(),

@@ -16,10 +16,6 @@ import dev.casty.tests.guarantees.program.Generator;
 import dev.casty.tests.guarantees.program.Printer;
 import dev.casty.tests.guarantees.program.Program;
 import dev.casty.tests.guarantees.program.Storage;
-import dev.casty.tests.guarantees.trace.Observation.Attempt;
-import dev.casty.tests.guarantees.trace.Observation.DeadLetter;
-import dev.casty.tests.guarantees.trace.Observation.Effect;
-import dev.casty.tests.guarantees.trace.Observation.Started;
 import dev.casty.tests.guarantees.trace.Observation.Warning;
 import dev.casty.tests.guarantees.trace.Trace;
 import java.io.IOException;
@@ -30,7 +26,6 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -78,7 +73,8 @@ class PooledPostgresTest {
     /** Most programs have few requests or no faults, and real time is too expensive for them. */
     private static Program busiestProgram(long seed) {
         return LongStream.range(seed * CANDIDATES_PER_SEED, (seed + 1) * CANDIDATES_PER_SEED)
-                .mapToObj(each -> Generator.generate(Storage.SHARED, each, FEATURES, PostgresEnvironment.FAULTS))
+                .mapToObj(each ->
+                        Generator.generate(Storage.SHARED, each, FEATURES, PostgresEnvironment.FAULTS, Set.of()))
                 .max(Comparator.comparingLong(each -> faults(each) * commands(each)))
                 .orElseThrow();
     }
@@ -104,24 +100,12 @@ class PooledPostgresTest {
     }
 
     private static String summary(Trace trace) {
-        var format = "%d s, %d requests, %d deliveries, %d calls, %d reminders, %d handlers, %d activations,"
-                + " %d dead letters, %d writer outages";
-        return format.formatted(
-                trace.end().millis() / 1000,
-                effects(trace, Effect::isRequest),
-                effects(trace, Effect::isDelivery),
-                effects(trace, Effect::isCall),
-                effects(trace, Effect::isReminder),
-                trace.all(Attempt.class).size(),
-                trace.all(Started.class).size(),
-                trace.all(DeadLetter.class).size(),
-                trace.all(Warning.class).stream()
-                        .filter(each -> each.text().contains("can't be written"))
-                        .count());
-    }
-
-    private static long effects(Trace trace, Predicate<Effect> test) {
-        return trace.all(Effect.class).stream().filter(test).count();
+        var coverage = new Coverage();
+        coverage.add(trace);
+        long outages = trace.all(Warning.class).stream()
+                .filter(each -> each.text().contains("can't be written"))
+                .count();
+        return coverage + ", " + outages + " writer outages";
     }
 
     private static Path save(Trace trace, long seed) throws IOException {

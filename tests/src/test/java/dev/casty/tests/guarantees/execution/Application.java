@@ -1,5 +1,6 @@
 package dev.casty.tests.guarantees.execution;
 
+import dev.casty.ActorRef;
 import dev.casty.ActorSpec;
 import dev.casty.ActorSystem;
 import dev.casty.Mailbox;
@@ -12,6 +13,7 @@ import dev.casty.tests.guarantees.program.Command;
 import dev.casty.tests.guarantees.program.Program;
 import dev.casty.tests.guarantees.program.Setup;
 import dev.casty.tests.guarantees.program.Storage;
+import dev.casty.tests.guarantees.release.ReleaseLoader;
 import dev.casty.tests.guarantees.trace.Observation.Answered;
 import dev.casty.tests.guarantees.trace.Observation.Identified;
 import dev.casty.tests.guarantees.trace.Observation.Released;
@@ -28,7 +30,6 @@ import java.util.function.Supplier;
 
 /** The code that a user would write around the actors: it spawns them and sends them requests. */
 final class Application {
-    static final Duration ASK_TIMEOUT = Duration.ofSeconds(30);
     private static final int MAILBOX_CAPACITY = 2;
     private static final int READ_ONLY_IDLE_MILLIS = 1_000;
 
@@ -49,13 +50,16 @@ final class Application {
         return nodes.get(number % nodes.size());
     }
 
+    Client client(ActorSystem node) {
+        return world.client(deployment.release(node));
+    }
+
     /** Spawns the actors that the commands mention, and asks the given actor to run the commands. */
-    CompletableFuture<?> ask(ActorSystem node, String name, WorkerRef actor, List<Command> commands) {
-        var workers = new TreeMap<String, WorkerRef>();
-        spawnReceivers(node, commands, workers);
-        var peers = new Peers(workers, gateway(node));
+    CompletableFuture<?> ask(ActorSystem node, String name, ActorRef actor, List<Command> commands) {
+        var client = client(node);
+        var refs = new Client.Refs(receivers(node, commands), gateway(node));
         int request = recorder.create(0, "application", name, new Command.Deliver(name, commands));
-        return submit(node, name, () -> actor.askAsync(new Worker.Request(request, peers), ASK_TIMEOUT))
+        return submit(node, name, () -> client.ask(actor, request, refs))
                 .thenAccept(attempt -> recorder.add(new Released(recorder.now(), attempt)));
     }
 
@@ -67,11 +71,10 @@ final class Application {
         var next = new AtomicInteger(ask.node());
         return () -> {
             var node = node(next.getAndIncrement());
-            var workers = new TreeMap<String, WorkerRef>();
-            spawnReceivers(node, ask.commands(), workers);
-            var message = new Worker.Request(request, new Peers(workers, gateway(node)));
-            var once = worker(node, name).once("request " + request);
-            var unused = submit(node, name, () -> once.askAsync(message, ASK_TIMEOUT))
+            var client = client(node);
+            var refs = new Client.Refs(receivers(node, ask.commands()), gateway(node));
+            var actor = worker(node, name);
+            var unused = submit(node, name, () -> client.askOnce(actor, request, refs))
                     .whenComplete((attempt, failure) -> {
                         if (failure == null || failure.getCause() instanceof RequestConflictException) {
                             recorder.add(new Answered(recorder.now(), request, failure == null ? attempt : 0));
@@ -88,11 +91,11 @@ final class Application {
         var codec = new KeyedMessages(node);
         var messages = new ArrayList<KeyedMessages.Encoded>();
         for (var each : transact.messages()) {
-            var workers = new TreeMap<String, WorkerRef>();
-            spawnReceivers(node, each.body(), workers);
+            var refs = new Client.Refs(receivers(node, each.body()), null);
             int effect = recorder.create(transaction.id(), Program.RELAY, each.receiver(), each);
-            messages.add(
-                    codec.encode(worker(node, each.receiver()), new Worker.Delivery(effect, new Peers(workers, null))));
+            var message = client(node).delivery(effect, refs);
+            ReleaseLoader.of(deployment.release(node))
+                    .run(() -> messages.add(codec.encode(worker(node, each.receiver()), message)));
         }
         var commit = world.outbox().insert(transaction.id(), messages);
         return transact.commits() ? commit : () -> {};
@@ -121,10 +124,17 @@ final class Application {
 
     void query(ActorSystem node) {
         var actor = worker(node, Program.READ_ONLY);
-        var unused = submit(node, Program.READ_ONLY, () -> actor.askAsync(new Worker.Read(), ASK_TIMEOUT));
+        var client = client(node);
+        var unused = submit(node, Program.READ_ONLY, () -> client.read(actor));
     }
 
-    private void spawnReceivers(ActorSystem node, List<Command> commands, Map<String, WorkerRef> workers) {
+    private Map<String, ActorRef> receivers(ActorSystem node, List<Command> commands) {
+        var workers = new TreeMap<String, ActorRef>();
+        spawnReceivers(node, commands, workers);
+        return workers;
+    }
+
+    private void spawnReceivers(ActorSystem node, List<Command> commands, Map<String, ActorRef> workers) {
         for (var command : commands) {
             if (command instanceof Command.Deliver deliver) {
                 workers.computeIfAbsent(deliver.receiver(), name -> worker(node, name));
@@ -138,19 +148,20 @@ final class Application {
         }
     }
 
-    GatewayRef gateway(ActorSystem node) {
-        var spec = GatewayRef.spec();
-        return node.actor(
-                Program.GATEWAY, program.storage() == Storage.FILE ? spec : spec.scope(ClusterScope.cluster()));
+    ActorRef gateway(ActorSystem node) {
+        var spec = client(node).gateway();
+        ActorSpec<?> placed = program.storage() == Storage.FILE ? spec : spec.scope(ClusterScope.cluster());
+        return node.actor(Program.GATEWAY, placed);
     }
 
-    WorkerRef worker(ActorSystem node, String name) {
+    ActorRef worker(ActorSystem node, String name) {
         if (name.endsWith(Program.KEYED)) {
             recorder.add(new Spawned(recorder.now(), name));
-            return WorkerRef.of(node, name.substring(name.indexOf('-') + 1, name.indexOf(Program.KEYED)), 0);
+            return client(node).keyedWorker(node, name);
         }
         var setup = program.setup(name);
-        var spec = WorkerRef.spec(name, deployment.version())
+        var spec = client(node)
+                .worker(name, deployment.version())
                 .mailbox(mailbox(setup.mailbox()))
                 .supervision(supervision(setup.supervision()));
         int idleMillis = name.equals(Program.READ_ONLY) ? READ_ONLY_IDLE_MILLIS : setup.passivateMillis();
@@ -158,7 +169,7 @@ final class Application {
         return node.actor(name, placed(spec, Duration.ofMillis(idleMillis)));
     }
 
-    private ActorSpec<WorkerRef> placed(ActorSpec<WorkerRef> spec, Duration idle) {
+    private ActorSpec<?> placed(ActorSpec<?> spec, Duration idle) {
         if (program.storage() == Storage.FILE) {
             return idle.isZero() ? spec : spec.passivateAfter(idle);
         }

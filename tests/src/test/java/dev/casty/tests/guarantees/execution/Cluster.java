@@ -2,10 +2,14 @@ package dev.casty.tests.guarantees.execution;
 
 import dev.casty.ActorSystem;
 import dev.casty.tests.guarantees.program.Action;
+import dev.casty.tests.guarantees.program.Release;
+import dev.casty.tests.guarantees.release.ReleaseLoader;
 import dev.casty.tests.guarantees.trace.Observation.Rewound;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -28,6 +32,9 @@ final class Cluster implements Deployment {
     private final Set<Integer> down = new TreeSet<>();
     private final List<Runnable> outages = new ArrayList<>();
 
+    private final Map<Integer, Release> releases = new HashMap<>();
+    /** The release of the latest deployment, which joining nodes get. */
+    private Release latest = Release.FIRST;
     /** Membership is frozen while a backup waits to be restored. */
     private boolean hasBackup;
 
@@ -47,6 +54,31 @@ final class Cluster implements Deployment {
     @Override
     public int version() {
         return 0;
+    }
+
+    @Override
+    public Release release(ActorSystem node) {
+        return releases.get(running.stream()
+                .filter(each -> environment.node(each) == node)
+                .findFirst()
+                .orElseThrow());
+    }
+
+    @Override
+    public void deploy(Action.Deploy deploy) {
+        latest = deploy.release();
+        if (deploy.atOnce()) {
+            killAll();
+        } else {
+            recover();
+            int next = running.stream()
+                    .filter(each -> releases.get(each) != latest)
+                    .findFirst()
+                    .orElseThrow();
+            stop(next, deploy.isGraceful() ? environment::leave : environment::kill);
+        }
+        down.forEach(node -> releases.put(node, latest));
+        recover();
     }
 
     @Override
@@ -106,7 +138,7 @@ final class Cluster implements Deployment {
         outages.forEach(Runnable::run);
         outages.clear();
         for (int node : down) {
-            environment.restart(node);
+            ReleaseLoader.of(releases.get(node)).run(() -> environment.restart(node));
             started(node);
         }
         down.clear();
@@ -114,6 +146,7 @@ final class Cluster implements Deployment {
 
     private void started(int node) {
         running.add(node);
+        releases.putIfAbsent(node, latest);
         world.attach(environment.node(node));
     }
 
@@ -131,7 +164,7 @@ final class Cluster implements Deployment {
     private void join() {
         if (!hasBackup && environment.size() < MAX_NODES_EVER) {
             recover();
-            started(environment.join());
+            ReleaseLoader.of(latest).run(() -> started(environment.join()));
         }
     }
 

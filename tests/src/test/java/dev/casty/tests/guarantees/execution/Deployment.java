@@ -2,6 +2,7 @@ package dev.casty.tests.guarantees.execution;
 
 import dev.casty.ActorSystem;
 import dev.casty.tests.guarantees.program.Action;
+import dev.casty.tests.guarantees.program.Release;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -13,6 +14,12 @@ interface Deployment {
 
     /** Returns the version that the application passes to the constructors of its actors. */
     int version();
+
+    /** Returns the release that a running node runs. */
+    Release release(ActorSystem node);
+
+    /** Restarts all nodes, or the next one that runs another release. Some node must run another release. */
+    void deploy(Action.Deploy deploy);
 
     void advance(long millis);
 

@@ -2,7 +2,6 @@ package dev.casty.tests.guarantees.execution;
 
 import dev.casty.ActorSystem;
 import dev.casty.stream.Emitted;
-import dev.casty.stream.EventPosition;
 import dev.casty.stream.EventPositionException;
 import dev.casty.tests.guarantees.trace.Observation.Ending;
 import dev.casty.tests.guarantees.trace.Observation.EventRead;
@@ -14,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 
 /** Follows a worker's events from the start, one at a time, and records what it gets. */
-final class EventReader implements Flow.Subscriber<Emitted<Worker.Happened>> {
+final class EventReader implements Flow.Subscriber<Emitted<? extends Client.Numbered>> {
     private final Recorder recorder;
     private final ActorSystem node;
     private final int id;
@@ -26,11 +25,15 @@ final class EventReader implements Flow.Subscriber<Emitted<Worker.Happened>> {
         this.id = id;
     }
 
-    static EventReader follow(Recorder recorder, ActorSystem node, String name, WorkerRef actor) {
+    static EventReader follow(
+            Recorder recorder,
+            ActorSystem node,
+            String name,
+            Flow.Publisher<? extends Emitted<? extends Client.Numbered>> events) {
         var subscribed = new Subscribed(recorder.now(), name);
         recorder.add(subscribed);
         var reader = new EventReader(recorder, node, subscribed.id());
-        actor.events(EventPosition.START).subscribe(reader);
+        events.subscribe(reader);
         return reader;
     }
 
@@ -52,7 +55,7 @@ final class EventReader implements Flow.Subscriber<Emitted<Worker.Happened>> {
     }
 
     @Override
-    public void onNext(Emitted<Worker.Happened> item) {
+    public void onNext(Emitted<? extends Client.Numbered> item) {
         var event = item.event();
         var position = item.position();
         recorder.add(

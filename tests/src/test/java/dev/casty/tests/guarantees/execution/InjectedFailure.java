@@ -1,12 +1,12 @@
 package dev.casty.tests.guarantees.execution;
 
 /** The exception that a program throws on purpose. */
-final class InjectedFailure extends RuntimeException {
+public final class InjectedFailure extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private final boolean inEffect;
 
-    InjectedFailure(boolean inEffect) {
+    public InjectedFailure(boolean inEffect) {
         super("injected failure", null, false, false);
         this.inEffect = inEffect;
     }

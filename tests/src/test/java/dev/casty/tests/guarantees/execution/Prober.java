@@ -61,7 +61,7 @@ final class Prober {
             inspectRelay();
         }
         visit(trace, (name, actor) -> {
-            var state = ask(name, () -> actor.askAsync(new Worker.Read(), Application.ASK_TIMEOUT));
+            var state = ask(name, () -> client().read(actor));
             boolean current = !name.equals(Program.topLevel(name))
                     || name.endsWith(Program.KEYED)
                     || state.version() == deployment.version();
@@ -75,7 +75,7 @@ final class Prober {
     private void inspectRelay() {
         var relay = OutboxRelayRef.of(application.node(0));
         try {
-            await(relay.askAsync(new OutboxRelay.Begin(), Application.ASK_TIMEOUT));
+            await(relay.askAsync(new OutboxRelay.Begin(), Client.ASK_TIMEOUT));
             inspect(Program.RELAY, relay);
         } catch (CompletionException unavailable) {
             // Its messages stay open, so the runner probes again.
@@ -106,7 +106,7 @@ final class Prober {
         }
     }
 
-    private boolean visit(Trace trace, BiConsumer<String, WorkerRef> task) {
+    private boolean visit(Trace trace, BiConsumer<String, ActorRef> task) {
         var names = new TreeSet<String>();
         trace.all(Effect.class).forEach(each -> names.add(each.handler()));
         trace.all(Spawned.class).stream()
@@ -124,11 +124,15 @@ final class Prober {
         return allResponded;
     }
 
-    private WorkerRef find(String name) {
+    private ActorRef find(String name) {
         var top = application.worker(application.node(0), Program.topLevel(name));
         return name.equals(Program.topLevel(name))
                 ? top
-                : ask(Program.topLevel(name), () -> top.askAsync(new Worker.FindChild(), Application.ASK_TIMEOUT));
+                : ask(Program.topLevel(name), () -> client().findChild(top).thenApply(ActorRef.class::cast));
+    }
+
+    private Client client() {
+        return application.client(application.node(0));
     }
 
     private <T> T ask(String name, Supplier<CompletableFuture<T>> ask) {
@@ -137,7 +141,7 @@ final class Prober {
 
     /** Has a timeout of its own, because that of an ask doesn't cover the wait for room in the mailbox. */
     private <T> T await(CompletableFuture<T> reply) {
-        for (long pause = 1; !reply.isDone() && pause < Application.ASK_TIMEOUT.toMillis(); pause *= 2) {
+        for (long pause = 1; !reply.isDone() && pause < Client.ASK_TIMEOUT.toMillis(); pause *= 2) {
             deployment.advance(pause);
         }
         reply.completeExceptionally(new TimeoutException());

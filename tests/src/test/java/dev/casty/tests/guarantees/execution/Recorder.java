@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
  * Collects the observations of a run. It lives outside the nodes, so crashes and rollbacks don't affect it.
  * Thread-safe.
  */
-final class Recorder {
+public final class Recorder {
     private static final int MAX_OBSERVATIONS = 20_000;
     private static final long MIN_SLICE_MILLIS = 250;
     private static final int MAX_SLICES = 32;
@@ -35,7 +35,7 @@ final class Recorder {
         this.millis = millis;
     }
 
-    synchronized Moment now() {
+    public synchronized Moment now() {
         long now = millis.getAsLong();
         return new Moment(++moments, now, now + clockOffsetMillis);
     }
@@ -44,26 +44,26 @@ final class Recorder {
         clockOffsetMillis += byMillis;
     }
 
-    synchronized void add(Observation observation) {
+    public synchronized void add(Observation observation) {
         if (!isFull()) {
             observations.add(observation);
         }
     }
 
     /** Whether the run has produced so many observations that it must be caught in a loop. */
-    synchronized boolean isFull() {
+    public synchronized boolean isFull() {
         return observations.size() >= MAX_OBSERVATIONS;
     }
 
     /** Records a new effect and returns its id. Messages carry this id instead of their commands. */
-    synchronized int create(int origin, String sender, String receiver, Command.WithBody command) {
+    public synchronized int create(int origin, String sender, String receiver, Command.WithBody command) {
         var effect = new Effect(now(), origin, sender, receiver, command);
         effects.put(effect.id(), effect);
         add(effect);
         return effect.id();
     }
 
-    synchronized Effect effect(int id) {
+    public synchronized Effect effect(int id) {
         return effects.get(id);
     }
 

@@ -5,7 +5,10 @@ import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.Simulation;
 import dev.casty.tests.guarantees.oracle.Kind;
 import dev.casty.tests.guarantees.oracle.Oracle;
+import dev.casty.tests.guarantees.program.Action;
 import dev.casty.tests.guarantees.program.Program;
+import dev.casty.tests.guarantees.program.Release;
+import dev.casty.tests.guarantees.release.ReleaseLoader;
 import dev.casty.tests.guarantees.trace.Observation.Healed;
 import dev.casty.tests.guarantees.trace.Observation.Leftover;
 import dev.casty.tests.guarantees.trace.Observation.Probing;
@@ -68,6 +71,7 @@ public final class Runner {
 
     /** Like {@link #run(Program, Set)}, and passes the journal of a single node to a task before each of its starts. */
     public static Trace run(Program program, Set<Kind> kinds, Consumer<OpenJournal> atEachStart) {
+        compileReleases(program);
         var trace = new AtomicReference<Trace>();
         // Simulated threads are virtual. Any other thread belongs to a system that another test has left running.
         try (var log = new LogRecorder(Thread::isVirtual)) {
@@ -82,26 +86,38 @@ public final class Runner {
                         .run());
             };
             var journal = new RestorableJournal(atEachStart);
-            switch (program.storage()) {
-                case FILE ->
-                    Simulation.run(program.seed(), journal, simulation -> {
-                        var world = worlds.apply(simulation::now);
-                        trace.set(new Runner(new SingleNode(simulation, journal, world), world, kinds).run());
-                    });
-                case REPLICAS -> ClusterSimulation.run(program.seed(), Cluster.NODES, inCluster);
-                case SHARED -> ClusterSimulation.runWithSharedJournal(program.seed(), Cluster.NODES, inCluster);
-            }
+            ReleaseLoader.of(Release.FIRST).run(() -> {
+                switch (program.storage()) {
+                    case FILE ->
+                        Simulation.run(program.seed(), journal, simulation -> {
+                            var world = worlds.apply(simulation::now);
+                            trace.set(new Runner(new SingleNode(simulation, journal, world), world, kinds).run());
+                        });
+                    case REPLICAS -> ClusterSimulation.run(program.seed(), Cluster.NODES, inCluster);
+                    case SHARED -> ClusterSimulation.runWithSharedJournal(program.seed(), Cluster.NODES, inCluster);
+                }
+            });
         }
         return trace.get();
     }
 
     /** Runs a program for a shared journal in real time. The environment must be unused. */
     public static Trace run(Program program, Set<Kind> kinds, PostgresEnvironment environment) {
+        compileReleases(program);
         try (var log = new LogRecorder(any -> true)) {
             var world = new World(program, new Recorder(program, environment::millis));
             log.recordTo(world.recorder());
-            environment.start(world);
+            ReleaseLoader.of(Release.FIRST).run(() -> environment.start(world));
             return new Runner(new Cluster(environment, world), world, kinds).run();
+        }
+    }
+
+    /** Compiling during the run would look like a stall, and a compile error like a violation of every program. */
+    private static void compileReleases(Program program) {
+        for (var action : program.actions()) {
+            if (action instanceof Action.Deploy deploy) {
+                ReleaseLoader.of(deploy.release());
+            }
         }
     }
 

@@ -6,6 +6,8 @@ import dev.casty.testkit.Simulation;
 import dev.casty.tests.guarantees.program.Action;
 import dev.casty.tests.guarantees.program.Fault;
 import dev.casty.tests.guarantees.program.Program;
+import dev.casty.tests.guarantees.program.Release;
+import dev.casty.tests.guarantees.release.ReleaseLoader;
 import dev.casty.tests.guarantees.trace.Observation.Rewound;
 import java.time.Duration;
 import java.util.HashMap;
@@ -20,6 +22,7 @@ final class SingleNode implements Deployment {
     private final RestorableJournal journal;
     private final World world;
     private int version;
+    private Release release = Release.FIRST;
 
     SingleNode(Simulation simulation, RestorableJournal journal, World world) {
         this.simulation = simulation;
@@ -37,6 +40,19 @@ final class SingleNode implements Deployment {
     @Override
     public int version() {
         return version;
+    }
+
+    @Override
+    public Release release(ActorSystem node) {
+        return release;
+    }
+
+    @Override
+    public void deploy(Action.Deploy deploy) {
+        release = deploy.release();
+        // The test's thread acts as a thread of the process, so it keeps the class loader.
+        Thread.currentThread().setContextClassLoader(ReleaseLoader.of(release));
+        restart(deploy.isGraceful() ? simulation::restart : simulation::crash);
     }
 
     @Override
@@ -114,7 +130,7 @@ final class SingleNode implements Deployment {
         how.run();
         version += world.program().newArguments() ? 1 : 0;
         world.attach(simulation.system());
-        simulation.actor(Program.GATEWAY, GatewayRef.spec());
+        simulation.actor(Program.GATEWAY, world.client(release).gateway());
     }
 
     @Override

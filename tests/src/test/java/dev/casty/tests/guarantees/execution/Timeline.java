@@ -20,6 +20,7 @@ final class Timeline {
     private final Application application;
     private final World world;
     private final Operator operator;
+    private final Rollout rollout;
     private final List<Active> active = new ArrayList<>();
     private final List<EventReader> readers = new ArrayList<>();
 
@@ -31,6 +32,7 @@ final class Timeline {
         this.application = application;
         this.world = world;
         operator = new Operator(world);
+        rollout = new Rollout(deployment, world.recorder());
     }
 
     /** Returns when all actions have run and all faults have ended. */
@@ -39,6 +41,9 @@ final class Timeline {
         while (!active.isEmpty()) {
             endNext();
         }
+        if (rollout.finish()) {
+            application.pollOutbox();
+        }
         operator.finish(deployment);
         repetitions.forEach(Runnable::run);
         readers.forEach(each -> each.endUnlessOn(deployment.nodes()));
@@ -46,7 +51,8 @@ final class Timeline {
 
     private EventReader follow(Action.Follow follow) {
         var node = application.node(follow.node());
-        return EventReader.follow(world.recorder(), node, follow.actor(), application.worker(node, follow.actor()));
+        var events = application.client(node).events(application.worker(node, follow.actor()));
+        return EventReader.follow(world.recorder(), node, follow.actor(), events);
     }
 
     private void perform(Action action) {
@@ -62,6 +68,7 @@ final class Timeline {
             case Action.Query query -> application.query(application.node(query.node()));
             case Action.Follow follow -> readers.add(follow(follow));
             case Action.Repair repair -> operator.start(application.node(repair.node()), repair);
+            case Action.Deploy deploy -> rollout.deploy(deploy);
             case Action.Wait wait -> advanceTo(now() + wait.millis());
             case Action.Inject inject -> inject(inject);
             case Action.Transact transact -> transact(transact);

@@ -1,7 +1,7 @@
 package dev.casty.tests.guarantees.execution;
 
 /** A message that belongs to a recorded effect. */
-interface Tracked {
+public interface Tracked {
     /** Returns the id of the effect. */
     int effect();
 }

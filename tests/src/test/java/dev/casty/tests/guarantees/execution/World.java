@@ -3,7 +3,11 @@ package dev.casty.tests.guarantees.execution;
 import dev.casty.ActorSystem;
 import dev.casty.AskTimeoutException;
 import dev.casty.Cancellable;
+import dev.casty.tests.guarantees.program.Command;
 import dev.casty.tests.guarantees.program.Program;
+import dev.casty.tests.guarantees.program.Release;
+import dev.casty.tests.guarantees.release.ReleaseLoader;
+import dev.casty.tests.guarantees.trace.Observation.Called;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -11,10 +15,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Everything outside the actors: the program, the recorder and the external system. All nodes share one instance. */
-final class World {
+public final class World {
     private final Program program;
     private final Recorder recorder;
     private final SimulatedOutbox outbox;
+    private final Map<Release, Client> clients = new ConcurrentHashMap<>();
     private final Map<ActorSystem, Cancellable> listeners = new ConcurrentHashMap<>();
     private final Map<ActorSystem, WitnessRef> witnesses = new ConcurrentHashMap<>();
     private final Map<Integer, Integer> handlerFailures = new ConcurrentHashMap<>();
@@ -32,16 +37,30 @@ final class World {
         return outbox;
     }
 
-    Program program() {
+    public Program program() {
         return program;
     }
 
-    Recorder recorder() {
+    public Recorder recorder() {
         return recorder;
     }
 
+    Client client(Release release) {
+        return clients.computeIfAbsent(release, any -> {
+            try {
+                return ReleaseLoader.of(release)
+                        .loadClass(ReleaseLoader.PACKAGE + ".TypedClient")
+                        .asSubclass(Client.class)
+                        .getConstructor(Recorder.class)
+                        .newInstance(recorder);
+            } catch (ReflectiveOperationException e) {
+                throw new LinkageError("the release " + release + " has no client", e);
+            }
+        });
+    }
+
     /** Observes a system. Actors call this too, because they may start before a joining node is returned. */
-    void attach(ActorSystem system) {
+    public void attach(ActorSystem system) {
         if (!witnesses.containsKey(system)) {
             listeners.computeIfAbsent(system, any -> system.listen(new EventRecorder(recorder)));
             witnesses.put(system, system.actor("witness", WitnessRef.spec()));
@@ -54,12 +73,12 @@ final class World {
     }
 
     /** Sends a plain message from the current handler. */
-    void send(ActorSystem system, int attempt) {
+    public void send(ActorSystem system, int attempt) {
         witnesses.get(system).send(new Witness.Notice(attempt));
     }
 
     /** Blocks the current handler, in a way that works in virtual time too. */
-    void block(ActorSystem system, int millis) {
+    public void block(ActorSystem system, int millis) {
         try {
             witnesses.get(system).ask(new Witness.Ignore(), Duration.ofMillis(millis));
         } catch (AskTimeoutException expected) {
@@ -78,12 +97,16 @@ final class World {
     }
 
     /** Whether the handler of an effect has yet to fail the given number of times. Counts the failure. */
-    boolean handlerFails(int effect, int failures) {
+    public boolean handlerFails(int effect, int failures) {
         return handlerFailures.merge(effect, 1, Integer::sum) <= failures;
     }
 
-    boolean callFails(int effect, int failures) {
-        return externalOutage || callFailures.merge(effect, 1, Integer::sum) <= failures;
+    /** Calls the external system on behalf of a non-durable actor, and returns whether the call has succeeded. */
+    public boolean call(String actor, int effect, String deliveryId) {
+        int failures = ((Command.Call) recorder.effect(effect).command()).failures();
+        boolean succeeds = !externalOutage && callFailures.merge(effect, 1, Integer::sum) > failures;
+        recorder.add(new Called(recorder.now(), actor, effect, deliveryId, succeeds));
+        return succeeds;
     }
 
     void externalOutage(boolean on) {

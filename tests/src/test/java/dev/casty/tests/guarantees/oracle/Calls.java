@@ -1,6 +1,8 @@
 package dev.casty.tests.guarantees.oracle;
 
+import dev.casty.tests.guarantees.program.Command;
 import dev.casty.tests.guarantees.program.Program;
+import dev.casty.tests.guarantees.program.Remedy;
 import dev.casty.tests.guarantees.trace.Observation.Answered;
 import dev.casty.tests.guarantees.trace.Observation.Attempt;
 import dev.casty.tests.guarantees.trace.Observation.Effect;
@@ -54,10 +56,18 @@ final class Calls {
                 ? history.attempts(call, Result.REFUSED).isEmpty()
                         || !wasRewound
                                 && !history.committed(call, Result.HANDLED).isEmpty()
-                : result.reply() != 0 && !isHandledBy(call, result.reply());
+                : result.reply() == 0 ? !mayBeUnknown(call) : !isHandledBy(call, result.reply());
         if (isWrong) {
             violations.add(Violation.of(Kind.WRONG_RESULT, "%s followed %s", result, history.attempts(call)));
         }
+    }
+
+    /** A call without a deadline waits for its reply, unless its receiver is deleted or an operator drops it. */
+    private boolean mayBeUnknown(Effect call) {
+        return !call.isInvocationWithoutDeadline()
+                || history.isVoidedByImport(call)
+                || history.mayBeRepaired(call, Remedy.DROP)
+                || history.mayRun(call.receiver(), Command.Delete.class::isInstance);
     }
 
     private boolean isHandledBy(Effect effect, int attempt) {

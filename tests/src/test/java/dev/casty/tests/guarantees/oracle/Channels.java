@@ -1,5 +1,6 @@
 package dev.casty.tests.guarantees.oracle;
 
+import dev.casty.tests.guarantees.program.Command;
 import dev.casty.tests.guarantees.program.Fault;
 import dev.casty.tests.guarantees.program.Program;
 import dev.casty.tests.guarantees.program.Remedy;
@@ -36,6 +37,7 @@ final class Channels {
                     .toList();
             if (all.getFirst().isDelivery()) {
                 history.orderedParts(channel).forEach(check::checkOrder);
+                history.orderedParts(channel).forEach(check::checkOrderAfterUnstashing);
             } else if (history.all(Rewound.class).isEmpty()) {
                 check.checkCallOrder(channel);
             }
@@ -118,6 +120,36 @@ final class Channels {
                 latestArrival = earliest;
             }
         }
+    }
+
+    /** Later deliveries may pass a stashed one, but only until the receiver unstashes it. */
+    private void checkOrderAfterUnstashing(List<Effect> channel) {
+        for (var effect : channel) {
+            var handled = history.committed(effect, Result.HANDLED);
+            if (handled.isEmpty() || history.committed(effect, Result.STASHED).isEmpty()) {
+                continue;
+            }
+            int handledAt = handled.getFirst().id();
+            int unstashedAt = unstashing(handledAt);
+            channel.stream()
+                    .filter(later -> later.id() > effect.id())
+                    .filter(later -> history.committed(later, Result.HANDLED).stream()
+                            .anyMatch(each -> unstashedAt < each.id() && each.id() < handledAt))
+                    .findFirst()
+                    .ifPresent(later -> violations.add(
+                            Violation.of(Kind.UNSTASHED_EFFECT_OVERTAKEN, "%s overtook %s", later, effect)));
+        }
+    }
+
+    /** Returns the first committed attempt that unstashed in the incarnation of the given one, or else that one. */
+    private int unstashing(int attempt) {
+        return history.all(Attempt.class).stream()
+                .filter(each ->
+                        each.result() == Result.HANDLED && each.commands().contains(new Command.Unstash()))
+                .mapToInt(Attempt::id)
+                .filter(each -> commits.isCommitted(each) && commits.incarnation(each) == commits.incarnation(attempt))
+                .min()
+                .orElse(attempt);
     }
 
     private void checkCallOrder(List<Effect> channel) {

@@ -271,6 +271,11 @@ final class History {
         return trace().program().storage() == Storage.SHARED && atMillis < REBALANCING_MILLIS;
     }
 
+    /** Returns the given time, or the end of that rebalancing if it is later. */
+    long afterRebalancing(long millis) {
+        return mayRebalance(millis) ? REBALANCING_MILLIS : millis;
+    }
+
     boolean has(Fault fault) {
         return all(Injected.class).stream().anyMatch(each -> each.fault() == fault);
     }

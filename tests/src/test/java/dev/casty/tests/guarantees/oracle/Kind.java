@@ -56,6 +56,8 @@ public enum Kind {
     /** A call was handled after a later message from the same sender. */
     CALL_OVERTAKEN(4),
     OUT_OF_ORDER(4),
+    /** A delivery was handled between the unstashing and the handling of an earlier one. */
+    UNSTASHED_EFFECT_OVERTAKEN(4),
     /** A reader skipped or repeated an event, or mixed two histories. */
     EVENT_OUT_OF_ORDER(4),
     /** A delivery overtook one that an earlier incarnation of its sender had made. */
@@ -79,6 +81,8 @@ public enum Kind {
     /** A deleted actor was started although no spawn and no message was addressed to it. */
     DELETED_ACTOR_STARTS(8),
 
+    /** A delivery that was only for an existing actor gave its receiver a state. */
+    RECEIVER_CREATED(8),
     DELIVERY_ID_REUSED(9),
     DELIVERY_ID_CHANGED(9),
     POSITION_REUSED(9),
@@ -115,7 +119,17 @@ public enum Kind {
 
     READ_LEAVES_RECORD(15),
     /** The journal has a record of an actor three hours after all actors deleted their state. */
-    RECORD_REMAINS(15);
+    RECORD_REMAINS(15),
+    /** An effect reached another actor than the one that it was created for. */
+    MISROUTED(16),
+    /** A value in a message, a reply or a state was read differently than it was written. */
+    VALUE_CHANGED(16),
+    /** A delivery got the number of attempts that another release declares than the one that created it. */
+    RETRY_LIMIT_CHANGED(16),
+    /** An event or a compensation was dead-lettered. */
+    GIVEN_UP(17),
+    /** A delivery between two idle actors was delayed on a healthy system. */
+    RECEIVER_HELD_UP(19);
 
     private final int rule;
 

@@ -5,11 +5,14 @@ import dev.casty.tests.guarantees.program.Storage;
 import dev.casty.tests.guarantees.trace.Observation.Attempt;
 import dev.casty.tests.guarantees.trace.Observation.Effect;
 import dev.casty.tests.guarantees.trace.Observation.Leftover;
+import dev.casty.tests.guarantees.trace.Observation.Probing;
+import dev.casty.tests.guarantees.trace.Observation.RepairRequested;
 import dev.casty.tests.guarantees.trace.Observation.Result;
 import dev.casty.tests.guarantees.trace.Observation.Rewound;
 import dev.casty.tests.guarantees.trace.Observation.Snapshot;
 import dev.casty.tests.guarantees.trace.Observation.Spawned;
 import dev.casty.tests.guarantees.trace.Observation.Started;
+import dev.casty.tests.guarantees.trace.Observation.Subscribed;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -33,6 +36,10 @@ final class Lifecycle {
                     .filter(Attempt::deletes)
                     .forEach(each -> violations.addAll(new Lifecycle(history).checkStaysDeleted(each)));
         }
+        history.commits().incarnations().stream()
+                .map(List::getFirst)
+                .filter(new Lifecycle(history)::isCausedByDeliveryToExisting)
+                .forEach(each -> violations.add(Violation.of(Kind.RECEIVER_CREATED, "%s began an incarnation", each)));
         trace.all(Snapshot.class).stream()
                 .filter(each -> !each.currentArguments())
                 .forEach(each -> violations.add(Violation.of(Kind.OLD_ARGUMENTS_WIN, "%s", each)));
@@ -43,6 +50,26 @@ final class Lifecycle {
             violations.add(Violation.of(kind, "the journal still has a record of %s", leftover.actor()));
         }
         return violations;
+    }
+
+    /** The probing gives actors a state without an attempt, and activates them. */
+    private boolean isCausedByDeliveryToExisting(Attempt first) {
+        if (history.all(Probing.class).stream().anyMatch(each -> each.id() < first.id())) {
+            return false;
+        }
+        if (first.effect() != 0) {
+            return history.effect(first.effect()).isForExisting();
+        }
+        // A start hook has set a reminder, which is in order if anything else may have activated the actor.
+        var messages = history.effects().stream()
+                .filter(each -> each.id() < first.id() && isFor(each, first.actor()) && !each.isReminder())
+                .toList();
+        return !messages.isEmpty()
+                && messages.stream().allMatch(Effect::isForExisting)
+                && history.all(Subscribed.class).stream()
+                        .noneMatch(each -> each.actor().equals(first.actor()))
+                && history.all(RepairRequested.class).stream()
+                        .noneMatch(each -> each.actor().equals(first.actor()));
     }
 
     private List<Violation> checkStaysDeleted(Attempt deletion) {

@@ -42,17 +42,20 @@ public final class Oracle {
     /**
      * Returns all violations that the trace of a run in real time proves.
      *
-     * @param jitter how much later than the guarantee allows a reminder may fire
+     * @param jitter how much later than the guarantee allows a reminder may fire or a delivery may arrive
      */
     public static List<Violation> check(Trace trace, Duration jitter) {
         var history = new History(trace);
         var violations = new ArrayList<>(Channels.checkIds(history));
+        violations.addAll(new Promises(history).checkMeaning());
         if (!history.commits().violations().isEmpty()) {
             violations.addAll(history.commits().violations());
             return violations;
         }
         violations.addAll(Channels.check(history));
         violations.addAll(Calls.check(history));
+        violations.addAll(new Promises(history).checkTerms());
+        violations.addAll(new Isolation(history, jitter).check());
         violations.addAll(Retries.check(history));
         violations.addAll(new Repairs(history).check());
         violations.addAll(new Streams(history).check());

@@ -9,6 +9,7 @@ import dev.casty.tests.guarantees.trace.Observation.DeadLetter;
 import dev.casty.tests.guarantees.trace.Observation.Effect;
 import dev.casty.tests.guarantees.trace.Observation.Injected;
 import dev.casty.tests.guarantees.trace.Observation.Result;
+import dev.casty.tests.guarantees.trace.Observation.Stuck;
 import dev.casty.tests.guarantees.trace.Observation.Warning;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -38,7 +39,7 @@ class OracleTest {
     }
 
     private void call(Effect effect, boolean succeeds) {
-        trace.add(at -> new Called(at, effect.id(), "id-" + effect.id(), succeeds));
+        trace.add(at -> new Called(at, effect.receiver(), effect.id(), "id-" + effect.id(), succeeds));
     }
 
     @Test
@@ -129,7 +130,7 @@ class OracleTest {
     @Test
     void twoCallsMustNotShareAnId() {
         for (var call : List.of(commit(CALL), commit(CALL))) {
-            trace.add(at -> new Called(at, call.id(), "same", true));
+            trace.add(at -> new Called(at, call.receiver(), call.id(), "same", true));
         }
 
         assertThat(trace.violations()).containsExactly(Kind.DELIVERY_ID_REUSED);
@@ -143,7 +144,10 @@ class OracleTest {
         call(call, false);
         assertThat(trace.violations()).containsExactly(Kind.FAILING_CALL_NOT_LOGGED);
 
-        trace.add(at -> new Warning(at, "a delivery from /a to /gateway keeps failing"));
+        trace.add(at -> new Warning(at, "Call from /a to /gateway has been stuck for 60 s"));
+        assertThat(trace.violations()).containsExactly(Kind.FAILING_CALL_NOT_LOGGED);
+
+        trace.add(at -> new Stuck(at, "a", "gateway"));
         assertThat(trace.violations()).isEmpty();
     }
 

@@ -75,14 +75,16 @@ final class Outcomes {
         if (effect.command() instanceof Command.Call call) {
             if (history.calls(effect).stream().noneMatch(Called::succeeded)) {
                 return Optional.of(history.isDeadLetter(effect) ? Kind.CALL_GIVEN_UP : lost(effect, Kind.CALL_LOST));
-            } else if (call.style() == Command.Style.ONE_WAY || mayBeDeleted(effect)) {
+            } else if (!call.style().hasReply() || mayBeDeleted(effect)) {
                 return Optional.empty();
             }
         }
         if (history.mayHave(effect, Result.HANDLED)) {
             return Optional.empty();
         }
-        return history.mayBeDeadLetter(effect) ? deadLetterFault(effect) : Optional.of(whyMissing(effect));
+        return history.mayBeDeadLetter(effect) && new Promises(history).mayBeGivenUp(effect)
+                ? deadLetterFault(effect)
+                : Optional.of(whyMissing(effect));
     }
 
     private Kind whyMissing(Effect effect) {
@@ -115,6 +117,7 @@ final class Outcomes {
     private Optional<Kind> deadLetterFault(Effect effect) {
         var handler = effect.handler();
         boolean justified = history.attempts(effect).stream().anyMatch(each -> !each.changesState())
+                || effect.isForExisting() && !hadState(handler, effect)
                 || history.mayBeDeaf(handler)
                 || history.mayRun(handler, Command.Delete.class::isInstance)
                 || history.mayRun(Program.topLevel(handler), Command.Delete.class::isInstance);
@@ -122,6 +125,13 @@ final class Outcomes {
             return Optional.empty();
         }
         return Optional.of(history.isDeadLetter(effect) ? Kind.NEEDLESS_DEAD_LETTER : whyMissing(effect));
+    }
+
+    private boolean hadState(String actor, Effect before) {
+        return history.all(Attempt.class).stream()
+                .anyMatch(each -> each.actor().equals(actor)
+                        && each.id() < before.id()
+                        && history.commits().isCommitted(each.id()));
     }
 
     private Optional<Kind> fault(ReminderTable.Entry reminder, Moment lastProgress) {

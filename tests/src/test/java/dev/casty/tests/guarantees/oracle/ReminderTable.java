@@ -156,7 +156,7 @@ final class ReminderTable {
                 && !history.mayRun(top, ReminderTable::delays);
     }
 
-    private static boolean delays(Command command) {
+    static boolean delays(Command command) {
         return command instanceof Command.Block
                 || command instanceof Command.Throw
                 || command instanceof Command.Become

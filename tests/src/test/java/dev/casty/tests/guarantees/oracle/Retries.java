@@ -1,12 +1,18 @@
 package dev.casty.tests.guarantees.oracle;
 
 import dev.casty.tests.guarantees.program.Command;
+import dev.casty.tests.guarantees.program.Fault;
 import dev.casty.tests.guarantees.program.Program;
 import dev.casty.tests.guarantees.program.Remedy;
 import dev.casty.tests.guarantees.program.Setup;
+import dev.casty.tests.guarantees.program.Storage;
+import dev.casty.tests.guarantees.trace.Observation.Deployed;
 import dev.casty.tests.guarantees.trace.Observation.Effect;
 import dev.casty.tests.guarantees.trace.Observation.GaveUp;
+import dev.casty.tests.guarantees.trace.Observation.Injected;
+import dev.casty.tests.guarantees.trace.Observation.Limited;
 import dev.casty.tests.guarantees.trace.Observation.Result;
+import dev.casty.tests.guarantees.trace.Observation.Stuck;
 import dev.casty.tests.guarantees.trace.Observation.Warning;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +37,9 @@ final class Retries {
     static List<Violation> check(History history) {
         var check = new Retries(history);
         history.all(GaveUp.class).forEach(check::checkRestartLimit);
+        if (!history.all(Deployed.class).isEmpty()) {
+            history.promised().forEach(check::checkLimitIsKept);
+        }
         // Any fault may lose an attempt count or a log line together with the process.
         if (history.isHealthyUntil(Integer.MAX_VALUE)) {
             var sentOnce = history.promised().stream()
@@ -38,11 +47,8 @@ final class Retries {
                     .toList();
             sentOnce.forEach(check::checkAttempts);
             sentOnce.stream().filter(Effect::isCall).forEach(check::checkReplyRetry);
+            history.promised().stream().filter(check::failsLong).forEach(check::checkReportedAsStuck);
             check.checkLogged(
-                    Kind.FAILING_CALL_NOT_LOGGED,
-                    history.promised().stream().filter(check::failsLong).toList());
-            check.checkLogged(
-                    Kind.DEAD_LETTER_NOT_LOGGED,
                     history.promised().stream().filter(history::isParked).toList());
         }
         return check.violations;
@@ -68,6 +74,43 @@ final class Retries {
             violations.add(
                     Violation.of(Kind.TOO_FEW_ATTEMPTS, "%s was dead-lettered after %d attempts", effect, failures));
         }
+    }
+
+    /** A fault may restart the count, so it can add attempts but never take any away. */
+    private void checkLimitIsKept(Effect effect) {
+        var receiver = effect.receiver();
+        if (!effect.isDelivery()
+                || effect.isNeverGivenUp()
+                || effect.isForExisting()
+                || effect.sender().equals(Program.RELAY)
+                || program.setup(receiver).supervision() != Setup.OnFailure.DEFAULT
+                || history.mayBeDeaf(receiver)
+                || history.mayEnd(receiver)) {
+            return;
+        }
+        int limit = history.all(Limited.class).stream()
+                .filter(each -> each.effect() == effect.id())
+                .mapToInt(Limited::attempts)
+                .findFirst()
+                .orElse(DEFAULT_ATTEMPTS);
+        var failures = history.attempts(effect, Result.FAILED);
+        if (history.isParked(effect) && failures.size() < limit || exceeds(effect, limit)) {
+            violations.add(
+                    Violation.of(Kind.RETRY_LIMIT_CHANGED, "%s had the limit %d, but %s", effect, limit, failures));
+        }
+    }
+
+    /** Judges only the attempts since a single node last restarted. Those of its graceful shutdown count as well. */
+    private boolean exceeds(Effect effect, int limit) {
+        var faults = history.all(Injected.class);
+        return program.storage() == Storage.FILE
+                && faults.stream().allMatch(each -> each.fault() == Fault.CRASH || each.fault() == Fault.RESTART)
+                && !history.mayEnd(effect.sender())
+                && !history.mayBeRepaired(effect, Remedy.RESEND)
+                && history.attempts(effect, Result.FAILED).stream()
+                                .filter(each -> each.id() > faults.getLast().id())
+                                .count()
+                        > 2L * limit;
     }
 
     private void checkReplyRetry(Effect effect) {
@@ -98,13 +141,33 @@ final class Retries {
                 && !history.mayEnd(effect.sender());
     }
 
-    /** Logging is rate-limited per class, so one warning that names both ends of any of the effects is enough. */
-    private void checkLogged(Kind kind, List<Effect> effects) {
+    /** Listeners hear of every stuck effect, whereas a warning names only one of those that fail alike. */
+    private void checkReportedAsStuck(Effect effect) {
+        boolean isReported = history.all(Stuck.class).stream()
+                .anyMatch(each ->
+                        each.sender().equals(effect.sender()) && each.receiver().equals(effect.receiver()));
+        boolean isLogged = history.all(Warning.class).stream()
+                .map(Warning::text)
+                .filter(line -> line.contains("has been stuck"))
+                .anyMatch(line -> history.effects().stream().anyMatch(each -> namesBothEnds(line, each)));
+        if (!isReported || !isLogged) {
+            violations.add(Violation.of(
+                    Kind.FAILING_CALL_NOT_LOGGED,
+                    "no %s reports %s as stuck",
+                    isLogged ? "listener" : "warning",
+                    effect));
+        }
+    }
+
+    /** Logging is rate-limited per class, so one warning that names both ends of any of the dead letters is enough. */
+    private void checkLogged(List<Effect> effects) {
         boolean logged = history.all(Warning.class).stream()
                 .anyMatch(line -> effects.stream().anyMatch(each -> namesBothEnds(line.text(), each)));
         if (!effects.isEmpty() && !logged) {
-            violations.add(
-                    Violation.of(kind, "no warning names the sender and the receiver of %s", effects.getFirst()));
+            violations.add(Violation.of(
+                    Kind.DEAD_LETTER_NOT_LOGGED,
+                    "no warning names the sender and the receiver of %s",
+                    effects.getFirst()));
         }
     }
 

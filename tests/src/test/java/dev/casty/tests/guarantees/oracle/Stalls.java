@@ -92,6 +92,7 @@ final class Stalls {
         return !history.mayEnd(effect.receiver())
                 && !history.mayBeDeaf(effect.handler())
                 && !history.hasSlowTicks(effect.handler())
+                && !mayWaitForStashedCall(effect)
                 && !mayWaitForParent(effect.sender())
                 && !mayWaitForClock(effect.sender())
                 && !isInDoubt(effect.sender(), effect.origin())
@@ -109,6 +110,16 @@ final class Stalls {
                 && history.all(Started.class).stream()
                         .noneMatch(
                                 each -> each.actor().equals(actor) && each.id() > attempt && each.id() < probing.id());
+    }
+
+    /** A stashed call holds up its channel, and without a deadline it does so until the application unstashes it. */
+    private boolean mayWaitForStashedCall(Effect effect) {
+        return history.effects().stream()
+                .anyMatch(each -> each.isInvocationWithoutDeadline()
+                        && each.id() < effect.id()
+                        && each.sender().equals(effect.sender())
+                        && each.receiver().equals(effect.receiver())
+                        && !history.attempts(each, Result.STASHED).isEmpty());
     }
 
     /** A child that has ended does nothing until its parent spawns it again. */

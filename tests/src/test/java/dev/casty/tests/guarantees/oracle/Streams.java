@@ -10,7 +10,6 @@ import dev.casty.tests.guarantees.trace.Observation.Snapshot;
 import dev.casty.tests.guarantees.trace.Observation.StreamEnded;
 import dev.casty.tests.guarantees.trace.Observation.Subscribed;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -116,13 +115,21 @@ final class Streams {
     private List<Event> eventsUpTo(int tip) {
         var events = new ArrayList<Event>();
         for (var each = attempts.get(tip); each != null; each = attempts.get(each.parent())) {
-            int count =
-                    each.result() == Result.HANDLED ? Collections.frequency(each.commands(), new Command.Emit()) : 0;
+            int count = each.result() == Result.HANDLED
+                    ? (int) each.commands().stream().filter(Streams::emits).count()
+                    : 0;
             for (int index = count - 1; index >= 0; index--) {
                 events.add(new Event(each.id(), index));
             }
         }
         return events.reversed();
+    }
+
+    /** Readers also get the events for followers. */
+    private static boolean emits(Command command) {
+        return command instanceof Command.Emit
+                || command instanceof Command.Deliver deliver && deliver.terms() == Command.Terms.EVENT
+                || command instanceof Command.Call call && call.style() == Command.Style.EVENT;
     }
 
     private List<EventRead> readsOf(Subscribed reader) {

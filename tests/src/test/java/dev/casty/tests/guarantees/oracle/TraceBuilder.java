@@ -45,13 +45,17 @@ final class TraceBuilder {
 
     /** Adds an attempt, and the effects that its commands create. */
     Attempt attempt(Effect effect, int parent, Result result) {
-        var actor = effect.handler();
+        return attempt(effect, effect.handler(), parent, result);
+    }
+
+    Attempt attempt(Effect effect, String actor, int parent, Result result) {
         var body = effect.command().body();
         var attempt = add(at -> new Attempt(at, actor, parent, effect.id(), body, result, "id-" + effect.id()));
         for (var command : body) {
             if (command instanceof Command.WithBody created) {
                 var receiver = switch (created) {
                     case Command.Deliver deliver -> deliver.receiver();
+                    case Command.Invoke invoke -> invoke.receiver();
                     case Command.Call call -> Program.GATEWAY;
                     default -> actor;
                 };

@@ -22,6 +22,14 @@ public sealed interface Action {
     /** Applies a remedy to an actor, or to each of its effects that it suits, while the following actions run. */
     record Repair(int node, String actor, Remedy remedy) implements Action {}
 
+    /**
+     * Restarts nodes with a release. A rollout that is still incomplete after the last action is completed then.
+     *
+     * @param atOnce whether to restart all nodes together, or only the next one that runs another release
+     * @param isGraceful whether to shut down instead of being killed. The nodes of a whole cluster are always killed
+     */
+    record Deploy(Release release, boolean atOnce, boolean isGraceful) implements Action {}
+
     /** Advances virtual time. With zero, a single node runs only some of its pending work. */
     record Wait(int millis) implements Action {}
 

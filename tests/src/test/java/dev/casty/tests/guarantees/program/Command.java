@@ -7,6 +7,20 @@ public sealed interface Command {
     /** The number of failures of a handler that never succeeds. */
     int ALWAYS = Integer.MAX_VALUE;
 
+    /** Returns by how much these commands enlarge the message that has them. */
+    static int kilobytes(List<Command> body) {
+        return body.stream()
+                .mapToInt(each -> each instanceof Carry carry ? carry.kilobytes() : 0)
+                .sum();
+    }
+
+    /** Makes a handler succeed after more failures than an ordinary delivery is allowed, if it would never succeed. */
+    static List<Command> succeedingAtLast(List<Command> body) {
+        return body.stream()
+                .map(each -> each.equals(new Throw(ALWAYS)) ? new Throw(5) : each)
+                .toList();
+    }
+
     /** A command that creates an effect, whose handler runs the commands in {@link #body}. */
     sealed interface WithBody extends Command {
         List<Command> body();
@@ -21,7 +35,35 @@ public sealed interface Command {
         /** The handler returns a stage, which completes with a reply or fails. */
         STAGE,
         /** The handler returns nothing or throws. */
-        ONE_WAY
+        ONE_WAY,
+        /** The call is an event for a non-durable follower, whose handler returns nothing or throws. */
+        EVENT,
+        /** Like {@link #BLOCKING}, as a compensation. */
+        COMPENSATION;
+
+        public boolean hasReply() {
+            return this != ONE_WAY && this != EVENT;
+        }
+
+        /** Whether the call and its reply are retried until they succeed or an operator drops them. */
+        public boolean isNeverGivenUp() {
+            return this == EVENT || this == COMPENSATION;
+        }
+    }
+
+    /** How a message is delivered to a durable actor. */
+    enum Terms {
+        PLAIN,
+        /** As an event, whose follower must be keyed. */
+        EVENT,
+        COMPENSATION,
+        /** Only if the receiver, which must be keyed, has a state. */
+        IF_EXISTS;
+
+        /** Whether the message is retried until it succeeds or an operator drops it. */
+        public boolean isNeverGivenUp() {
+            return this == EVENT || this == COMPENSATION;
+        }
     }
 
     /** Appends to a list in the state. */
@@ -31,14 +73,18 @@ public sealed interface Command {
     record Send() implements Command {}
 
     /** Delivers a message to a durable top-level actor. */
-    record Deliver(String receiver, List<Command> body) implements WithBody {
+    record Deliver(String receiver, Terms terms, List<Command> body) implements WithBody {
+        public Deliver(String receiver, List<Command> body) {
+            this(receiver, Terms.PLAIN, body);
+        }
+
         @Override
         public Deliver with(List<Command> changed) {
-            return new Deliver(receiver, changed);
+            return new Deliver(receiver, terms, changed);
         }
     }
 
-    /** Calls a durable top-level actor with a timeout. A deferred reply is given by the receiver's next request. */
+    /** Calls a durable top-level actor with a timeout, or without one for 0. A deferred reply is given by the receiver's next request. */
     record Invoke(String receiver, int millis, boolean isDeferred, List<Command> body) implements WithBody {
         @Override
         public Invoke with(List<Command> changed) {
@@ -94,7 +140,10 @@ public sealed interface Command {
 
     record Block(int millis) implements Command {}
 
-    /** Emits an event. */
+    /** Enlarges the message that has this command. Its handler keeps the value in the state, in place of the last one. */
+    record Carry(int kilobytes) implements Command {}
+
+    /** Emits an event that only readers get. */
     record Emit() implements Command {}
 
     record Stop() implements Command {}

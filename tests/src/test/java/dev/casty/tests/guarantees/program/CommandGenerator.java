@@ -105,7 +105,7 @@ final class CommandGenerator {
     }
 
     private Command call(int depth, boolean inChild) {
-        var style = oneOf(List.of(Command.Style.values()));
+        var style = oneOf(List.of(Command.Style.BLOCKING, Command.Style.STAGE, Command.Style.ONE_WAY));
         int failures = features.contains(Feature.THROW) ? oneOf(List.of(0, 0, 1, 2, 5)) : 0;
         var body = style == Command.Style.ONE_WAY ? List.<Command>of() : body(Trigger.REPLY, depth, inChild);
         return new Command.Call(style, failures, body);

@@ -45,7 +45,7 @@ final class EventGenerator {
         var commands = new ArrayList<Command>();
         for (var command : body) {
             boolean isPlain = command instanceof Command.Remind remind && remind.repeats()
-                    || command instanceof Command.Call call && call.style() == Command.Style.ONE_WAY;
+                    || command instanceof Command.Call call && !call.style().hasReply();
             commands.add(
                     command instanceof Command.WithBody outer && !isPlain
                             ? outer.with(withEvents(outer.body()))

@@ -1,5 +1,6 @@
 package dev.casty.tests.guarantees.program;
 
+import java.util.EnumSet;
 import java.util.Set;
 
 /** A feature of Casty that a generated program may use. */
@@ -40,8 +41,20 @@ public enum Feature {
     /** Deliveries from database transactions. */
     OUTBOX,
     /** An operator's repairs. */
-    REPAIR;
+    REPAIR,
+    /** Events for followers, which may stash them, pause and fail for a while. */
+    FOLLOWERS,
+    /** Messages, replies, events and states of up to several hundred kilobytes. */
+    LARGE_VALUES,
+    /** A receiver that blocks or fails for a long time, while its sender also delivers to another. */
+    SLOW_RECEIVERS,
+    /** Compensations, and deliveries that must not create their receiver. */
+    DELIVERY_TERMS,
+    /** Calls without a deadline, if the program has {@link #INVOKE}. */
+    NO_DEADLINE,
+    /** A second release of the actors, which may be rolled back. */
+    DEPLOY;
 
     /** The features that have random numbers of their own, so that they leave the rest of a seed's program unchanged. */
-    public static final Set<Feature> ADDED = Set.of(KEYS, INVOKE, ONCE, EVENTS, OUTBOX, REPAIR);
+    public static final Set<Feature> ADDED = Set.copyOf(EnumSet.range(KEYS, DEPLOY));
 }

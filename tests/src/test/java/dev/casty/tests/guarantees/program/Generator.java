@@ -14,13 +14,29 @@ public final class Generator {
     private static final int MAX_ACTORS = 3;
     private static final int MAX_ACTIONS = 16;
 
+    /** The features that are added to a finished program, in this order, so that each applies to the earlier ones. */
+    private static final List<Feature> LAYERS = List.of(
+            Feature.OUTBOX,
+            Feature.FOLLOWERS,
+            Feature.SLOW_RECEIVERS,
+            Feature.EVENTS,
+            Feature.REPAIR,
+            Feature.DELIVERY_TERMS,
+            Feature.LARGE_VALUES,
+            Feature.DEPLOY);
+
     private final SplittableRandom random;
     private final List<Feature> features;
     private final List<Feature> added;
     private final List<Fault> faults;
     private final List<String> names;
 
-    private Generator(Storage storage, long seed, Set<Feature> permittedFeatures, Set<Fault> permittedFaults) {
+    private Generator(
+            Storage storage,
+            long seed,
+            Set<Feature> permittedFeatures,
+            Set<Fault> permittedFaults,
+            Set<Feature> required) {
         random = new SplittableRandom(seed * Storage.values().length + storage.ordinal()).split();
         double featureShare = random.nextDouble(0.15, 0.7);
         features = permittedFeatures.stream()
@@ -33,36 +49,49 @@ public final class Generator {
                 .sorted()
                 .filter(each -> each.appliesTo(storage) && random.nextDouble() < faultShare)
                 .toList();
-        added = addedFeatures(seed, permittedFeatures);
+        added = addedFeatures(seed, permittedFeatures, required);
         boolean hasKeys = added.contains(Feature.KEYS);
         names = IntStream.rangeClosed(0, random.nextInt(MAX_ACTORS))
                 .mapToObj(number -> "worker-" + number + (hasKeys && number != 1 ? Program.KEYED : ""))
                 .toList();
     }
 
-    public static Program generate(Storage storage, long seed, Set<Feature> features, Set<Fault> faults) {
-        var generator = new Generator(storage, seed, features, faults);
+    /** Generates a program that has the required features, which must be among {@link Feature#ADDED}. */
+    public static Program generate(
+            Storage storage, long seed, Set<Feature> features, Set<Fault> faults, Set<Feature> required) {
+        var generator = new Generator(storage, seed, features, faults, required);
         boolean newArguments = storage == Storage.FILE && generator.features.contains(Feature.NEW_ARGUMENTS);
         var actors = generator.names.stream().map(generator::setup).toList();
         var actions = new CallGenerator(seed, generator.added).rewrite(generator.actions());
         var program = new Program(storage, seed, newArguments, actors, actions);
-        if (generator.added.contains(Feature.OUTBOX)) {
-            program = new OutboxGenerator(seed, generator.features, generator.names).addTo(program);
+        for (var feature : LAYERS) {
+            program = generator.added.contains(feature) ? generator.add(feature, program) : program;
         }
-        if (generator.added.contains(Feature.EVENTS)) {
-            program = EventGenerator.addTo(program);
-        }
-        return generator.added.contains(Feature.REPAIR)
-                ? new RepairGenerator(seed, generator.names).addTo(program)
-                : program;
+        return program;
+    }
+
+    private Program add(Feature feature, Program program) {
+        long seed = program.seed();
+        return switch (feature) {
+            case OUTBOX -> new OutboxGenerator(seed, features, names).addTo(program);
+            case FOLLOWERS -> new FollowerGenerator(seed).addTo(program);
+            case SLOW_RECEIVERS -> new SlowReceiverGenerator(seed, added).addTo(program);
+            case EVENTS -> EventGenerator.addTo(program);
+            case REPAIR -> new RepairGenerator(seed, added).addTo(program);
+            case DELIVERY_TERMS -> new TermsGenerator(seed, feature).addDeliveryTerms(program);
+            case NO_DEADLINE -> new TermsGenerator(seed, feature).removeDeadlines(program);
+            case LARGE_VALUES -> new LargeValueGenerator(seed).addTo(program);
+            case DEPLOY -> new DeploymentGenerator(seed, added).addTo(program);
+            default -> throw new IllegalArgumentException(feature + " is not a layer");
+        };
     }
 
     /** Every fourth seed combines all of {@link Feature#ADDED}, and the others select a random subset. */
-    private static List<Feature> addedFeatures(long seed, Set<Feature> permitted) {
+    private static List<Feature> addedFeatures(long seed, Set<Feature> permitted, Set<Feature> required) {
         var random = new SplittableRandom(~seed).split();
         return Feature.ADDED.stream()
                 .sorted()
-                .filter(each -> seed % 4 == 0 || random.nextInt(4) == 0)
+                .filter(each -> seed % 4 == 0 || random.nextInt(4) == 0 || required.contains(each))
                 .filter(permitted::contains)
                 .toList();
     }

@@ -1,6 +1,7 @@
 package dev.casty.tests.guarantees.program;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * A reproducible test: its actors, and the requests and faults that they are exposed to.
@@ -36,6 +37,11 @@ public record Program(Storage storage, long seed, boolean newArguments, List<Set
     /** The workers' request retention by the wall clock. */
     public static final int RETENTION_MINUTES = SAFE_RETENTION_MINUTES + CLOCK_RANGE_MINUTES;
 
+    /** Returns the part of a keyed worker's key that distinguishes it from the others. */
+    public static String keyOf(String worker) {
+        return worker.substring(worker.indexOf('-') + 1, worker.indexOf(KEYED));
+    }
+
     /** Returns the name of the top-level actor that is, or is the parent of, the given actor. */
     public static String topLevel(String actor) {
         int slash = actor.indexOf('/');
@@ -48,6 +54,46 @@ public record Program(Storage storage, long seed, boolean newArguments, List<Set
                 .filter(each -> each.name().equals(actor))
                 .findFirst()
                 .orElseGet(() -> Setup.plain(actor));
+    }
+
+    /** Returns the name of the keyed worker with this number, from 0 to 9. */
+    static String keyed(int number) {
+        return "worker-" + number + KEYED;
+    }
+
+    List<String> names() {
+        return actors.stream().map(Setup::name).toList();
+    }
+
+    /**
+     * Replaces each command that creates an effect, innermost first. The messages of a transaction are not commands of
+     * a handler, so only their bodies are rewritten.
+     */
+    Program rewrite(UnaryOperator<Command.WithBody> rule) {
+        return withActions(actions.stream()
+                .map(action -> switch (action) {
+                    case Action.Ask ask -> new Action.Ask(ask.node(), ask.actor(), rewrite(ask.commands(), rule));
+                    case Action.AskOnce ask ->
+                        new Action.AskOnce(ask.node(), ask.actor(), rewrite(ask.commands(), rule));
+                    case Action.Transact(int node, var messages, int millis, boolean commits) ->
+                        new Action.Transact(
+                                node,
+                                messages.stream()
+                                        .map(each -> each.with(rewrite(each.body(), rule)))
+                                        .toList(),
+                                millis,
+                                commits);
+                    default -> action;
+                })
+                .toList());
+    }
+
+    private static List<Command> rewrite(List<Command> body, UnaryOperator<Command.WithBody> rule) {
+        return body.stream()
+                .map(each -> each instanceof Command.WithBody outer
+                        ? rule.apply(outer.with(rewrite(outer.body(), rule)))
+                        : each)
+                .toList();
     }
 
     Program withActors(List<Setup> changed) {

@@ -2,53 +2,81 @@ package dev.casty.tests.guarantees.program;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
 
-/** Adds repairs to a program. It has its own random numbers, so the rest of the program is unchanged. */
+/** Adds repairs to a program, for each kind of effect that its other features provide. */
 final class RepairGenerator {
-    private final SplittableRandom random;
-    private final List<String> names;
+    private final Choices choices;
+    private final List<Feature> features;
 
-    RepairGenerator(long seed, List<String> names) {
-        random = new SplittableRandom(seed).split().split().split();
-        this.names = names;
+    RepairGenerator(long seed, List<Feature> features) {
+        choices = new Choices(seed, Feature.REPAIR);
+        this.features = features;
     }
 
     Program addTo(Program program) {
         var actions = new ArrayList<>(program.actions());
-        for (int left = random.nextInt(1, 5); left > 0; left--) {
-            var remedy = oneOf(List.of(Remedy.values()));
-            var actor = oneOf(names);
-            int at = random.nextInt(actions.size() + 1);
-            if (random.nextInt(4) != 0) {
-                actions.add(at++, new Action.Ask(random.nextInt(3), actor, List.of(targetOf(remedy))));
-                actions.add(at++, new Action.Wait(oneOf(List.of(50, 1_000, 5_000))));
-            } else if (random.nextBoolean()) {
+        for (int left = choices.between(1, 4); left > 0; left--) {
+            var remedy = choices.oneOf(List.of(Remedy.values()));
+            var actor = choices.oneOf(program.names());
+            int at = choices.between(0, actions.size());
+            if (!choices.oneIn(4)) {
+                var target = targetOf(remedy, choices.oneOf(program.names()));
+                boolean isRelayed = features.contains(Feature.OUTBOX) && isFromAnySender(target) && choices.oneIn(2);
+                actions.add(
+                        at++,
+                        isRelayed
+                                ? new Action.Transact(choices.node(), List.of((Command.Deliver) target), 0, true)
+                                : choices.ask(actor, target));
+                actions.add(at++, new Action.Wait(choices.oneOf(List.of(50, 1_000, 5_000))));
+                actor = isRelayed ? Program.RELAY : actor;
+                if (target instanceof Command.Deliver deliver && deliver.body().contains(new Command.Stash())) {
+                    // A stashed message belongs to its receiver.
+                    actor = deliver.receiver();
+                    actions.add(at++, choices.ask(actor, new Command.Unstash()));
+                    actions.add(at++, new Action.Wait(choices.oneOf(List.of(50, 1_000))));
+                }
+            } else if (choices.oneIn(2)) {
                 actor += "/" + Program.CHILD;
             }
             // Two operators may have the same idea.
-            for (int copies = random.nextInt(1, 3); copies > 0; copies--) {
+            for (int copies = choices.between(1, 2); copies > 0; copies--) {
                 actions.add(
-                        random.nextInt(at, Math.min(at + 3, actions.size()) + 1),
-                        new Action.Repair(random.nextInt(3), actor, remedy));
+                        choices.between(at, Math.min(at + 3, actions.size())),
+                        new Action.Repair(choices.node(), actor, remedy));
             }
         }
         return program.withActions(List.copyOf(actions));
     }
 
     /** Returns an effect for a remedy, because few programs happen to have one. Three failures make a dead letter. */
-    private Command targetOf(Remedy remedy) {
+    private Command targetOf(Remedy remedy, String receiver) {
+        var change = new Command.Change();
         if (remedy == Remedy.FIRE || remedy == Remedy.CANCEL) {
-            return new Command.Remind(
-                    "repaired", random.nextInt(4_000, 12_000), random.nextBoolean(), List.of(new Command.Change()));
+            return new Command.Remind("repaired", choices.between(4_000, 12_000), choices.oneIn(2), List.of(change));
         }
-        var body = List.<Command>of(new Command.Change(), new Command.Throw(random.nextInt(3, 5)));
-        return random.nextInt(3) == 0
-                ? new Command.Call(Command.Style.BLOCKING, oneOf(List.of(0, 5)), body)
-                : new Command.Deliver(oneOf(names), body);
+        var failure = new Command.Throw(choices.between(3, remedy == Remedy.RESEND ? 4 : 6));
+        var body = List.<Command>of(change, failure);
+        var stashed = List.<Command>of(new Command.Stash(), change, failure);
+        var targets = new ArrayList<Command>(List.of(
+                new Command.Call(Command.Style.BLOCKING, choices.oneOf(List.of(0, 5)), body),
+                new Command.Deliver(receiver, body),
+                new Command.Deliver(receiver, choices.oneIn(2) ? body : stashed)));
+        // The other kinds never become dead letters.
+        if (remedy != Remedy.RESEND && features.contains(Feature.FOLLOWERS)) {
+            targets.add(new Command.Deliver(
+                    FollowerGenerator.FOLLOWER, Command.Terms.EVENT, choices.oneIn(2) ? body : stashed));
+            targets.add(new Command.Call(Command.Style.EVENT, failure.failures(), List.of()));
+        }
+        if (remedy != Remedy.RESEND && features.contains(Feature.INVOKE)) {
+            targets.add(new Command.Invoke(receiver, 20_000, choices.oneIn(3), body));
+        }
+        return choices.oneOf(targets);
     }
 
-    private <T> T oneOf(List<T> choices) {
-        return choices.get(random.nextInt(choices.size()));
+    /** Whether a transaction can send the message too. */
+    private static boolean isFromAnySender(Command target) {
+        return target instanceof Command.Deliver deliver
+                && deliver.terms() == Command.Terms.PLAIN
+                && deliver.receiver().endsWith(Program.KEYED);
     }
 }

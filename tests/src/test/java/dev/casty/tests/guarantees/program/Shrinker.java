@@ -75,6 +75,10 @@ public final class Shrinker {
             case Action.Transact transact ->
                 smaller(transact.messages(), each -> smallerBodies(each.body()).map(each::with))
                         .map(each -> new Action.Transact(transact.node(), each, transact.millis(), transact.commits()));
+            case Action.Deploy deploy ->
+                Stream.of(new Action.Deploy(deploy.release(), true, false))
+                        .filter(each -> !each.equals(deploy))
+                        .map(Action.class::cast);
             case Action.Inject inject
             when inject.millis() > 1_000 -> Stream.of(new Action.Inject(inject.fault(), inject.target(), 1_000));
             default -> Stream.empty();

@@ -22,7 +22,7 @@ class ShrinkerTest {
 
         var shrunk = Shrinker.shrink(failing, each -> Printer.asLine(each).contains("Delete"), Duration.ofMinutes(1));
 
-        assertThat(Printer.asLine(shrunk)).isEqualTo("Ask(0, a, (Deliver(b, (Delete))))");
+        assertThat(Printer.asLine(shrunk)).isEqualTo("Ask(0, a, (Deliver(b, PLAIN, (Delete))))");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.casty.tests.guarantees.trace;
 
+import dev.casty.tests.guarantees.program.Action;
 import dev.casty.tests.guarantees.program.Command;
 import dev.casty.tests.guarantees.program.Fault;
 import dev.casty.tests.guarantees.program.Remedy;
@@ -40,6 +41,22 @@ public sealed interface Observation {
             return command instanceof Command.Remind;
         }
 
+        /** Whether this is an event for a follower, or a compensation. */
+        public boolean isNeverGivenUp() {
+            return command instanceof Command.Deliver deliver && deliver.terms().isNeverGivenUp()
+                    || command instanceof Command.Call call && call.style().isNeverGivenUp();
+        }
+
+        /** Whether this is a delivery that must not create its receiver. */
+        public boolean isForExisting() {
+            return command instanceof Command.Deliver deliver && deliver.terms() == Command.Terms.IF_EXISTS;
+        }
+
+        /** Whether this is a {@code ctx.call} that waits for its reply indefinitely. */
+        public boolean isInvocationWithoutDeadline() {
+            return command instanceof Command.Invoke invoke && invoke.millis() == 0;
+        }
+
         /** Whether this is a delivery to a durable actor. */
         public boolean isDelivery() {
             return !isRequest() && !isCall() && !isReminder();
@@ -50,6 +67,9 @@ public sealed interface Observation {
             return isCall() ? sender : receiver;
         }
     }
+
+    /** The release that created a delivery declares this many attempts for it, instead of the default. */
+    record Limited(Moment at, int effect, int attempts) implements Observation {}
 
     /** How a handler ended. */
     enum Result {
@@ -82,8 +102,11 @@ public sealed interface Observation {
         }
     }
 
-    /** The external system received a call. */
-    record Called(Moment at, int effect, String deliveryId, boolean succeeded) implements Observation {}
+    /** The external system received a call from the given non-durable actor. */
+    record Called(Moment at, String actor, int effect, String deliveryId, boolean succeeded) implements Observation {}
+
+    /** The value that belongs to an effect was created, or was found in a message, a reply or a state. */
+    record Carried(Moment at, int effect, long amount, int length, int hash) implements Observation {}
 
     /** A reply or a plain message of a handler arrived, which proves that the handler was committed. */
     record Released(Moment at, int attempt) implements Observation {}
@@ -134,6 +157,12 @@ public sealed interface Observation {
 
     /** A line was logged at WARN or above. */
     record Warning(Moment at, String text) implements Observation {}
+
+    /** A listener was notified of a stuck effect. */
+    record Stuck(Moment at, String sender, String receiver) implements Observation {}
+
+    /** A deployment began to replace nodes. Their restart is also recorded as a fault. */
+    record Deployed(Moment at, Action.Deploy how) implements Observation {}
 
     /** A fault began. */
     record Injected(Moment at, Fault fault) implements Observation {}

@@ -1,4 +1,4 @@
-package dev.casty.tests.guarantees.execution;
+package dev.casty.tests.guarantees.actors;
 
 import java.util.Map;
 

@@ -1,4 +1,4 @@
-package dev.casty.tests.guarantees.execution;
+package dev.casty.tests.guarantees.actors;
 
 import dev.casty.Behavior;
 import dev.casty.ReplyTo;
@@ -6,15 +6,18 @@ import dev.casty.Result;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.Emits;
+import dev.casty.annotation.Ignores;
 import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
 import dev.casty.annotation.OnResult;
 import dev.casty.annotation.OnStart;
 import dev.casty.annotation.Provided;
 import dev.casty.annotation.RequestRetention;
+import dev.casty.tests.guarantees.execution.Client;
+import dev.casty.tests.guarantees.execution.Tracked;
+import dev.casty.tests.guarantees.execution.World;
 import dev.casty.tests.guarantees.program.Command;
 import dev.casty.tests.guarantees.program.Program;
-import dev.casty.tests.guarantees.trace.Moment;
 import dev.casty.tests.guarantees.trace.Observation;
 import dev.casty.tests.guarantees.trace.Observation.Spawned;
 import dev.casty.tests.guarantees.trace.Observation.Started;
@@ -22,36 +25,53 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 
 /** The durable actor of all programs. It passes the commands of each message to an {@link Interpreter}. */
 @Actor
 @Durable
 @Keyed(value = "worker", idle = "3s")
 @RequestRetention(time = Program.RETENTION_MINUTES + "m")
-@Emits(Worker.Happened.class)
+@Emits(
+        value = Worker.Event.class,
+        to = {Worker.class, OldExporter.class})
+@Ignores({Worker.Happened.class, Worker.Exported.class})
 final class Worker {
-    record Request(int effect, Peers peers) {}
+    record Request(int effect, Peers peers, Cargo cargo) {}
 
-    record Delivery(int effect, Peers peers) implements Tracked {}
+    record Delivery(int effect, Peers peers, Cargo cargo) implements Tracked {}
 
     record Reply(int effect, Peers peers) implements Tracked {}
 
-    record Reminder(int effect, Peers peers) implements Tracked {}
+    record Reminder(int effect, Peers peers, Cargo cargo) implements Tracked {}
 
     /** A repeating reminder that was set by the start hook. */
     record Tick(int effect) implements Tracked {}
 
-    record Invocation(int effect, Peers peers) {}
+    record Invocation(int effect, Peers peers, Cargo cargo) {}
 
-    record DeferredInvocation(int effect, Peers peers) {}
+    record DeferredInvocation(int effect, Peers peers, Cargo cargo) {}
 
     record Read() {}
 
     record FindChild() {}
 
-    record Happened(int attempt, int index) {}
+    /** The reply to a call, which returns the call's cargo. */
+    record Receipt(int attempt, Cargo cargo) {}
 
-    record State(Moment at, int head, List<Integer> changes, int version, List<Integer> openCalls) {}
+    sealed interface Event extends Client.Numbered {}
+
+    record Happened(int attempt, int index) implements Event {}
+
+    /** An event for another worker. The components of its key have the same names as those of the emitter's key. */
+    record Published(String name, int version, int attempt, int index, int effect, Peers peers, Cargo cargo)
+            implements Event, Tracked {}
+
+    record Exported(int attempt, int index, int effect) implements Event, Tracked {}
+
+    /** The limit that this release declares for deliveries, or 0 if it has no {@code @Retry} for them. */
+    static final int DELIVERY_ATTEMPTS = 0;
 
     final String name;
     private final int version;
@@ -61,6 +81,7 @@ final class Worker {
     int head;
 
     List<Integer> changes = new ArrayList<>();
+    Optional<Cargo> kept = Optional.empty();
     boolean hasUnstashed;
     boolean isDeaf;
     boolean hasChild;
@@ -85,6 +106,7 @@ final class Worker {
             world.block(ctx.system(), Integer.MAX_VALUE); // Ends a restart loop; the run has failed already.
         }
         world.recorder().add(new Started(world.recorder().now(), name, head));
+        kept.ifPresent(cargo -> cargo.report(world.recorder()));
         if (hasChild) {
             child(ctx);
         }
@@ -100,17 +122,18 @@ final class Worker {
     int request(Request request, WorkerContext ctx) {
         owed.forEach((attempt, replyTo) -> replyTo.send(attempt));
         owed.clear();
-        return new Interpreter(this, ctx, world, request.effect(), request.peers()).run();
+        return new Interpreter(this, ctx, world, request.effect(), request.peers()).run(request.cargo());
     }
 
     @On
-    int invocation(Invocation call, WorkerContext ctx) {
-        return new Interpreter(this, ctx, world, call.effect(), call.peers()).run();
+    Receipt invocation(Invocation call, WorkerContext ctx) {
+        return new Receipt(
+                new Interpreter(this, ctx, world, call.effect(), call.peers()).run(call.cargo()), call.cargo());
     }
 
     @On
     void deferredInvocation(DeferredInvocation call, ReplyTo<Integer> replyTo, WorkerContext ctx) {
-        int attempt = new Interpreter(this, ctx, world, call.effect(), call.peers()).run();
+        int attempt = new Interpreter(this, ctx, world, call.effect(), call.peers()).run(call.cargo());
         var body = world.recorder().effect(call.effect()).command().body();
         boolean isStashed = body.contains(new Command.Stash()) && !hasUnstashed;
         if (head == attempt && !isStashed) {
@@ -119,17 +142,22 @@ final class Worker {
     }
 
     @OnResult(Worker.class)
-    void invoked(Invocation call, Result<Integer> result) {
-        resolved(call.effect(), result);
+    void invoked(Invocation call, Result<Receipt> result) {
+        resolved(call.cargo(), result, receipt -> {
+            receipt.cargo().report(world.recorder());
+            return receipt.attempt();
+        });
     }
 
     @OnResult(Worker.class)
     void invokedDeferred(DeferredInvocation call, Result<Integer> result) {
-        resolved(call.effect(), result);
+        resolved(call.cargo(), result, attempt -> attempt);
     }
 
-    private void resolved(int effect, Result<Integer> result) {
-        int reply = result instanceof Result.Done<Integer> done ? done.reply() : 0;
+    private <R> void resolved(Cargo cargo, Result<R> result, Function<R, Integer> attempt) {
+        cargo.report(world.recorder());
+        int effect = cargo.effect();
+        int reply = result instanceof Result.Done<R> done ? attempt.apply(done.reply()) : 0;
         boolean wasOpen = openCalls.remove(Integer.valueOf(effect));
         var now = world.recorder().now();
         world.recorder().add(new Observation.Resolved(now, effect, reply, result instanceof Result.Refused, wasOpen));
@@ -137,7 +165,12 @@ final class Worker {
 
     @On
     void delivery(Delivery delivery, WorkerContext ctx) {
-        new Interpreter(this, ctx, world, delivery.effect(), delivery.peers()).run();
+        new Interpreter(this, ctx, world, delivery.effect(), delivery.peers()).run(delivery.cargo());
+    }
+
+    @On
+    void published(Published event, WorkerContext ctx) {
+        new Interpreter(this, ctx, world, event.effect(), event.peers()).run(event.cargo());
     }
 
     @On
@@ -147,7 +180,7 @@ final class Worker {
 
     @On
     void reminder(Reminder reminder, WorkerContext ctx) {
-        new Interpreter(this, ctx, world, reminder.effect(), reminder.peers()).run();
+        new Interpreter(this, ctx, world, reminder.effect(), reminder.peers()).run(reminder.cargo());
     }
 
     @On
@@ -156,8 +189,8 @@ final class Worker {
     }
 
     @On
-    State read(Read query) {
-        return new State(world.recorder().now(), head, List.copyOf(changes), version, List.copyOf(openCalls));
+    Client.State read(Read query) {
+        return new Client.State(world.recorder().now(), head, List.copyOf(changes), version, List.copyOf(openCalls));
     }
 
     @On
@@ -182,15 +215,20 @@ final class Worker {
         isDeaf = deaf;
     }
 
-    /** Handles only the messages of the application. */
+    /** Handles the messages of the application, and one kind of effect that depends on the release. */
     final class Deaf implements Behavior {
+        @On
+        void effect(Published message, WorkerContext ctx) {
+            published(message, ctx);
+        }
+
         @On
         int request(Request request, WorkerContext ctx) {
             return Worker.this.request(request, ctx);
         }
 
         @On
-        State read(Read query) {
+        Client.State read(Read query) {
             return Worker.this.read(query);
         }
 

@@ -1,12 +1,16 @@
-package dev.casty.tests.guarantees.execution;
+package dev.casty.tests.guarantees.actors;
 
+import dev.casty.tests.guarantees.execution.InjectedFailure;
+import dev.casty.tests.guarantees.execution.World;
 import dev.casty.tests.guarantees.program.Command;
 import dev.casty.tests.guarantees.program.Program;
 import dev.casty.tests.guarantees.trace.Moment;
 import dev.casty.tests.guarantees.trace.Observation.Attempt;
+import dev.casty.tests.guarantees.trace.Observation.Limited;
 import dev.casty.tests.guarantees.trace.Observation.Result;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the commands of one message in a worker's handler, and records the attempt. */
@@ -18,6 +22,7 @@ final class Interpreter {
     private final @Nullable Peers peers;
     private final Moment begin;
     private int emitted;
+    private @Nullable Cargo cargo;
 
     Interpreter(Worker worker, WorkerContext ctx, World world, int effect, @Nullable Peers peers) {
         this.worker = worker;
@@ -31,6 +36,13 @@ final class Interpreter {
     /** Runs the body of the effect, and returns the id of the attempt. */
     int run() {
         return run(world.recorder().effect(effect).command().body());
+    }
+
+    /** Like {@link #run()}, for a message that has a cargo. */
+    int run(Cargo received) {
+        cargo = received;
+        received.report(world.recorder());
+        return run();
     }
 
     int run(List<Command> commands) {
@@ -71,10 +83,11 @@ final class Interpreter {
     private void execute(Command command) {
         switch (command) {
             case Command.Change change -> worker.changes.add(begin.id());
-            case Command.Deliver deliver ->
-                deliver(deliver, deliver.receiver(), peers.workers().get(deliver.receiver()));
+            case Command.Carry carry -> worker.kept = Optional.ofNullable(cargo);
+            case Command.Deliver deliver -> deliver(deliver);
             case Command.Invoke invoke -> invoke(invoke);
-            case Command.Spawn spawn -> deliver(spawn, worker.name + "/" + Program.CHILD, worker.child(ctx));
+            case Command.Spawn spawn ->
+                deliver(spawn, worker.name + "/" + Program.CHILD, ctx.deliverTo(worker.child(ctx)));
             case Command.Call call -> call(call);
             case Command.Remind remind -> remind(remind);
             case Command.Cancel cancel -> ctx.cancelReminder(cancel.name());
@@ -99,8 +112,27 @@ final class Interpreter {
         }
     }
 
+    private void deliver(Command.Deliver deliver) {
+        var name = deliver.receiver();
+        switch (deliver.terms()) {
+            case PLAIN -> deliver(deliver, name, ctx.deliverTo(peers.workers().get(name)));
+            case COMPENSATION ->
+                deliver(deliver, name, ctx.compensate(peers.workers().get(name)));
+            case IF_EXISTS ->
+                deliver(deliver, name, ctx.deliverToExisting(peers.workers().get(name)));
+            case EVENT -> {
+                int id = create(name, deliver);
+                ctx.emit(new Worker.Published(Program.keyOf(name), 0, begin.id(), emitted++, id, peers, cargo(id)));
+            }
+        }
+    }
+
     private void deliver(Command.WithBody command, String name, WorkerRef receiver) {
-        ctx.deliverTo(receiver).send(new Worker.Delivery(create(name, command), peers));
+        int id = create(name, command);
+        if (Worker.DELIVERY_ATTEMPTS > 0) {
+            world.recorder().add(new Limited(world.recorder().now(), id, Worker.DELIVERY_ATTEMPTS));
+        }
+        receiver.send(new Worker.Delivery(id, peers, cargo(id)));
     }
 
     private void invoke(Command.Invoke invoke) {
@@ -108,20 +140,25 @@ final class Interpreter {
         var receiver = peers.workers().get(invoke.receiver());
         var timeout = Duration.ofMillis(invoke.millis());
         worker.openCalls.add(id);
-        if (invoke.isDeferred()) {
-            ctx.call(receiver, new Worker.DeferredInvocation(id, peers), timeout);
+        if (timeout.isZero() && invoke.isDeferred()) {
+            ctx.call(receiver, new Worker.DeferredInvocation(id, peers, cargo(id)));
+        } else if (timeout.isZero()) {
+            ctx.call(receiver, new Worker.Invocation(id, peers, cargo(id)));
+        } else if (invoke.isDeferred()) {
+            ctx.call(receiver, new Worker.DeferredInvocation(id, peers, cargo(id)), timeout);
         } else {
-            ctx.call(receiver, new Worker.Invocation(id, peers), timeout);
+            ctx.call(receiver, new Worker.Invocation(id, peers, cargo(id)), timeout);
         }
     }
 
     private void call(Command.Call call) {
-        int id = create(Program.GATEWAY, call);
-        var gateway = ctx.deliverTo(peers.gateway());
+        int id = create(call.style() == Command.Style.EVENT ? OldExporter.NAME : Program.GATEWAY, call);
         switch (call.style()) {
-            case BLOCKING -> gateway.send(new Gateway.BlockingCall(id, peers));
-            case STAGE -> gateway.send(new Gateway.StageCall(id, peers));
-            case ONE_WAY -> gateway.send(new Gateway.OneWayCall(id));
+            case BLOCKING -> ctx.deliverTo(peers.gateway()).send(new Gateway.BlockingCall(id, peers));
+            case COMPENSATION -> ctx.compensate(peers.gateway()).send(new Gateway.BlockingCall(id, peers));
+            case STAGE -> ctx.deliverTo(peers.gateway()).send(new Gateway.StageCall(id, peers));
+            case ONE_WAY -> ctx.deliverTo(peers.gateway()).send(new Gateway.OneWayCall(id));
+            case EVENT -> ctx.emit(new Worker.Exported(begin.id(), emitted++, id));
         }
     }
 
@@ -131,10 +168,14 @@ final class Interpreter {
         if (peers == null) {
             ctx.remindEvery(remind.name(), time, new Worker.Tick(id));
         } else if (remind.repeats()) {
-            ctx.remindEvery(remind.name(), time, new Worker.Reminder(id, peers));
+            ctx.remindEvery(remind.name(), time, new Worker.Reminder(id, peers, cargo(id)));
         } else {
-            ctx.remind(remind.name(), time, new Worker.Reminder(id, peers));
+            ctx.remind(remind.name(), time, new Worker.Reminder(id, peers, cargo(id)));
         }
+    }
+
+    private Cargo cargo(int id) {
+        return Cargo.of(id, world.recorder());
     }
 
     private int create(String receiver, Command.WithBody command) {

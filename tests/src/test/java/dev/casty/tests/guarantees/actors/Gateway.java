@@ -1,10 +1,12 @@
-package dev.casty.tests.guarantees.execution;
+package dev.casty.tests.guarantees.actors;
 
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 import dev.casty.annotation.Provided;
-import dev.casty.tests.guarantees.program.Command;
-import dev.casty.tests.guarantees.trace.Observation.Called;
+import dev.casty.tests.guarantees.execution.InjectedFailure;
+import dev.casty.tests.guarantees.execution.Tracked;
+import dev.casty.tests.guarantees.execution.World;
+import dev.casty.tests.guarantees.program.Program;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -46,10 +48,6 @@ final class Gateway {
     }
 
     private boolean succeeds(Tracked call, GatewayContext ctx) {
-        var recorder = world.recorder();
-        var command = (Command.Call) recorder.effect(call.effect()).command();
-        boolean succeeds = !world.callFails(call.effect(), command.failures());
-        recorder.add(new Called(recorder.now(), call.effect(), ctx.deliveryId().orElse(""), succeeds));
-        return succeeds;
+        return world.call(Program.GATEWAY, call.effect(), ctx.deliveryId().orElse(""));
     }
 }
