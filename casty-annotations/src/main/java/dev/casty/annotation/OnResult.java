@@ -11,7 +11,7 @@ import java.lang.annotation.Target;
  *
  * <p>The method is {@code void}. It takes the message of the call, a {@code Result<R>} where {@code R} is the receiver's
  * reply type ({@code Void} if there is none), and optionally the generated context. For each such method, the context
- * gets a method {@code call(receiver, message, timeout)}.
+ * gets the methods {@code call(receiver, message, timeout)} and {@code call(receiver, message)}, which has no deadline.
  *
  * <pre>{@code
  * @OnResult(Hotel.class)

@@ -228,7 +228,7 @@ final class OpenCall {
 
     private void inquiryEnded(
             CallPeer receiver, @Nullable Object reply, @Nullable Throwable failure, boolean wasPolling) {
-        if (failure != null && MissingActor.isReportedBy(failure) && isInGrace) {
+        if (isInGrace && failure != null && MissingActor.isReportedBy(failure)) {
             giveUp();
         } else if (failure != null) {
             inquiryFailed(receiver.endpoint().path(), failure);

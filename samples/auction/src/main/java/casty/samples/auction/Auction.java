@@ -86,7 +86,7 @@ final class Auction {
             reject(call, "Your bid must exceed the highest bid", ctx);
         } else {
             if (best != null) {
-                ctx.deliverTo(WalletRef.of(ctx, best.bidder())).send(new Wallet.Release(bestHold));
+                ctx.compensate(WalletRef.of(ctx, best.bidder())).send(new Wallet.Release(bestHold));
             }
             extendTo(EXTENSION, ctx);
             best = new Accepted(best == null ? 1 : best.number() + 1, bid.bidder(), bid.cents(), endsAt);
@@ -97,7 +97,7 @@ final class Auction {
     }
 
     private void reject(Wallet.Reserve call, String reason, AuctionContext ctx) {
-        ctx.deliverTo(WalletRef.of(ctx, call.bid().bidder())).send(new Wallet.Release(call.hold()));
+        ctx.compensate(WalletRef.of(ctx, call.bid().bidder())).send(new Wallet.Release(call.hold()));
         waiting.remove(call.hold()).fail(new RefusedException(reason));
     }
     // endregion bid

@@ -85,14 +85,14 @@ final class Cart {
         if (payment.isAccepted()) {
             ctx.deliverTo(stock).send(new Stock.Deliver(ctx.self()));
         } else {
-            ctx.deliverTo(stock).send(new Stock.Release(ctx.self()));
+            ctx.compensate(stock).send(new Stock.Release(ctx.self()));
         }
         ctx.deleteState();
     }
 
     @On
     void expire(Expire event, CartContext ctx) {
-        ctx.deliverTo(stock).send(new Stock.Release(ctx.self()));
+        ctx.compensate(stock).send(new Stock.Release(ctx.self()));
         ctx.deleteState();
     }
 

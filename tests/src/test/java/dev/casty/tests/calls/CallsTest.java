@@ -162,6 +162,24 @@ class CallsTest {
     }
 
     @Test
+    void aRunningCallerSoonFetchesAReplyThatAnOlderVersionHasNotAnnounced() {
+        run(Step.HOLD);
+        simulation.advance(Duration.ofSeconds(1));
+        simulation.close();
+        OlderRelease.forgetCallers(journal, "/wallet");
+
+        try (var later = Simulation.seeded(2, journal)
+                .provide(Wallet.Faults.class, walletFaults)
+                .provide(Payer.Faults.class, payerFaults)) {
+            var payer = later.actor("payer", PayerRef.spec());
+            later.actor("wallet", WalletRef.spec()).ask(new Wallet.Release(false));
+            later.advance(Duration.ofSeconds(11));
+
+            assertThat(payer.ask(new Payer.Results())).containsExactly("Done[reply=1]");
+        }
+    }
+
+    @Test
     void aDeadlineSurvivesACrashWithoutAnySpawn() {
         run(Step.HOLD);
         simulation.advance(Duration.ofSeconds(30));

@@ -187,6 +187,24 @@ class DeferredRepliesTest {
     }
 
     @Test
+    void anOperatorCanDropAReplyThatItsCallerHasYetToFetch() {
+        submitAndWait(null);
+        simulation.slowDisk(Duration.ofSeconds(1), Duration.ofSeconds(1));
+        decide(Decision.APPROVE);
+        var reply = effects().stream()
+                .filter(each -> each.actor().equals("/approver-bob"))
+                .findFirst()
+                .orElseThrow();
+        assertThat(reply.receiver()).isEqualTo("/applicant-ada");
+
+        var repair = simulation.system().inspector().operations().repair(RepairAction.DROP, EffectFilter.only(reply));
+
+        assertThat(simulation.await(repair).repaired()).isOne();
+        simulation.advance(Duration.ofMinutes(1));
+        assertThat(inMemory()).isZero();
+    }
+
+    @Test
     void onlyACallWithoutADeadlineMakesOlderVersionsRefuseItsActors() {
         submitAndWait(Duration.ofDays(1));
         ApplicantRef.of(simulation.system(), "eve").ask(new Submit("joe", 1, null));

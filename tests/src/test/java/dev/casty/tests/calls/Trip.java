@@ -6,7 +6,6 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
 import dev.casty.annotation.OnResult;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -20,8 +19,6 @@ final class Trip {
 
     record Itinerary(boolean isBooked, List<Integer> numbers) {}
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(6);
-
     // region saga
     List<AgencyRef> agencies = new ArrayList<>();
     List<Integer> numbers = new ArrayList<>();
@@ -33,7 +30,7 @@ final class Trip {
     void plan(Plan plan, ReplyTo<Itinerary> replyTo, TripContext ctx) {
         customer = replyTo;
         agencies.addAll(plan.agencies());
-        ctx.call(agencies.getFirst(), new Agency.Book(plan.name()), TIMEOUT);
+        ctx.call(agencies.getFirst(), new Agency.Book(plan.name()));
     }
 
     @OnResult(Agency.class)
@@ -42,7 +39,7 @@ final class Trip {
             case Result.Done<Integer>(var number) -> {
                 numbers.add(number);
                 if (numbers.size() < agencies.size()) {
-                    ctx.call(agencies.get(numbers.size()), call, TIMEOUT);
+                    ctx.call(agencies.get(numbers.size()), call);
                 } else {
                     answer(true);
                 }
@@ -54,7 +51,7 @@ final class Trip {
     }
 
     private void cancel(String trip, int steps, TripContext ctx) {
-        agencies.subList(0, steps).forEach(each -> ctx.deliverTo(each).send(new Agency.Cancel(trip)));
+        agencies.subList(0, steps).forEach(each -> ctx.compensate(each).send(new Agency.Cancel(trip)));
         answer(false);
     }
 

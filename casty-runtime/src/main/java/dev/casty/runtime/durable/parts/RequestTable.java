@@ -144,7 +144,9 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
     public void put(Request request, int limit) {
         edit(request.key(), request);
         if (request.isCall()) {
-            for (var key = calls.nextToEvict(); key != null && request.isImmediate(); key = calls.nextToEvict()) {
+            // A handler may give many deferred replies at once, which must not evict each other before they are sent.
+            boolean isNew = request.isImmediate() || request.reply().isPending();
+            for (var key = calls.nextToEvict(); key != null && isNew; key = calls.nextToEvict()) {
                 edit(key, null);
             }
             return;
