@@ -138,7 +138,22 @@ public interface ClusterSystem extends ActorSystem {
      * most {@link ClusterConfig#leaveTimeout}, and move to other nodes. All actors on this node then process their
      * queued messages and stop, as in {@link ActorSystem#close}. Peers are notified, so they don't treat the departure
      * as a failure. Blocks until shutdown is complete and the port is released.
+     *
+     * <p>The node stops even if the others still need its replicas or its vote as a founder. It then logs what they
+     * lack, and reports it in {@link #health}. Use {@link #closeSafely} if its journal is about to be discarded.
      */
     @Override
     void close();
+
+    /**
+     * Like {@link #close}, but stops the node only once the remaining nodes can do without it. If the method returns,
+     * and other nodes remain, this node's journal is no longer needed.
+     *
+     * @throws IncompleteHandoverException if too few nodes would remain, in which case this node keeps serving as
+     *     before; or if the handover has not completed in time, in which case the node stays unready and continues it.
+     *     Call this method again to wait longer, or {@link #close} to stop regardless
+     */
+    default void closeSafely() {
+        close();
+    }
 }

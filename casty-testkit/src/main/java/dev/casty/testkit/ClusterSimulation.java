@@ -14,6 +14,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -132,6 +133,16 @@ public final class ClusterSimulation implements AutoCloseable {
         }
         simulate(seed, size, Kind.OWN_JOURNALS, simulation -> {
             simulation.createAll(size);
+            test.accept(simulation);
+        });
+    }
+
+    /** Like {@link #run}, with other timeouts and limits than those of {@link ClusterConfig#lan}. */
+    static void runWithPreset(
+            long seed, int size, Kind kind, Supplier<ClusterConfig.Builder> preset, Consumer<ClusterSimulation> test) {
+        simulate(seed, size, kind, simulation -> {
+            simulation.nodes.usePreset(preset);
+            simulation.startAll(size);
             test.accept(simulation);
         });
     }
@@ -339,13 +350,17 @@ public final class ClusterSimulation implements AutoCloseable {
      * @return a future that completes when the node has shut down
      */
     public CompletableFuture<Void> leaveAsync(int number) {
-        var left = new CompletableFuture<Void>();
-        var node = nodes.get(number);
+        return runAsync(nodes.get(number)::close);
+    }
+
+    /** Runs a task that may block on another simulated thread. */
+    CompletableFuture<Void> runAsync(Runnable task) {
+        var done = new CompletableFuture<Void>();
         scheduler.call(() -> {
-            node.close();
-            left.complete(null);
+            task.run();
+            done.complete(null);
         });
-        return left;
+        return done;
     }
 
     /** Terminates a node abruptly, as if its process were killed. */

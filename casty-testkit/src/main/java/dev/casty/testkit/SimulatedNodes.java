@@ -6,6 +6,7 @@ import dev.casty.cluster.node.DefaultClusterSystem;
 import dev.casty.cluster.node.WireTypes;
 import dev.casty.runtime.host.Platform;
 import dev.casty.runtime.spec.TypeIndex;
+import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.WeakHashMap;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Configures, creates and restarts the nodes of a simulated cluster, and connects them to its network. */
@@ -32,16 +35,25 @@ final class SimulatedNodes {
     private final List<SimulatedNetwork.Port> ports = new ArrayList<>();
     private final Map<Integer, MutableProvider> provisions = new HashMap<>();
 
-    /** Lazily loads the type index, which all runs share. */
+    private Supplier<ClusterConfig.Builder> preset = () -> ClusterConfig.lan().replaceAfter(REPLACE_AFTER);
+
+    /** Caches the type index of each class loader for all runs. */
     private static final class Types {
-        private static final TypeIndex ALL = WireTypes.load();
-        private static final ClassLoader LOADER = Thread.currentThread().getContextClassLoader();
+        /** The references are soft, because an index refers to its loader. */
+        private static final Map<ClassLoader, SoftReference<TypeIndex>> BY_LOADER = new WeakHashMap<>();
 
         private Types() {}
 
         /** A node that is started with another context class loader runs that loader's release of the application. */
-        static TypeIndex current() {
-            return Thread.currentThread().getContextClassLoader() == LOADER ? ALL : WireTypes.load();
+        static synchronized TypeIndex current() {
+            var loader = Thread.currentThread().getContextClassLoader();
+            var cached = BY_LOADER.get(loader);
+            var types = cached == null ? null : cached.get();
+            if (types == null) {
+                types = WireTypes.load();
+                BY_LOADER.put(loader, new SoftReference<>(types));
+            }
+            return types;
         }
     }
 
@@ -61,6 +73,11 @@ final class SimulatedNodes {
         founders = IntStream.range(0, Math.min(initialSize, ClusterConfig.MAX_FOUNDERS))
                 .mapToObj(SimulatedNetwork::addressOf)
                 .toArray(NodeAddress[]::new);
+    }
+
+    /** Sets the timeouts and limits of the nodes that are created from now on. */
+    void usePreset(Supplier<ClusterConfig.Builder> next) {
+        preset = next;
     }
 
     int size() {
@@ -117,13 +134,12 @@ final class SimulatedNodes {
     }
 
     private DefaultClusterSystem create(int number, NodeAddress[] seeds) {
-        var config = ClusterConfig.lan()
+        var config = preset.get()
                 .port(0)
                 .journal(storage.journalOf(number))
                 // With a database, nodes discover each other through the authority.
                 .seeds(storage.hasDatabase() ? new NodeAddress[0] : seeds)
                 .founders(founders)
-                .replaceAfter(REPLACE_AFTER)
                 .forgetAfter(FORGET_AFTER)
                 .provide(provisionsOf(number));
         storage.openAuthority(number).ifPresent(config::authority);

@@ -1,5 +1,6 @@
 package dev.casty.cluster.coordination;
 
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -29,10 +30,15 @@ public final class CoordinationRole {
         return check != null && check.isPending();
     }
 
-    /** Returns how many founders this node considers alive. Thread-safe. */
-    public int liveFounders() {
+    /** Returns the founders as this node last saw them. Thread-safe. */
+    public FounderStatus founders() {
         var current = replacer;
-        return current == null ? 0 : current.liveCount();
+        return current == null ? FounderStatus.UNKNOWN : current.status();
+    }
+
+    /** Returns the founders' prospects if this node left now, unless the cluster has no founders. */
+    public Optional<RemainingFounders> remainingFounders() {
+        return Optional.ofNullable(replacer).map(FounderReplacer::remaining);
     }
 
     /** Replaces the founders that are down, and reports whether all founders are then alive. */

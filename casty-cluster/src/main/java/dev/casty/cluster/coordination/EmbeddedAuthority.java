@@ -18,6 +18,7 @@ import dev.casty.cluster.authority.paxos.VoterBootstrap;
 import dev.casty.cluster.authority.paxos.VoterConfig;
 import dev.casty.cluster.authority.paxos.VoterConfigStore;
 import dev.casty.cluster.membership.Peer;
+import dev.casty.cluster.ownership.OwnershipService;
 import dev.casty.cluster.storage.PeerStorages;
 import dev.casty.cluster.storage.StaleJournalCheck;
 import dev.casty.cluster.storage.StorageAnnouncement;
@@ -115,7 +116,8 @@ public final class EmbeddedAuthority implements StaleJournalCheck.CoordinationSt
 
     /** Creates the proposer, which works as soon as the founders are known. Call it once, on any thread. */
     public Proposer startProposer(RandomGenerator random, long timeoutNanos) {
-        var created = new Proposer(self.uid(), loop, random, timeoutNanos, this::sendRequest);
+        var created = new Proposer(
+                self.uid(), loop, random, timeoutNanos, OwnershipService::isShardRegister, this::sendRequest);
         reconfiguration = new Reconfiguration(self.uid(), loop, created, timeoutNanos, this::sendRequest);
         proposer = created;
         loop.execute(() -> created.adopt(voterConfigs.newest()));

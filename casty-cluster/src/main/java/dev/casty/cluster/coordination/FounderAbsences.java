@@ -51,9 +51,23 @@ final class FounderAbsences {
         }
     }
 
-    /** Returns how many founders were down at the last update. */
-    int count() {
-        return absentSince.size();
+    /** Returns a founder's name. One that this process has never met is named by its configured address. */
+    String nameOf(long founder) {
+        var address = addresses.get(founder);
+        if (founder == self) {
+            return storages.ownName();
+        }
+        return address == null || storages.isReplaced(founder) ? storages.nameOf(founder) : address.toString();
+    }
+
+    /** Returns the status of the founders at the last update. */
+    FounderStatus status(VoterConfig voters) {
+        return new FounderStatus(
+                voters.voters().stream().map(this::nameOf).toList(),
+                voters.voters().stream()
+                        .filter(absentSince::containsKey)
+                        .map(this::nameOf)
+                        .toList());
     }
 
     /** Returns the longest-absent founder that has lost its journal or has been down for too long. */

@@ -38,7 +38,7 @@ public final class FounderReplacer {
     private final long intervalNanos;
     private final FounderAbsences absences;
     private final SpareVoteMonitor spareVotes = new SpareVoteMonitor();
-    private volatile int liveCount;
+    private volatile FounderStatus status = FounderStatus.UNKNOWN;
     /** The number of founders requested by a replacement in progress, or 0 to keep the current number. */
     private int requestedSeats;
 
@@ -87,12 +87,12 @@ public final class FounderReplacer {
         var voters = authority.voters();
         var reconfiguration = authority.reconfiguration();
         absences.update(voters, loop.nanoTime());
-        liveCount = voters.voters().size() - absences.count();
-        if (spareVotes.shouldWarn(voters, liveCount, loop.nanoTime()) && isFirst(voters)) {
+        status = absences.status(voters);
+        if (spareVotes.shouldWarn(voters, status.liveCount(), loop.nanoTime()) && isFirst(voters)) {
             LOG.warn(
                     "Only {} of the founders {} are running, which is a bare majority. If one more stops, QUORUM and"
                             + " ALL actors become unavailable. Start another node with a journal",
-                    liveCount,
+                    status.liveCount(),
                     names(voters));
         }
         if (!hasMajority(voters)) {
@@ -189,15 +189,20 @@ public final class FounderReplacer {
         });
     }
 
-    List<String> names(VoterConfig voters) {
-        return voters.voters().stream()
-                .map(each -> each == self ? storages.ownName() : storages.nameOf(each))
-                .toList();
+    private List<String> names(VoterConfig voters) {
+        return voters.voters().stream().map(absences::nameOf).toList();
     }
 
-    /** Returns how many founders were alive at the last check. Thread-safe. */
-    int liveCount() {
-        return liveCount;
+    /** Returns the founders at the last check. Thread-safe. */
+    FounderStatus status() {
+        return status;
+    }
+
+    RemainingFounders remaining() {
+        var voters = authority.voters();
+        var nodes = new HashSet<>(storages.remainingIds(onRoster));
+        nodes.removeIf(each -> !storages.hasJournal(each));
+        return new RemainingFounders(self, voters, names(voters), nodes, storages.allSupportReconfiguration());
     }
 
     boolean isLive(long storageId) {

@@ -4,8 +4,6 @@ import dev.casty.cluster.authority.paxos.Reconfiguration;
 import dev.casty.cluster.authority.paxos.VoterConfig;
 import dev.casty.cluster.storage.PeerStorages;
 import java.util.Comparator;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a leaving node in the cluster until the founders no longer need its vote. The node has already left the roster.
@@ -16,12 +14,10 @@ import org.slf4j.LoggerFactory;
  *   <li>It removes the departing founders that have no successor, as far as the {@link ShrinkPolicy} allows.
  * </ol>
  *
- * <p>Other nodes may be doing the same, so each attempt starts from the current founders. The timeout of the graceful
- * shutdown bounds the retries. Confined to the event loop.
+ * <p>Other nodes may be doing the same, so each attempt starts from the current founders. It retries until the node
+ * stops. Confined to the event loop.
  */
 final class SeatHandover {
-    private static final Logger LOG = LoggerFactory.getLogger(SeatHandover.class);
-
     private final long self;
     private final FounderReplacer replacer;
     private final EmbeddedAuthority authority;
@@ -48,19 +44,18 @@ final class SeatHandover {
         if (reconfiguration != null && mayShrink(voters) && startNextStep(reconfiguration, voters)) {
             return;
         }
-        if (!replaced && shouldAwaitSuccessor(voters)) {
+        if (!replaced && shouldAwaitSuccessor(voters) || shouldAwaitStalledNodes(voters)) {
             replacer.retryLater(this::attempt);
-            return;
+        } else {
+            onDone.run();
         }
-        if (voters.voters().contains(self) && !hasMajorityWithoutThisNode(voters)) {
-            LOG.info(
-                    "{} remains a founder, and the others have no majority without it. Keep its journal: QUORUM and ALL"
-                            + " actors resume when {} of the founders {} are running",
-                    storages.ownName(),
-                    voters.majority(),
-                    replacer.names(voters));
-        }
-        onDone.run();
+    }
+
+    /** The nodes that could make this vote unnecessary may be too slow to respond now, but will need it afterwards. */
+    private boolean shouldAwaitStalledNodes(VoterConfig voters) {
+        return voters.voters().contains(self)
+                && voters.voters().stream().filter(replacer::stays).count() < voters.majority()
+                && replacer.remaining().canFormMajority();
     }
 
     private boolean mayShrink(VoterConfig voters) {

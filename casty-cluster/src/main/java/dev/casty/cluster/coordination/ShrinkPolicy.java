@@ -13,11 +13,14 @@ final class ShrinkPolicy {
     /** Two founders need as many votes as three, and with one, the cluster would depend on a single disk. */
     static final int MIN_FOUNDERS = 3;
 
+    /** The majority of the smallest configuration. */
+    static final int MIN_MAJORITY = MIN_FOUNDERS / 2 + 1;
+
     private ShrinkPolicy() {}
 
     /** Returns whether enough founders stay to form a majority of the smallest configuration. */
     static boolean canContinue(VoterConfig voters, LongPredicate stays) {
-        return count(voters, stays) >= majorityOf(MIN_FOUNDERS);
+        return count(voters, stays) >= MIN_MAJORITY;
     }
 
     /**

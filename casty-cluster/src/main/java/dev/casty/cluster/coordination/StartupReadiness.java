@@ -17,7 +17,7 @@ public final class StartupReadiness {
 
     private final long storageId;
     private final OwnershipService owners;
-    private final BooleanSupplier awaitsSeat;
+    private final BooleanSupplier isWaiting;
     private final BooleanSupplier hasMajority;
     private final Loop loop;
     private volatile boolean pending;
@@ -27,18 +27,18 @@ public final class StartupReadiness {
     /**
      * Creates a check that has not started.
      *
-     * @param awaitsSeat whether this node is about to become a founder
+     * @param isWaiting whether this node is about to become a founder, or has yet to learn which nodes it can reach
      * @param hasMajority whether enough founders are up to make decisions
      */
     public StartupReadiness(
             long storageId,
             OwnershipService owners,
-            BooleanSupplier awaitsSeat,
+            BooleanSupplier isWaiting,
             BooleanSupplier hasMajority,
             Loop loop) {
         this.storageId = storageId;
         this.owners = owners;
-        this.awaitsSeat = awaitsSeat;
+        this.isWaiting = isWaiting;
         this.hasMajority = hasMajority;
         this.loop = loop;
     }
@@ -52,7 +52,7 @@ public final class StartupReadiness {
     }
 
     public void update() {
-        ready = ready || owners.hasHeldLease() && owners.isOnRoster(storageId) && !awaitsSeat.getAsBoolean();
+        ready = ready || owners.hasHeldLease() && owners.isOnRoster(storageId) && !isWaiting.getAsBoolean();
         pending = !ready && !stopped && hasMajority.getAsBoolean();
     }
 

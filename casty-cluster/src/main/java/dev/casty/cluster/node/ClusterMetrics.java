@@ -53,7 +53,7 @@ final class ClusterMetrics {
         var owners = wiring.replication().owners();
         if (owners != null) {
             if (wiring.mode().hasFounders()) {
-                figures.add(FOUNDERS.of(wiring.replication().role().liveFounders()));
+                figures.add(FOUNDERS.of(wiring.replication().role().founders().liveCount()));
             }
             figures.add(OWNED.of(owners.ownedShardCount()));
             figures.add(MISSING.of(owners.missingReplicas()));

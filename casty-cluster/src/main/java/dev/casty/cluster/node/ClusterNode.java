@@ -36,11 +36,17 @@ public final class ClusterNode {
     private final NodeComponents wiring;
     private final Loop loop;
     private final HostedSystem local;
+    private final GracefulLeave leave;
 
     ClusterNode(NodeComponents wiring) {
         this.wiring = wiring;
         loop = wiring.loop();
         local = wiring.local();
+        leave = new GracefulLeave(wiring);
+    }
+
+    GracefulLeave leave() {
+        return leave;
     }
 
     NodeComponents wiring() {
@@ -67,13 +73,7 @@ public final class ClusterNode {
         return members().size() > 1 && wiring.directory().antiEntropy().isSynced();
     }
 
-    /** Hands over its shards, stops its actors, announces its departure and closes its connections. */
-    void close() {
-        new GracefulLeave(wiring).run();
-        closeWithOthers();
-    }
-
-    /** Closes without a handover, for when all nodes stop together. */
+    /** Announces its departure and closes, after its {@link #leave} or when all nodes stop together. */
     void closeWithOthers() {
         wiring.markClosing();
         onLoop(wiring.replication()::stop);
@@ -252,6 +252,6 @@ public final class ClusterNode {
 
     /** Returns how many founders this node considers alive. */
     public int liveFounders() {
-        return wiring.replication().role().liveFounders();
+        return wiring.replication().role().founders().liveCount();
     }
 }

@@ -19,7 +19,7 @@ final class ConnectFailureLog {
     private static final int MAX_NODES = 100;
 
     private final LongSupplier wallMillis;
-    private final Map<NodeAddress, Failure> failures = new ConcurrentHashMap<>();
+    private final Map<String, Failure> failures = new ConcurrentHashMap<>();
 
     private record Failure(ConnectFailure cause, Instant since) {
         @Override
@@ -33,18 +33,19 @@ final class ConnectFailureLog {
     }
 
     void record(NodeAddress node, ConnectFailure cause) {
-        if (failures.size() < MAX_NODES || failures.containsKey(node)) {
+        if (failures.size() < MAX_NODES || failures.containsKey(node.toString())) {
             var now = Instant.ofEpochMilli(wallMillis.getAsLong()).truncatedTo(ChronoUnit.SECONDS);
-            failures.merge(node, new Failure(cause, now), (before, any) -> new Failure(cause, before.since()));
+            failures.merge(
+                    node.toString(), new Failure(cause, now), (before, any) -> new Failure(cause, before.since()));
         }
     }
 
     void clear(NodeAddress node) {
-        failures.remove(node);
+        failures.remove(node.toString());
     }
 
     /** Describes the failures of these nodes for an error message. */
-    String describe(List<NodeAddress> nodes) {
+    String describe(List<String> nodes) {
         return nodes.stream()
                 .map(each -> each + " (" + (failures.containsKey(each) ? failures.get(each) : "no response") + ")")
                 .collect(Collectors.joining(", "));

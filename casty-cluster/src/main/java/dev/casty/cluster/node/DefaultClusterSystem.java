@@ -7,6 +7,7 @@ import dev.casty.Events;
 import dev.casty.Health;
 import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterSystem;
+import dev.casty.cluster.IncompleteHandoverException;
 import dev.casty.cluster.Member;
 import dev.casty.cluster.MemberEvent;
 import dev.casty.cluster.NodeAddress;
@@ -52,6 +53,8 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
     private final ScopeValidator scopes;
     private final ClusterKeyedActors keyed;
     private final FutureTask<Boolean> shutdown = new FutureTask<>(this::leave, true);
+    /** Whether {@link #closeSafely} has completed the handover. */
+    private volatile boolean hasLeft;
 
     /** Creates a node that has yet to {@link #join}. */
     public DefaultClusterSystem(ClusterConfig config, Transport transport, Platform platform, TypeIndex types) {
@@ -329,9 +332,26 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
         }
     }
 
+    @Override
+    public void closeSafely() {
+        if (!node.wiring().isClosing()) {
+            node.leave().requireEnoughNodes();
+            health.onLeaving();
+            node.leave().runSafely();
+            hasLeft = true;
+        }
+        close();
+        node.leave().problem().ifPresent(text -> {
+            throw new IncompleteHandoverException(text); // close() has stopped the node
+        });
+    }
+
     private void leave() {
         health.onLeaving();
-        node.close();
+        if (!hasLeft) {
+            node.leave().run();
+        }
+        node.closeWithOthers();
     }
 
     @Override

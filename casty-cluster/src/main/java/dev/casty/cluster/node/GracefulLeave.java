@@ -1,25 +1,36 @@
 package dev.casty.cluster.node;
 
+import dev.casty.cluster.IncompleteHandoverException;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.messaging.RemoteBarriers;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.runtime.host.Barrier;
 import dev.casty.runtime.host.HostedSystem;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Takes a node out of a running cluster gracefully. The node remains a member until the last step:
  *
  * <ol>
- *   <li>Its replicated actors finish their work and move to other nodes.
- *   <li>If it is a founder, it hands its seat to a node that stays, or shrinks the set of founders.
+ *   <li>Its replicated actors finish their work and move to other nodes, and so do its replicas and its seat as a
+ *       founder; see {@link Handover}.
  *   <li>It forwards late messages, and relays their replies.
  *   <li>Its remaining actors process their queued messages and stop.
  * </ol>
+ *
+ * <p>The methods block, and any thread but the event loop may call them.
  */
 final class GracefulLeave {
     private static final Logger LOG = LoggerFactory.getLogger(GracefulLeave.class);
@@ -32,6 +43,8 @@ final class GracefulLeave {
     private final NodeComponents wiring;
     private final Loop loop;
     private final HostedSystem local;
+    private final AtomicReference<@Nullable Handover> handover = new AtomicReference<>();
+    private volatile @Nullable String problem;
 
     GracefulLeave(NodeComponents wiring) {
         this.wiring = wiring;
@@ -39,48 +52,139 @@ final class GracefulLeave {
         local = wiring.local();
     }
 
-    /** Blocks until the other nodes no longer need this node, or the timeouts have expired. */
+    /** Returns what the other nodes lacked at the end of the last attempt to leave, and what to do about it. */
+    Optional<String> problem() {
+        return Optional.ofNullable(problem);
+    }
+
+    /** Throws if too few nodes would remain, before anything has changed. */
+    void requireEnoughNodes() {
+        var obstacles = handover().map(each -> describe(each::obstacles)).orElse(List.of());
+        if (!obstacles.isEmpty()) {
+            throw new IncompleteHandoverException(wiring.self().address() + " keeps running, because "
+                    + String.join("; and ", obstacles) + ". Start another node with a journal first");
+        }
+    }
+
+    /** Waits until the other nodes no longer need this node. Throws if they still do when the timeouts expire. */
+    void runSafely() {
+        run(risks -> {
+            problem = wiring.self().address() + " can't leave safely yet: " + risks + ". It keeps running and continues"
+                    + " the handover. Make sure that enough other nodes are running and reachable, and try again";
+            throw new IncompleteHandoverException(problem);
+        });
+    }
+
+    /** Waits until the other nodes no longer need this node. Logs it if they still do when the timeouts expire. */
     void run() {
-        long startNanos = local.nanoTime();
-        long workNanos = wiring.settings().drainTimeoutNanos();
+        run(risks -> {
+            boolean isTimeout = !risks.isInherent();
+            problem = wiring.self().address()
+                    + (isTimeout
+                            ? " is stopping before its handover to other nodes is complete: "
+                            : " is stopping, but ")
+                    + risks + ". Keep its journal, and start the node again if actors are unavailable";
+            LOG.atLevel(isTimeout ? Level.ERROR : Level.WARN).log("{}", problem);
+        });
+    }
+
+    /**
+     * What the other nodes would lack.
+     *
+     * @param isInherent whether the handover has done all it can, and too few nodes remain
+     */
+    private record Risks(List<String> all, boolean isInherent) {
+        @Override
+        public String toString() {
+            return String.join("; and ", all);
+        }
+    }
+
+    private void run(Consumer<Risks> onRisks) {
+        problem = null;
+        long workDeadline = local.nanoTime() + wiring.settings().drainTimeoutNanos();
         boolean isLast = isAlone();
-        if (wiring.replication().owners() != null && !isAlone()) {
-            if (!await(workNanos + wiring.settings().takeoverNanos(), wiring.replication()::leave) && !isAlone()) {
-                abandon();
-            }
-            awaitLastMessages();
+        if (!isLast) {
+            handover().ifPresent(each -> handOver(each, workDeadline, onRisks));
         }
         wiring.markLeaving();
-        local.stopActors(Math.max(0, startNanos + workNanos - local.nanoTime()));
+        local.stopActors(Math.max(0, workDeadline - local.nanoTime()));
         if (isLast && !wiring.mode().hasFounders()) {
             resign();
         }
-        await(STEP_TIMEOUT_NANOS, wiring.replication()::handOverVersions);
+        if (!await(STEP_TIMEOUT_NANOS, wiring.replication()::handOverVersions) && !isAlone()) {
+            onRisks.accept(new Risks(List.of("other nodes may lack the latest changes of its ONE actors"), false));
+        }
         await(STEP_TIMEOUT_NANOS, this::flushLinks);
     }
 
-    /** Returns whether no node is left to take over. The actors then resume from the journals at the next start. */
-    private boolean isAlone() {
-        return wiring.view().members().size() == 1;
+    private Optional<Handover> handover() {
+        var owners = wiring.replication().owners();
+        if (owners != null) {
+            handover.compareAndSet(null, new Handover(wiring.replication(), owners));
+        }
+        return Optional.ofNullable(handover.get());
     }
 
-    /** Releases the lease, so that the next node to start need not wait for it to expire. */
+    private void handOver(Handover running, long workDeadline, Consumer<Risks> onRisks) {
+        long takeoverNanos = wiring.settings().takeoverNanos();
+        await(STEP_TIMEOUT_NANOS, started -> {
+            running.start();
+            started.run();
+        });
+        BooleanSupplier isOver = () -> running.isFinished() || isAlone();
+        if (!await(workDeadline + takeoverNanos - local.nanoTime(), isOver)) {
+            awaitWhileProgressing(running, takeoverNanos, isOver);
+        }
+        boolean isFinished = running.isFinished();
+        var risks = isAlone() ? List.<String>of() : describe(running::risks);
+        if (!risks.isEmpty()) {
+            onRisks.accept(new Risks(risks, isFinished));
+        }
+        if (!running.isFinished() && !isAlone()) {
+            resign();
+            loop.execute(wiring.replication()::announceLeaving);
+        }
+        awaitLastMessages();
+    }
+
+    /** Extends the timeout, because stopping would waste a handover that is only slow. It has finitely many steps. */
+    private void awaitWhileProgressing(Handover running, long idleNanos, BooleanSupplier isOver) {
+        LongSupplier nanosLeft = () -> running.progressAt() + idleNanos - loop.nanoTime();
+        if (nanosLeft.getAsLong() > 0) {
+            LOG.warn(
+                    "{} needs longer than leaveTimeout for its handover, and continues while that makes progress: {}."
+                            + " If it is killed now, keep its journal",
+                    wiring.self().address(),
+                    new Risks(describe(running::risks), false));
+        }
+        while (nanosLeft.getAsLong() > 0 && !isOver.getAsBoolean()) {
+            await(nanosLeft.getAsLong(), isOver);
+        }
+    }
+
+    /** Evaluates a description on the event loop. No response is a risk in itself. */
+    private List<String> describe(Supplier<List<String>> description) {
+        var result = new CompletableFuture<List<String>>();
+        loop.execute(() -> result.complete(description.get()));
+        await(STEP_TIMEOUT_NANOS, result::isDone);
+        return result.getNow(
+                List.of("its event loop is stalled, so it may still have replicas or a vote that is needed"));
+    }
+
+    /**
+     * Returns whether no node is left to take over, or another thread has closed this node. The actors then resume from
+     * the journals at the next start.
+     */
+    private boolean isAlone() {
+        return wiring.view().isAlone() || wiring.isClosing();
+    }
+
+    /** Releases the lease, so that the next owner need not wait for it to expire. */
     private void resign() {
         var resigned = new AtomicBoolean();
         loop.execute(() -> wiring.replication().resign(() -> resigned.set(true)));
         await(STEP_TIMEOUT_NANOS, resigned::get);
-    }
-
-    private void abandon() {
-        await(
-                STEP_TIMEOUT_NANOS,
-                abandoned -> wiring.replication().abandon(leftBehind -> {
-                    LOG.warn(
-                            "{} is stopping before its handover to other nodes is complete: {}",
-                            wiring.self().address(),
-                            leftBehind);
-                    abandoned.run();
-                }));
     }
 
     private void awaitLastMessages() {

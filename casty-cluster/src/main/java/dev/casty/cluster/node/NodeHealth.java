@@ -3,10 +3,12 @@ package dev.casty.cluster.node;
 import dev.casty.Health;
 import dev.casty.Health.Reason;
 import dev.casty.cluster.NodeAddress;
-import dev.casty.cluster.membership.Peer;
+import dev.casty.cluster.ownership.ServiceGap;
+import dev.casty.cluster.view.MembershipView;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -14,15 +16,17 @@ import org.jspecify.annotations.Nullable;
 /** Computes a node's health from its local actor system, its cluster membership and its lease. Thread-safe. */
 final class NodeHealth {
     private final ClusterNode node;
-    private final List<NodeAddress> founders;
+    private final List<String> configuredFounders;
     private final Instant startTime;
+    private final long startNanos;
     private volatile boolean joined;
     private volatile @Nullable Instant leavingSince;
 
     NodeHealth(ClusterNode node, List<NodeAddress> founders) {
         this.node = node;
-        this.founders = List.copyOf(founders);
+        configuredFounders = founders.stream().map(NodeAddress::toString).toList();
         startTime = wallTime();
+        startNanos = node.local().nanoTime();
     }
 
     private Instant wallTime() {
@@ -39,16 +43,39 @@ final class NodeHealth {
 
     Health health() {
         var localHealth = node.local().health();
-        if (!localHealth.live()) {
-            return localHealth;
-        }
         var reasons = new ArrayList<Reason>();
-        var journalProblem = node.journalProblem().map(each -> new Reason(each, startTime, true));
-        Stream.of(journalProblem, membership(), startup(), lease())
-                .flatMap(Optional::stream)
-                .forEach(reasons::add);
+        if (localHealth.live()) {
+            var journalProblem = node.journalProblem().map(each -> new Reason(each, startTime, true));
+            var lease = lease();
+            Stream.of(journalProblem, membership(), startup(), lease, missingMajority())
+                    .flatMap(Optional::stream)
+                    .forEach(reasons::add);
+            if (lease.isEmpty()) {
+                reasons.addAll(serviceGaps());
+            }
+        }
         reasons.addAll(localHealth.reasons());
+        handover().ifPresent(reasons::add);
         return new Health(reasons);
+    }
+
+    private Optional<Reason> handover() {
+        var since = Objects.requireNonNullElse(leavingSince, startTime);
+        return node.leave().problem().map(each -> new Reason(each, since, false));
+    }
+
+    /** Most gaps are warnings, because other nodes can't serve those actors either. */
+    private List<Reason> serviceGaps() {
+        var owners = node.wiring().replication().owners();
+        if (owners == null || leavingSince != null) {
+            return List.of();
+        }
+        return owners.serviceGaps().stream().map(this::toReason).toList();
+    }
+
+    private Reason toReason(ServiceGap gap) {
+        var since = wallTime().minusNanos(node.wiring().loop().nanoTime() - gap.sinceNanos());
+        return gap.affectsMost() ? new Reason(gap.text(), since, false) : Reason.warning(gap.text(), since);
     }
 
     private String authority() {
@@ -78,9 +105,23 @@ final class NodeHealth {
     }
 
     /**
-     * Reports a lost lease, unless the node is leaving and has released it. A node that has just started is ready
-     * without a majority, because Kubernetes may start the other nodes only then.
+     * Warns of a node that has had no majority since its start. It stays ready, because Kubernetes may start the other
+     * founders only then.
      */
+    private Optional<Reason> missingMajority() {
+        var owners = node.wiring().replication().owners();
+        boolean isMissing = owners != null
+                && !owners.hasHeldLease()
+                && node.mode().hasFounders()
+                && leavingSince == null
+                && node.local().nanoTime() - startNanos
+                        > node.wiring().settings().takeoverNanos();
+        return isMissing && !absentFounders().isEmpty()
+                ? Optional.of(Reason.warning(describeMissingMajority(), startTime))
+                : Optional.empty();
+    }
+
+    /** Reports a lost lease, unless the node is leaving and has released it. */
     private Optional<Reason> lease() {
         long nanos = leavingSince == null ? node.nanosWithoutLease() : 0;
         if (nanos == 0) {
@@ -93,18 +134,29 @@ final class NodeHealth {
                     wallTime().minusNanos(nanos),
                     false));
         }
-        var members = node.members().stream().map(Peer::address).toList();
-        var missing = founders.stream().filter(each -> !members.contains(each)).toList();
-        var text = "no majority of the founders " + founders + " answers this node. Until one does, asks to actors with"
-                + " QUORUM or ALL fail on this node";
-        return Optional.of(new Reason(
-                text
-                        + (missing.isEmpty()
-                                ? "; all of them are members, so this may resolve in a few seconds"
-                                : ". Unreachable: "
-                                        + node.wiring().connectFailures().describe(missing)
-                                        + ". Start the nodes that have stopped"),
-                wallTime().minusNanos(nanos),
-                false));
+        return Optional.of(new Reason(describeMissingMajority(), wallTime().minusNanos(nanos), false));
+    }
+
+    private String describeMissingMajority() {
+        var current = node.wiring().replication().role().founders().all();
+        var absent = absentFounders();
+        return "no majority of the founders " + (current.isEmpty() ? configuredFounders : current)
+                + " answers this node. Until one does, asks to actors with QUORUM or ALL fail on this node"
+                + (absent.isEmpty()
+                        ? "; all of them are members, so this may resolve in a few seconds"
+                        : ". Unreachable: " + node.wiring().connectFailures().describe(absent)
+                                + ". Start the nodes that have stopped, with their journals");
+    }
+
+    /** The configuration names only the initial founders, so it applies until they have met. */
+    private List<String> absentFounders() {
+        var current = node.wiring().replication().role().founders();
+        if (!current.all().isEmpty()) {
+            return current.absent();
+        }
+        var members = node.members().stream().map(MembershipView::idOf).toList();
+        return configuredFounders.stream()
+                .filter(each -> !members.contains(each))
+                .toList();
     }
 }

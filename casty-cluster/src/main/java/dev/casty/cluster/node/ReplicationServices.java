@@ -278,7 +278,8 @@ public final class ReplicationServices {
         var owners = coordinated.owners();
         if (coordination instanceof ExternalAuthority external && owners != null) {
             whenPermitted.accept(() -> external.verify(() -> startOwning(owners)));
-            role.startReadinessCheck(new StartupReadiness(storageId, owners, () -> false, () -> true, loop));
+            role.startReadinessCheck(
+                    new StartupReadiness(storageId, owners, () -> !owners.hasSurveyedPeers(), () -> true, loop));
         }
     }
 
@@ -320,32 +321,7 @@ public final class ReplicationServices {
         });
     }
 
-    /** Hands over all shards and the founder seat, and then tells the peers to stop sending here. */
-    public void leave(Runnable onDone) {
-        var owners = coordinated.owners();
-        if (owners == null) {
-            onDone.run();
-            return;
-        }
-        owners.leave(() -> role.handOverSeat(() -> {
-            announceLeaving();
-            onDone.run();
-        }));
-    }
-
-    /** Aborts a {@link #leave} that has timed out, and reports what was not handed over. */
-    public void abandon(Consumer<String> onDone) {
-        var owners = coordinated.owners();
-        if (owners != null) {
-            var leftBehind = owners.describeUnfinished();
-            owners.abandon(() -> {
-                announceLeaving();
-                onDone.accept(leftBehind);
-            });
-        }
-    }
-
-    /** Releases the lease of the last node, so that the next node to start need not wait for it to expire. */
+    /** Stops owning shards without a handover, and releases the lease so that no node has to wait for it to expire. */
     public void resign(Runnable onDone) {
         var owners = coordinated.owners();
         if (owners == null) {
@@ -361,7 +337,8 @@ public final class ReplicationServices {
         eventual.leave(onDone);
     }
 
-    private void announceLeaving() {
+    /** Tells the peers to stop sending here. */
+    void announceLeaving() {
         view.others().forEach(each -> links.to(each).send(out -> out.writeByte(ItemKind.LEAVING)));
     }
 

@@ -16,11 +16,18 @@ final class OwnedShard {
     long waitingSince;
     /** Whether opening has timed out, and the waiting callers have been notified. */
     boolean timedOut;
+    /** Whether a change of replicas is being written to the register. */
+    boolean reconfiguring;
 
     OwnedShard(ShardPrimary primary, ShardAssignment assignment, long version, long now) {
         waitingSince = now;
         this.primary = primary;
         this.assignment = assignment;
         this.version = version;
+    }
+
+    /** Returns whether the shard is on its way to a new epoch, and has not got stuck. */
+    boolean isChanging() {
+        return reconfiguring || !primary.isOpen() && !timedOut;
     }
 }

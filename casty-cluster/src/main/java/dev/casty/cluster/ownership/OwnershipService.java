@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,6 +55,8 @@ public final class OwnershipService implements LocalLease.Listener {
     /** Null unless the cluster uses a shared journal. */
     private final @Nullable SharedShardClaimer sharedShards;
 
+    private final UnavailableShards unavailable;
+    private final UnreachableOwners unreachable;
     private final OwnershipLog log;
     private final UnderReplicationMonitor missing;
     private final ReplicationLagTracker progress;
@@ -61,6 +64,7 @@ public final class OwnershipService implements LocalLease.Listener {
     private boolean leaving;
 
     private boolean started;
+    private volatile boolean storesUnavailableShards;
 
     /**
      * Creates the service for the node with the storage ID {@code self}.
@@ -98,7 +102,8 @@ public final class OwnershipService implements LocalLease.Listener {
         missing = new UnderReplicationMonitor(store, network, LOG::warn);
         progress = new ReplicationLagTracker(network);
         var policy = new NextOwnerPolicy(self, roster, network);
-        var lookups = new PendingOwnerLookups();
+        unavailable = new UnavailableShards(loop, settings);
+        var lookups = new PendingOwnerLookups(unavailable::onLookup);
         owned = new ShardLifecycle(
                 self, registers, loop, store, settings, network, actors, lease, roster, shared, lookups, log, progress);
         resolver =
@@ -110,8 +115,15 @@ public final class OwnershipService implements LocalLease.Listener {
                 roster,
                 rebalancer,
                 new ReplicaDrain(self, registers, roster, policy, network, table.all()::containsKey));
+        unreachable = new UnreachableOwners(
+                self, registers, loop, roster, network, table, shared != null, settings.leaseNanos());
         idle = new IdleShardRepair(resolver, roster, store);
         sharedShards = shared == null ? null : new SharedShardClaimer(resolver, table, self, roster, policy, network);
+    }
+
+    /** Returns whether a register holds the assignment of a shard. */
+    public static boolean isShardRegister(String register) {
+        return register.startsWith(ShardAssignment.REGISTER_PREFIX);
     }
 
     // ---- lifecycle
@@ -175,11 +187,16 @@ public final class OwnershipService implements LocalLease.Listener {
             rebalancer.check();
             if (!hold.isHeld()) {
                 idle.check();
+                unavailable.check(shard -> resolver.find(shard, owner -> {}));
                 if (sharedShards != null) {
                     sharedShards.check();
                 }
             }
+            if (!network.hasFounders()) {
+                unreachable.check(); // A node that reaches the founders reaches every other such node through them.
+            }
             missing.check(owned.table().all());
+            storesUnavailableShards = unavailable.shards().stream().anyMatch(each -> store.size(each) > 0);
             progress.update(owned.table().all());
             loop.schedule(settings.leaseNanos() / CHECKS_PER_LEASE, this::check);
         }
@@ -195,12 +212,17 @@ public final class OwnershipService implements LocalLease.Listener {
         owned.table().closeAll("its lease has expired");
     }
 
-    /** Hands over all shards and replicas, gives up the lease and stops. */
-    public void leave(Runnable onLeft) {
+    /**
+     * Hands over all shards and replicas, gives up the lease and stops. Call once.
+     *
+     * @param onDelisted runs as soon as this node has left the roster
+     */
+    public void leave(Runnable onDelisted, Runnable onLeft) {
         leaving = true;
         resolver.leave();
         drain.start(
                 store,
+                onDelisted,
                 () -> lease.release(() -> {
                     stop();
                     onLeft.run();
@@ -214,8 +236,13 @@ public final class OwnershipService implements LocalLease.Listener {
     }
 
     /** Describes what the cluster may lack if this node stops before its handover is complete. */
-    public String describeUnfinished() {
+    public List<String> describeUnfinished() {
         return drain.describeUnfinished(owned.table().all().keySet());
+    }
+
+    /** Returns the loop time at which the handover last made progress. Thread-safe. */
+    public long handoverProgressAt() {
+        return drain.progressAt();
     }
 
     /** Stops immediately. */
@@ -231,6 +258,17 @@ public final class OwnershipService implements LocalLease.Listener {
     /** Returns whether this process has ever held its lease. Thread-safe. */
     public boolean hasHeldLease() {
         return lease.wasHeld();
+    }
+
+    /** Returns why some actors don't answer on this node, although it may hold its lease. Thread-safe. */
+    public List<ServiceGap> serviceGaps() {
+        return Stream.concat(unreachable.gap().stream(), unavailable.gap().stream())
+                .toList();
+    }
+
+    /** Returns whether this node knows which of the nodes on the roster it can reach. */
+    public boolean hasSurveyedPeers() {
+        return unreachable.isDecided();
     }
 
     public OwnershipReport report() {
@@ -355,9 +393,14 @@ public final class OwnershipService implements LocalLease.Listener {
         return owned.table().all().size();
     }
 
-    /** Returns the number of replicas that this node's actors lacked at the last check. */
-    public long missingReplicas() {
-        return missing.count();
+    /**
+     * Returns the number of replicas that this node's actors lacked at the last check. If that is zero, but the node
+     * has no lease or stores shards that are unavailable, the number is unknown and this returns NaN.
+     */
+    public double missingReplicas() {
+        long known = missing.count();
+        boolean isUnknown = sharedShards == null && (!lease.isHeld() || storesUnavailableShards);
+        return known == 0 && isUnknown ? Double.NaN : known;
     }
 
     /** Returns the replication progress at the last check, by node name. */

@@ -13,6 +13,8 @@ import java.util.Set;
  */
 final class Rebalancer {
     private static final int MAX_CONCURRENT_MOVES = 16;
+    /** A shard's writes wait while its replicas change, so a change should not queue behind hundreds of others. */
+    private static final int MAX_CONCURRENT_RECONFIGURATIONS = 32;
 
     private final long self;
     private final ShardLifecycle owned;
@@ -20,6 +22,7 @@ final class Rebalancer {
     private final StoreNetwork network;
     private final ShardActors actors;
     private final Set<Shard> moving = new HashSet<>();
+    private final Set<Shard> reconfiguring = new HashSet<>();
 
     Rebalancer(long self, ShardLifecycle owned, RosterTracker roster, StoreNetwork network, ShardActors actors) {
         this.self = self;
@@ -42,10 +45,10 @@ final class Rebalancer {
         }
     }
 
-    /** Starts a reconfiguration or handover if an owned shard needs one, and returns whether it did. */
+    /** Starts a reconfiguration or handover if an owned shard needs one, and returns whether it does. */
     boolean rebalance(Shard shard) {
         var entry = owned.table().get(shard);
-        if (entry == null || !entry.primary.isOpen() || moving.contains(shard)) {
+        if (entry == null || !canMove(entry)) {
             return false;
         }
         var placement = roster.placementOf(shard);
@@ -66,6 +69,10 @@ final class Rebalancer {
         return false;
     }
 
+    private boolean canMove(OwnedShard entry) {
+        return entry.primary.isOpen() && !entry.reconfiguring && !moving.contains(entry.primary.shard());
+    }
+
     /** Returns whether a store's node is alive and in sync, so that it can take over immediately. */
     private boolean canTakeOver(long store, OwnedShard entry) {
         return store != entry.primary.replicaSet().self()
@@ -75,7 +82,10 @@ final class Rebalancer {
                 && entry.primary.isSynced(store);
     }
 
-    /** Starts moving the shard's replicas to their placement, if that is possible without interrupting its actors. */
+    /**
+     * Returns whether the shard's replicas should move to their placement, which must be possible without interrupting
+     * its actors. Starts the move, unless too many are in progress.
+     */
     private boolean replaceReplicas(Shard shard, List<Long> placement, OwnedShard entry) {
         if (shard.isShared()) {
             return false;
@@ -85,8 +95,17 @@ final class Rebalancer {
                 || target.stream().filter(this::isAlive).count() < shard.quorum()) {
             return false;
         }
-        owned.reconfigure(shard, target);
+        reconfiguring.removeIf(each -> !isChanging(each));
+        if (reconfiguring.size() < MAX_CONCURRENT_RECONFIGURATIONS) {
+            reconfiguring.add(shard);
+            owned.reconfigure(shard, target);
+        }
         return true;
+    }
+
+    private boolean isChanging(Shard shard) {
+        var entry = owned.table().get(shard);
+        return entry != null && entry.isChanging();
     }
 
     private boolean isAlive(long store) {
@@ -130,12 +149,15 @@ final class Rebalancer {
 
     // ---- leaving
 
+    int ownedCount() {
+        return owned.table().all().size();
+    }
+
     /** Hands over every shard that a remaining node can take, and returns whether none is left. */
     boolean releaseAll() {
         for (var each : List.copyOf(owned.table().all().entrySet())) {
-            var shard = each.getKey();
-            if (each.getValue().primary.isOpen() && !moving.contains(shard)) {
-                release(shard, each.getValue());
+            if (canMove(each.getValue())) {
+                release(each.getKey(), each.getValue());
             }
         }
         return owned.table().all().isEmpty() && moving.isEmpty();

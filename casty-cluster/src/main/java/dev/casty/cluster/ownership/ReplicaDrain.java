@@ -4,8 +4,10 @@ import dev.casty.cluster.authority.Register;
 import dev.casty.cluster.lease.RegisterClient;
 import dev.casty.cluster.quorum.ReplicaStore;
 import dev.casty.cluster.quorum.Shard;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -23,6 +25,9 @@ final class ReplicaDrain {
     private final StoreNetwork network;
     private final Predicate<Shard> isOwned;
     private final SequencedSet<Shard> needed = new LinkedHashSet<>();
+    /** The shards whose release is being written to their register. */
+    private final Set<Shard> releasing = new HashSet<>();
+
     private int reading;
 
     ReplicaDrain(
@@ -77,13 +82,13 @@ final class ReplicaDrain {
             return false;
         }
         if (assignment.owner() == self) {
-            if (!isOwned.test(shard)) {
+            if (!isOwned.test(shard) && releasing.add(shard)) {
                 // This node owned the shard in an earlier term, and the shard has not been used since.
                 registers.change(
                         ShardAssignment.register(shard),
                         register.version(),
                         assignment.released().toBytes(),
-                        result -> {});
+                        result -> releasing.remove(shard));
             }
             return true;
         }

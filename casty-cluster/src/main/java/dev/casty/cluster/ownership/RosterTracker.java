@@ -49,6 +49,7 @@ final class RosterTracker {
     /** Caches the ring's results, because an owner checks hundreds of shards several times a second. */
     private final Map<Shard, List<Long>> placements = new HashMap<>();
 
+    private Set<Long> retained = Set.of();
     private boolean busy;
     /** The callbacks that wait for the next read of the roster. */
     private final List<Consumer<Boolean>> waiting = new ArrayList<>();
@@ -159,7 +160,7 @@ final class RosterTracker {
         long now = loop.nanoTime();
         unreachableSince.keySet().retainAll(roster.stores());
         for (long each : roster.stores()) {
-            if (each == self || network.isLive(each)) {
+            if (each == self || network.isLive(each) || retained.contains(each)) {
                 unreachableSince.remove(each);
             } else {
                 unreachableSince.putIfAbsent(each, now);
@@ -176,6 +177,14 @@ final class RosterTracker {
                 change(roster -> roster.without(store));
             }
         });
+    }
+
+    /**
+     * Keeps these unreachable stores on the roster, because they are running and would only add themselves again. Each
+     * change would move shards, which the other side of the partition could claim on their way.
+     */
+    void retain(Set<Long> stores) {
+        retained = stores;
     }
 
     /** Runs a callback after the roster has been read again, or the read has failed. */

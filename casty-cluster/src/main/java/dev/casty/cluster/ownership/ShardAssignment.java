@@ -30,6 +30,8 @@ record ShardAssignment(
         List<Long> previousReplicas,
         boolean opened,
         Baseline baseline) {
+    static final String REGISTER_PREFIX = "shard/";
+
     static final ShardAssignment NONE = new ShardAssignment(0, 0, 0, List.of(), List.of(), true, Baseline.NONE);
 
     ShardAssignment {
@@ -38,7 +40,7 @@ record ShardAssignment(
     }
 
     static String register(Shard shard) {
-        return "shard/" + shard;
+        return REGISTER_PREFIX + shard;
     }
 
     /** Returns the stores that hold the acknowledged writes. */

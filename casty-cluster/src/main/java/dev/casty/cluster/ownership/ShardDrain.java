@@ -4,7 +4,9 @@ import dev.casty.cluster.quorum.ReplicaStore;
 import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.transport.Loop;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Moves all shards and replicas off a node that is leaving gracefully. The node is removed from the roster so that it
@@ -12,23 +14,33 @@ import java.util.Set;
  * The number of replicas therefore doesn't drop, even if other nodes leave or fail at the same time. Runs on the loop.
  */
 final class ShardDrain {
-    private static final long CHECK_NANOS = 20_000_000;
+    private static final long MIN_CHECK_NANOS = 20_000_000;
+    private static final long MAX_CHECK_NANOS = 250_000_000;
+    /** Without progress, the checks slow down to this fraction of the wait so far, to spare overloaded nodes. */
+    private static final int CHECKS_PER_WAIT = 8;
 
     private final Loop loop;
     private final RosterTracker roster;
     private final Rebalancer rebalancer;
     private final ReplicaDrain replicas;
     private boolean drained;
+    /** Runs once the node has left the roster; null afterwards. */
+    private @Nullable Runnable onDelisted;
+
+    private int fewestRemaining = Integer.MAX_VALUE;
+    private volatile long progressAt;
 
     ShardDrain(Loop loop, RosterTracker roster, Rebalancer rebalancer, ReplicaDrain replicas) {
         this.loop = loop;
         this.roster = roster;
         this.rebalancer = rebalancer;
         this.replicas = replicas;
+        progressAt = loop.nanoTime();
     }
 
     /** Starts draining. Call once. */
-    void start(ReplicaStore store, Runnable onDrained) {
+    void start(ReplicaStore store, Runnable whenDelisted, Runnable onDrained) {
+        onDelisted = whenDelisted;
         roster.leave();
         replicas.start(store);
         check(onDrained);
@@ -45,33 +57,50 @@ final class ShardDrain {
         return !drained;
     }
 
-    /** Describes for an operator what has not been handed over yet, and how to recover it. */
-    String describeUnfinished(Set<Shard> owned) {
+    /** Returns the loop time at which the number of shards that need this node last reached a new low. Thread-safe. */
+    long progressAt() {
+        return progressAt;
+    }
+
+    /** Describes for an operator what has not been handed over yet. */
+    List<String> describeUnfinished(Set<Shard> owned) {
         var parts = new ArrayList<String>();
         if (!owned.isEmpty()) {
-            parts.add("the actors of " + owned.size() + " shards (such as "
-                    + owned.iterator().next()
-                    + ") have not finished; another node will recover them from their replicas");
+            parts.add("it still owns " + owned.size() + " shards (such as "
+                    + owned.iterator().next() + "), whose actors will fail over as after a crash");
         }
         if (replicas.size() > 0) {
             parts.add(replicas.size() + " shards may still need this node's copies, because too few other nodes have"
-                    + " them; if their actors are unavailable, restart this node with its journal");
+                    + " them");
         }
-        return parts.isEmpty()
-                ? "it may still be a founder; if the remaining founders are not a majority, restart it with its journal"
-                : String.join(", and ", parts);
+        return parts;
+    }
+
+    private void recordProgress() {
+        int remaining = replicas.size() + rebalancer.ownedCount();
+        if (remaining < fewestRemaining) {
+            fewestRemaining = remaining;
+            progressAt = loop.nanoTime();
+        }
     }
 
     private void check(Runnable onDrained) {
         // Other nodes may be leaving too, so reread the roster each time.
         roster.check();
+        recordProgress();
         boolean isReleased = roster.hasLeft() && rebalancer.releaseAll();
         boolean isReplicated = roster.hasLeft() && replicas.check();
+        var delisted = onDelisted;
+        if (delisted != null && roster.hasLeft()) {
+            onDelisted = null;
+            delisted.run();
+        }
         if (isReleased && isReplicated) {
             drained = true;
             onDrained.run();
         } else {
-            loop.schedule(CHECK_NANOS, () -> check(onDrained));
+            long delay = (loop.nanoTime() - progressAt) / CHECKS_PER_WAIT;
+            loop.schedule(Math.clamp(delay, MIN_CHECK_NANOS, MAX_CHECK_NANOS), () -> check(onDrained));
         }
     }
 }

@@ -243,7 +243,9 @@ final class ShardLifecycle implements QuorumPrimary.Effects, FencedPrimary.Effec
         var owned = table.get(shard);
         if (owned != null && owned.primary instanceof QuorumPrimary primary && primary.isOpen() && lease.isHeld()) {
             var next = owned.assignment.reassign(self, lease.term(), replicas);
+            owned.reconfiguring = true;
             registers.change(ShardAssignment.register(shard), owned.version, next.toBytes(), register -> {
+                owned.reconfiguring = false;
                 if (!table.contains(owned) || !owned.primary.isOpen()) {
                     return;
                 }

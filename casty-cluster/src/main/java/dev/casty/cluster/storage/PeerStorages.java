@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -92,6 +93,15 @@ public final class PeerStorages {
     /** Returns the storage IDs of the {@linkplain #isActive active} peers. */
     public Set<Long> activeIds() {
         return peers.keySet().stream().filter(this::isActive).collect(Collectors.toSet());
+    }
+
+    /** Returns the storage IDs of the peers that remain in the cluster: active and on the roster, or only stalled. */
+    public Set<Long> remainingIds(LongPredicate onRoster) {
+        return peers.entrySet().stream()
+                .filter(each ->
+                        isActive(each.getKey()) && onRoster.test(each.getKey()) || view.isStalled(each.getValue()))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
     }
 
     /** Returns the active storage IDs that, according to their announcement, have yet to be added to the roster. */

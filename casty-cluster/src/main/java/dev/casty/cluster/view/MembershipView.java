@@ -31,6 +31,7 @@ public final class MembershipView implements SwimEffects {
     private final Listener listener;
     private final Swim swim;
     private final HashRing ring = new HashRing();
+    private final StalledPeers stalled;
     private volatile List<Peer> members;
     private volatile Map<String, Peer> byId;
     /** The same peers as {@link #members}, for fast lookups. */
@@ -54,6 +55,7 @@ public final class MembershipView implements SwimEffects {
         loop = transport.loop();
         this.self = self;
         this.listener = listener;
+        stalled = new StalledPeers(loop::nanoTime);
         swim = new Swim(self, settings, random, this, loop.nanoTime());
         members = swim.members();
         live = Set.copyOf(members);
@@ -90,6 +92,7 @@ public final class MembershipView implements SwimEffects {
     }
 
     public void refused(NodeAddress address) {
+        stalled.onRefused(address, members);
         swim.refused(address, loop.nanoTime());
         scheduleTick();
     }
@@ -133,6 +136,7 @@ public final class MembershipView implements SwimEffects {
 
     private void apply(MembershipChange change) {
         var current = swim.members();
+        stalled.onChange(change);
         members = current;
         live = Set.copyOf(current);
         byId = byId(current);
@@ -173,6 +177,16 @@ public final class MembershipView implements SwimEffects {
 
     public boolean isLive(Peer peer) {
         return live.contains(peer);
+    }
+
+    /** Returns whether the peer was recently declared dead, although its process may be running. */
+    public boolean isStalled(Peer peer) {
+        return stalled.contains(peer);
+    }
+
+    /** Returns whether there is no other member, and no {@linkplain #isStalled stalled} peer either. */
+    public boolean isAlone() {
+        return members.size() == 1 && stalled.isEmpty();
     }
 
     /** Returns whether the peer is a member or may rejoin. Event loop only. */

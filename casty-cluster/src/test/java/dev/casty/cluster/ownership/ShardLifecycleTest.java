@@ -100,7 +100,7 @@ class ShardLifecycleTest {
                 lease,
                 roster,
                 null,
-                new PendingOwnerLookups(),
+                new PendingOwnerLookups((shard, owner) -> {}),
                 new OwnershipLog(store, network, loop, any -> {}),
                 new ReplicationLagTracker(network));
         roster.bootstrapped(ROSTER);

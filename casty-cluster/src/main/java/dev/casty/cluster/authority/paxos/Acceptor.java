@@ -21,21 +21,28 @@ import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The Paxos acceptor of a founder. It keeps the promised ballot and the accepted value of each register, and makes both
- * durable before it responds. Runs on the loop.
+ * durable before it responds.
+ *
+ * <p>Each register has at most one write in progress, and the next write covers all votes since. Proposers retry when a
+ * disk is slow, and with one write per vote their retries would keep its queue growing. Runs on the loop.
  */
 public final class Acceptor {
     private static final String PREFIX = "authority:/";
     /** Far more than a cluster needs. Proposals for further registers are ignored. */
     private static final int MAX_REGISTERS = 100_000;
+    /** Further requests for a register are ignored while this many responses wait for its next write. */
+    private static final int MAX_WAITING = 256;
 
     private final OpenJournal journal;
     private final Loop loop;
@@ -52,6 +59,10 @@ public final class Acceptor {
         private long recordCount;
         /** Whether a write has failed, for example on a full disk, and the record count has not been read back yet. */
         private boolean writeFailed;
+        /** The responses that wait for the write in progress, or null if there is no such write. */
+        private @Nullable List<Runnable> writing;
+        /** The responses that need another write after that one. */
+        private List<Runnable> waiting = new ArrayList<>();
 
         private byte[] toBytes() {
             var out = Unpooled.buffer();
@@ -124,11 +135,22 @@ public final class Acceptor {
     /** Handles a request. The response, if any, goes to {@code proposer}, possibly after this method has returned. */
     public void received(Request request, Consumer<Response> proposer) {
         switch (request) {
-            case ReadValue(var name, var ballot) -> proposer.accept(readResult(name, ballot));
+            case ReadValue(var name, var ballot) -> read(name, ballot, proposer);
             case ListNames listNames when voting -> proposer.accept(names(listNames));
             case Proposal proposal when voting -> vote(proposal, proposer);
             case ListNames any -> {}
             case Proposal any -> {}
+        }
+    }
+
+    /** Waits for an accepted value to be durable, because an undecided read ends in a round that preempts the writer. */
+    private void read(String name, Ballot ballot, Consumer<Response> proposer) {
+        var slot = slots.get(name);
+        var responses = slot == null || slot.durable.equals(slot.accepted) ? null : slot.writing;
+        if (responses == null) {
+            proposer.accept(readResult(name, ballot));
+        } else if (responses.size() < MAX_WAITING) {
+            responses.add(() -> proposer.accept(readResult(name, ballot)));
         }
     }
 
@@ -148,7 +170,7 @@ public final class Acceptor {
             return;
         }
         var slot = slots.computeIfAbsent(request.name(), any -> new Slot());
-        if (slot.writeFailed) {
+        if (slot.writeFailed || slot.waiting.size() >= MAX_WAITING) {
             return;
         }
         if (request.ballot().compareTo(slot.promised) < 0) {
@@ -164,7 +186,8 @@ public final class Acceptor {
                 yield new Accepted(name, ballot);
             }
         };
-        write(request.name(), slot, () -> proposer.accept(response));
+        slot.waiting.add(() -> proposer.accept(response));
+        writeIfIdle(request.name(), slot);
     }
 
     private Names names(ListNames listNames) {
@@ -174,14 +197,22 @@ public final class Acceptor {
         return new Names(listNames.name(), listNames.ballot(), names, names.size() < PaxosCodec.MAX_NAMES);
     }
 
-    private void write(String name, Slot slot, Runnable onDurable) {
+    private void writeIfIdle(String name, Slot slot) {
+        if (slot.writing != null || slot.waiting.isEmpty()) {
+            return;
+        }
+        var responses = slot.waiting;
+        slot.writing = responses;
+        slot.waiting = new ArrayList<>();
         var accepted = slot.accepted;
         journal.append(PREFIX + name, ++slot.recordCount, Entry.Kind.SNAPSHOT, slot.toBytes(), new Receipt() {
             @Override
             public void safe() {
                 loop.dispatch(() -> {
                     slot.durable = accepted;
-                    onDurable.run();
+                    slot.writing = null;
+                    responses.forEach(Runnable::run);
+                    writeIfIdle(name, slot);
                 });
             }
 
@@ -197,9 +228,8 @@ public final class Acceptor {
      * but no proposer has seen that state, and the next record includes it and is durable before the next response.
      */
     private void recoverRecordCount(String name, Slot slot) {
-        if (slot.writeFailed) {
-            return;
-        }
+        slot.writing = null;
+        slot.waiting.clear();
         slot.writeFailed = true;
         var unused = journal.readAsync(PREFIX + name)
                 .whenComplete((stored, failure) -> loop.dispatch(() -> {

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,8 @@ public final class Proposer implements Authority {
     private static final long BACKOFF_NANOS = 20_000_000;
 
     private static final int MAX_DOUBLINGS = 5;
+    /** The most doublings of the retry interval for slow voters. */
+    private static final int MAX_SLOWDOWN = 2;
     /** The number of quorum reads to try before a read falls back to a full round. */
     private static final int MAX_QUORUM_READS = 5;
     /** The number of registers whose last decision is cached. */
@@ -49,6 +52,8 @@ public final class Proposer implements Authority {
     private final RandomGenerator random;
     private final long timeoutNanos;
     private final Effects effects;
+    private final Predicate<String> isBulk;
+    private final RoundLimiter limiter;
     private final Map<String, Deque<Operation>> waiting = new HashMap<>();
     /** This proposer's last decision for each register, oldest first. */
     private final LinkedHashMap<String, Decision> decided = new LinkedHashMap<>();
@@ -71,12 +76,16 @@ public final class Proposer implements Authority {
         private final byte @Nullable [] value;
 
         private final long version;
-        private final long startNanos;
+        private long startNanos;
         private final CompletableFuture<Register> done = new CompletableFuture<>();
         /** Whether a quorum read may be tried before a full round. */
         private boolean tryQuorumRead;
 
         private int attempts;
+        /** The attempts that ended without a decision or a competing proposer. */
+        private int timeouts;
+        /** How often the retry interval is doubled, because voters have responded to rounds that were given up. */
+        private int slowdown;
 
         /** The ballot of the read or round in progress, or null. */
         private @Nullable Ballot ballot;
@@ -111,6 +120,19 @@ public final class Proposer implements Authority {
                     && previous.ballot().proposer() < Long.MAX_VALUE;
         }
 
+        void onAttemptEnded() {
+            if (!backingOff) {
+                timeouts++;
+                // More reads would wait for the same absent voters, and use up the time for a round.
+                tryQuorumRead &= quorumRead == null || !quorumRead.isSplit();
+            }
+        }
+
+        /** Returns whether a response belongs to a round that timed out, as on a slow disk. Retrying adds to its load. */
+        boolean isLate(Response response) {
+            return timeouts > 0 && !response.ballot().equals(ballot);
+        }
+
         /** Returns the value to propose, given the current value. */
         Register next(Register current) {
             return value == null || current.version() != version ? current : new Register(version + 1, value);
@@ -123,13 +145,22 @@ public final class Proposer implements Authority {
      * @param self the proposer ID, which must differ from those of all other processes, including earlier ones of this
      *     node
      * @param timeoutNanos the timeout of an operation
+     * @param isBulk selects the registers whose changes come in large numbers, and wait if the voters are slow
      */
-    public Proposer(long self, Loop loop, RandomGenerator random, long timeoutNanos, Effects effects) {
+    public Proposer(
+            long self,
+            Loop loop,
+            RandomGenerator random,
+            long timeoutNanos,
+            Predicate<String> isBulk,
+            Effects effects) {
+        this.isBulk = isBulk;
         this.self = self;
         this.loop = loop;
         this.random = random;
         this.timeoutNanos = timeoutNanos;
         this.effects = effects;
+        limiter = new RoundLimiter(loop, timeoutNanos);
     }
 
     /** Returns the latest voter configuration that this node knows. */
@@ -163,7 +194,7 @@ public final class Proposer implements Authority {
     CompletableFuture<Register> readWithRound(String name) {
         var operation = new Operation(name, 0, null, loop.nanoTime());
         operation.tryQuorumRead = false;
-        return start(operation);
+        return startLimited(operation);
     }
 
     @Override
@@ -172,7 +203,24 @@ public final class Proposer implements Authority {
             throw new IllegalArgumentException("a register value must be at most " + PaxosCodec.MAX_VALUE_BYTES
                     + " bytes, but was " + value.length);
         }
-        return start(new Operation(name, version, value, loop.nanoTime()));
+        var operation = new Operation(name, version, value, loop.nanoTime());
+        return isBulk.test(name) ? startLimited(operation) : start(operation);
+    }
+
+    private CompletableFuture<Register> startLimited(Operation operation) {
+        loop.execute(() -> limiter.submit(new RoundLimiter.Round() {
+            @Override
+            public CompletableFuture<?> start() {
+                operation.startNanos = loop.nanoTime();
+                return Proposer.this.start(operation);
+            }
+
+            @Override
+            public void expire() {
+                fail(operation);
+            }
+        }));
+        return operation.done;
     }
 
     private CompletableFuture<Register> start(Operation operation) {
@@ -187,18 +235,12 @@ public final class Proposer implements Authority {
     }
 
     private void startAttempt(Operation operation) {
-        var last = operation.round;
         if (operation.done.isDone()) {
             return;
         }
         if (loop.nanoTime() - operation.startNanos > timeoutNanos) {
             dequeue(operation);
-            operation.done.completeExceptionally(
-                    new AuthorityUnavailableException("no consensus on register '" + operation.name + "': "
-                            + (config.voters().isEmpty()
-                                    ? "the founders have not all met yet"
-                                    : (last == null ? 0 : last.responseCount()) + " of "
-                                            + config.voters().size() + " founders responded in time")));
+            fail(operation);
             return;
         }
         var previous = decided.remove(operation.name);
@@ -212,7 +254,17 @@ public final class Proposer implements Authority {
             operation.round = tryQuorumRead ? null : new PaxosRound(ballot, config.majority());
             send(tryQuorumRead ? new ReadValue(operation.name, ballot) : new Prepare(operation.name, ballot));
         }
-        scheduleRetry(operation, RETRY_NANOS / 2 + random.nextLong(RETRY_NANOS));
+        scheduleRetry(operation, (RETRY_NANOS / 2 + random.nextLong(RETRY_NANOS)) << operation.slowdown);
+    }
+
+    private void fail(Operation operation) {
+        var last = operation.round;
+        operation.done.completeExceptionally(
+                new AuthorityUnavailableException("no consensus on register '" + operation.name + "': "
+                        + (config.voters().isEmpty()
+                                ? "the founders have not all met yet"
+                                : (last == null ? 0 : last.responseCount()) + " of "
+                                        + config.voters().size() + " founders responded in time")));
     }
 
     /**
@@ -237,6 +289,7 @@ public final class Proposer implements Authority {
         var ballot = operation.ballot;
         loop.schedule(nanos, () -> {
             if (ballot != null && ballot.equals(operation.ballot)) {
+                operation.onAttemptEnded();
                 startAttempt(operation);
             }
         });
@@ -256,6 +309,9 @@ public final class Proposer implements Authority {
         var operation = queue == null ? null : queue.peek();
         if (response instanceof Rejected rejected) {
             lastBallotNumber = Math.max(lastBallotNumber, rejected.newer().number());
+        }
+        if (operation != null && operation.isLate(response)) {
+            operation.slowdown = Math.min(operation.timeouts, MAX_SLOWDOWN);
         }
         if (operation == null
                 || !response.ballot().equals(operation.ballot)

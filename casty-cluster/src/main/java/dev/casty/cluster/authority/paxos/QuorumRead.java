@@ -49,6 +49,11 @@ final class QuorumRead {
         return largestGroup + missing < config.majority() ? new Undecided() : new Incomplete();
     }
 
+    /** Returns whether a majority has responded without agreeing, so that only a round can decide without the rest. */
+    boolean isSplit() {
+        return responses.size() >= config.majority();
+    }
+
     private int countOf(Ballot accepted) {
         return accepted.equals(Ballot.UNKNOWN)
                 ? 0

@@ -45,7 +45,12 @@ class PaxosCostTest {
         var loop = new SimulatedLoop(agenda);
         var proposer = new Proposer[1];
         proposer[0] = new Proposer(
-                number << Integer.SIZE, loop, random.split(), TimeUnit.MINUTES.toNanos(1), (to, any, request) -> {
+                number << Integer.SIZE,
+                loop,
+                random.split(),
+                TimeUnit.MINUTES.toNanos(1),
+                name -> false,
+                (to, any, request) -> {
                     asked.add(request.getClass());
                     ask(to, request, proposer);
                 });

@@ -86,6 +86,7 @@ class PaxosSeedsTest {
                         loop,
                         random.split(),
                         TimeUnit.SECONDS.toNanos(2),
+                        name -> false,
                         (to, config, request) -> ask(founders.get((int) to - 1), request));
                 proposer.adopt(VoterConfig.of(ids));
             }

@@ -107,7 +107,7 @@ class ReconfigurationSeedsTest {
                 configs = VoterConfigStore.open(journal, loop);
                 long number = (store + 1000 * ++life) << Integer.SIZE;
                 long timeout = TimeUnit.SECONDS.toNanos(2);
-                proposer = new Proposer(number, loop, random.split(), timeout, this::ask);
+                proposer = new Proposer(number, loop, random.split(), timeout, any -> true, this::ask);
                 reconfiguration = new Reconfiguration(number, loop, proposer, timeout, this::ask);
                 loop.execute(() -> {
                     proposer.adopt(proposed.getFirst());

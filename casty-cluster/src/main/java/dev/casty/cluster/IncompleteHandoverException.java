@@ -1,0 +1,16 @@
+package dev.casty.cluster;
+
+/**
+ * Thrown by {@link ClusterSystem#closeSafely} when the other nodes can't do without this node yet. The message names
+ * what they would lack. It is safe to retry.
+ *
+ * @since 0.1.0
+ */
+public final class IncompleteHandoverException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    /** Creates an exception whose message names what is at risk, and what to do. */
+    public IncompleteHandoverException(String message) {
+        super(message);
+    }
+}
