@@ -3,7 +3,6 @@ package dev.casty.processor.evolution;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
-import dev.casty.processor.model.EventModel.Emits;
 import dev.casty.processor.model.EventModel.Follower;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.report.Code;
@@ -85,10 +84,8 @@ final class RouteRule {
     }
 
     private Optional<Follower> listed(SchemaRoute route) {
-        return evolution.actor().emits() instanceof Emits emits
-                ? emits.followers().stream()
-                        .filter(each -> Fact.escaped(each.stableName()).equals(route.follower()))
-                        .findFirst()
-                : Optional.empty();
+        return evolution.actor().emits().followers().stream()
+                .filter(each -> Fact.escaped(each.stableName()).equals(route.follower()))
+                .findFirst();
     }
 }

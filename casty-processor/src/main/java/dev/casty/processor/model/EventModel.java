@@ -16,6 +16,10 @@ public sealed interface EventModel {
         return List.of();
     }
 
+    default List<Follower> followers() {
+        return List.of();
+    }
+
     record Silent() implements EventModel {}
 
     /**

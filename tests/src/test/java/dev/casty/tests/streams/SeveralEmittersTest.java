@@ -51,6 +51,22 @@ class SeveralEmittersTest {
         });
     }
 
+    /** Earlier releases wrote it with the codec of a record, as replies still are. */
+    @Test
+    void withOneEventTypeTheEncodingIsThatOfARecord() {
+        var emitted = new Emitted<>("/seller-ada", EventPosition.START, new Seller.Sold("tea"));
+        var codecs = EchoingFollowerDispatch.TYPE.codecs();
+        var asMessage = Unpooled.buffer();
+        var asRecord = Unpooled.buffer();
+
+        codecs.message(0).write(new Packer(asMessage), emitted);
+        codecs.reply(0).write(new Packer(asRecord), emitted);
+
+        assertThat(asMessage).isEqualTo(asRecord);
+        assertThat(codecs.signature(0)).isEqualTo(codecs.replySignature(0));
+        assertThat(codecs.message(0).read(new Unpacker(asRecord))).isEqualTo(emitted);
+    }
+
     @Test
     void anEventOfAnotherTypeCannotBeWritten() {
         var type = TradesDispatch.TYPE;
@@ -141,6 +157,15 @@ class SeveralEmittersTest {
         @On
         List<String> show(Show query) {
             return List.copyOf(lines);
+        }
+    }
+
+    @Actor
+    @Prefix("EchoingFollower")
+    static final class Echo {
+        @On
+        Emitted<Seller.Sold> echo(Emitted<Seller.Sold> emitted) {
+            return emitted;
         }
     }
 }

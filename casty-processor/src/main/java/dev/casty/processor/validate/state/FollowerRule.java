@@ -2,7 +2,6 @@ package dev.casty.processor.validate.state;
 
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.model.EventModel.Emits;
 import dev.casty.processor.model.EventModel.Follower;
 import dev.casty.processor.model.EventModel.KeySource;
 import dev.casty.processor.model.EventModel.Route;
@@ -15,9 +14,7 @@ import java.util.stream.Stream;
 public final class FollowerRule implements Rule<ActorModel> {
     @Override
     public Stream<Violation> check(ActorModel actor) {
-        return actor.emits() instanceof Emits emits
-                ? emits.followers().stream().flatMap(each -> check(actor, each))
-                : Stream.empty();
+        return actor.emits().followers().stream().flatMap(each -> check(actor, each));
     }
 
     private static Stream<Violation> check(ActorModel actor, Follower follower) {

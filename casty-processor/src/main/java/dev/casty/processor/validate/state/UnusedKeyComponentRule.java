@@ -1,7 +1,6 @@
 package dev.casty.processor.validate.state;
 
 import dev.casty.processor.model.ActorModel;
-import dev.casty.processor.model.EventModel.Emits;
 import dev.casty.processor.model.EventModel.Follower;
 import dev.casty.processor.model.EventModel.KeySource;
 import dev.casty.processor.model.EventModel.Route;
@@ -18,9 +17,7 @@ import java.util.stream.Stream;
 public final class UnusedKeyComponentRule implements Rule<ActorModel> {
     @Override
     public Stream<Violation> check(ActorModel actor) {
-        return actor.emits() instanceof Emits emits
-                ? emits.followers().stream().flatMap(each -> check(actor, each))
-                : Stream.empty();
+        return actor.emits().followers().stream().flatMap(each -> check(actor, each));
     }
 
     private static Stream<Violation> check(ActorModel actor, Follower follower) {
