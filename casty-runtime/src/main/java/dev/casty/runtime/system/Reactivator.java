@@ -68,7 +68,9 @@ final class Reactivator {
         var path = ancestor.path() + "/" + String.join("/", below);
         read(path, stored -> {
             var parts = StateParts.read(stored.entries());
-            if (parts.isDeleted() || parts.hasOutbox() && parts.outbox().hasUnfinishedWork()) {
+            if (parts.isDeleted()
+                    || parts.hasUnannouncedReplies()
+                    || parts.hasOutbox() && parts.outbox().hasUnfinishedWork()) {
                 ancestor.addPlaceholder(below, typeOf(stored), added -> {
                     if (!added) {
                         postpone(path, "its parent is not running");
