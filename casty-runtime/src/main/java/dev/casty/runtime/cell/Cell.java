@@ -505,7 +505,10 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
 
     @Override
     public boolean existsOnlyByState() {
-        return isKeyed() && Children.list(this).isEmpty();
+        var persistence = persistence();
+        // Where states diverge, a tombstone would compete with the state that another node has created.
+        boolean mayDiverge = isClustered() && persistence != null && !persistence.isCoordinated();
+        return isKeyed() && !mayDiverge && Children.list(this).isEmpty();
     }
 
     @Override

@@ -8,8 +8,6 @@ import dev.casty.runtime.durable.EffectHolder;
 import dev.casty.runtime.durable.parts.Fingerprint;
 import dev.casty.runtime.durable.parts.RequestTable;
 import dev.casty.runtime.durable.parts.RequestTable.Request;
-import dev.casty.runtime.durable.parts.SkippedNumbers;
-import dev.casty.runtime.durable.parts.StoredReply;
 import dev.casty.runtime.host.CallSignal;
 import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.runtime.host.Descriptions;
@@ -17,7 +15,6 @@ import dev.casty.runtime.host.RequestStatus;
 import dev.casty.runtime.host.RequestTag;
 import dev.casty.runtime.host.StoredReplyTo;
 import dev.casty.runtime.telemetry.EffectCounters.Count;
-import dev.casty.spi.MessageCodecs;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,6 +43,7 @@ final class RequestReceiver {
     private final EffectContext activation;
     private final StashedEffects stashedDeliveries;
     private final RequestTable table;
+    private final OnceAdmission once;
     private final ActivationTimer poll;
     private final WaitingAttempts waiting = new WaitingAttempts();
     private final Map<StashKey, RequestMessage> stashed = new LinkedHashMap<>();
@@ -68,6 +66,7 @@ final class RequestReceiver {
         poll = new ActivationTimer(activation, this::poll);
         expiry = new RequestExpiry(activation);
         announcer = new ReplyAnnouncer(activation);
+        once = new OnceAdmission(activation, this);
     }
 
     /** Whether the actor may be passivated. */
@@ -121,7 +120,7 @@ final class RequestReceiver {
 
     /** Whether the request is new. If not, its attempt has been answered or is waiting. */
     private boolean admits(RequestMessage request) {
-        return request.ask instanceof DeliveredMessage call ? admitsCall(request, call) : admitsOnce(request);
+        return request.ask instanceof DeliveredMessage call ? admitsCall(request, call) : once.admits(request);
     }
 
     private boolean admitsCall(RequestMessage request, DeliveredMessage call) {
@@ -164,62 +163,7 @@ final class RequestReceiver {
         return false;
     }
 
-    private boolean admitsOnce(RequestMessage request) {
-        var known = table.get(request.key);
-        boolean isId = request.tag.kind() == RequestTag.Kind.ID;
-        if (known == null && isId && expiry.mayHaveEvicted(request.tag.number())) {
-            replyWithNone(
-                    request,
-                    "an earlier attempt may have been handled, and its id may have been evicted since;"
-                            + " increase the count of @RequestRetention");
-        } else if (known == null && isId && expiry.mayHaveExpired(request)) {
-            replyWithNone(
-                    request,
-                    "an earlier attempt may have been handled, and its id may have expired since;"
-                            + " make the time of @RequestRetention longer than the ask's timeout");
-        } else if (known == null) {
-            var prefix = isId ? RequestTable.ID : RequestTable.SOURCE;
-            if (table.hasCapacity(prefix, expiry.limitOf(prefix))) {
-                return true;
-            }
-            rejectAsFull(request.ask, expiry.limitOf(prefix) + (isId ? " unanswered requests" : " sources"));
-        } else if (request.tag.sourceNumber() > known.number()) {
-            return true;
-        } else if (request.tag.sourceNumber() < known.number()) {
-            skip(request);
-        } else if (MessageCodecs.numberOfStored(
-                                activation.type(), known.message().type())
-                        != numberOf(request.message())
-                || request.content.differsFrom(known.message())) {
-            activation.count(Count.REQUESTS_IN_CONFLICT);
-            // The id is left out, because it is the client's text and may be a secret.
-            var text = activation.path + " did not handle " + Descriptions.name(request.message()) + ": its "
-                    + (isId ? "id" : "source and number") + " must be new, but belonged to a different message";
-            whenDurable(request.ask.replyEffect(new RequestStatus(RequestStatus.Kind.CONFLICT, text)));
-        } else {
-            activation.count(Count.REQUESTS_REPEATED);
-            repeat(request, known);
-        }
-        return false;
-    }
-
-    /** Answers a number below the mark of its source. */
-    private void skip(RequestMessage request) {
-        activation.count(Count.REQUESTS_REPEATED);
-        if (new SkippedNumbers(table, request.tag.name()).contains(request.tag.number())) {
-            replyWithNone(
-                    request,
-                    "this number never succeeded, and a later number of its source has been handled since;"
-                            + " send the request with once(id) if it is still needed");
-        } else if (activation.type().messages().replyOf(numberOf(request.message())) == void.class) {
-            whenDurable(request.ask.replyEffect(null));
-        } else {
-            replyWithNone(
-                    request, "it has already handled a later number of this source, and keeps only the latest reply");
-        }
-    }
-
-    private void repeat(RequestMessage request, @Nullable Request known) {
+    void repeat(RequestMessage request, @Nullable Request known) {
         if (known == null) {
             replyWithNone(request, "no reply is stored");
         } else if (RequestMessage.isOfStage(known.stamp()) && !runningStages.contains(known.stamp())) {
@@ -261,11 +205,11 @@ final class RequestReceiver {
         }
     }
 
-    private void replyWithNone(RequestMessage request, String reason) {
+    void replyWithNone(RequestMessage request, String reason) {
         whenDurable(request.ask.replyEffect(noReply(request.message(), reason)));
     }
 
-    private void rejectAsFull(Ask ask, String content) {
+    void rejectAsFull(Ask ask, String content) {
         var text =
                 activation.path + " did not handle " + Descriptions.name(ask.message()) + ": it already has " + content;
         ask.fail(() -> new MailboxFullException(text));
@@ -290,7 +234,7 @@ final class RequestReceiver {
             activation.count(Count.REQUESTS_HANDLED);
         }
         if (request.tag.kind() == RequestTag.Kind.SOURCE) {
-            advance(request, table.get(request.key));
+            once.advance(request, table.get(request.key));
         }
         expiry.put(entry);
         if (answer == null) {
@@ -301,23 +245,10 @@ final class RequestReceiver {
         expiry.schedule();
     }
 
-    private void advance(RequestMessage request, @Nullable Request mark) {
-        var skipped = new SkippedNumbers(table, request.tag.name());
-        skipped.advance(mark == null ? -1 : mark.number(), request.tag.number());
-        if (mark != null && mark.reply().state() == StoredReply.State.REFUSED) {
-            skipped.addFailure(mark.number());
-        }
-    }
-
     void failed(RequestMessage request) {
         current = null;
         stashed.remove(StashKey.of(request), request);
-        if (request.tag.kind() == RequestTag.Kind.SOURCE
-                && activation.isCurrent()
-                && activation.host.persistence().exists()) {
-            new SkippedNumbers(table, request.tag.name()).addFailure(request.tag.number());
-            activation.commit();
-        }
+        once.failed(request);
     }
 
     void stashed(RequestMessage request) {
@@ -438,7 +369,7 @@ final class RequestReceiver {
         activation.host.persistence().effects().whenDurable(effect);
     }
 
-    private int numberOf(Object message) {
+    int numberOf(Object message) {
         return activation.type().messages().indexOf(message.getClass());
     }
 
