@@ -7,6 +7,7 @@ import dev.casty.runtime.dispatch.Dispatcher;
 import dev.casty.runtime.dispatch.Task;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -60,7 +61,7 @@ final class SnapshotWriter {
     }
 
     /** A snapshot that is being encoded in the background, with the changes made since it was taken. */
-    private final class BackgroundSnapshot implements Task {
+    private final class BackgroundSnapshot {
         private final Supplier<byte[]> snapshot;
         private final List<byte[]> laterChanges = new ArrayList<>();
         private volatile byte @Nullable [] result;
@@ -69,8 +70,7 @@ final class SnapshotWriter {
             this.snapshot = snapshot;
         }
 
-        @Override
-        public void run() {
+        void encode() {
             var bytes = FAILED;
             try {
                 bytes = snapshot.get();
@@ -84,6 +84,22 @@ final class SnapshotWriter {
 
         int changeBytes() {
             return laterChanges.stream().mapToInt(each -> each.length).sum();
+        }
+    }
+
+    /** Forgets its snapshot when it runs, because a worker's queue keeps up to 256 finished tasks reachable. */
+    private final class EncodingTask implements Task {
+        private @Nullable BackgroundSnapshot pending;
+
+        EncodingTask(BackgroundSnapshot pending) {
+            this.pending = pending;
+        }
+
+        @Override
+        public void run() {
+            var snapshot = Objects.requireNonNull(pending, "pending");
+            pending = null;
+            snapshot.encode();
         }
 
         @Override
@@ -156,7 +172,7 @@ final class SnapshotWriter {
         appender.stopCoalescing();
         var encoding = new BackgroundSnapshot(snapshot);
         inProgress = encoding;
-        dispatcher.executeLater(encoding);
+        dispatcher.executeLater(new EncodingTask(encoding));
     }
 
     /** Writes the background snapshot if it is ready. */
