@@ -5,8 +5,8 @@ import java.util.List;
 
 /** Cycles through the receivers that have rows in the outbox table, and reads their rows. Not thread-safe. */
 public interface ReceiverScan {
-    /** The maximum number of receivers in a page. */
-    int PAGE_RECEIVERS = 256;
+    /** The maximum number of receivers in a page, which must fit into one message between nodes. */
+    int PAGE_RECEIVERS = 1024;
 
     /** The oldest rows of distinct receivers. The page after the last one is the first of the next round. */
     record Page(List<OldestRow> rows, boolean isLast) {}

@@ -12,13 +12,11 @@ import java.util.List;
  * oldest, which is harmless because the relay checks each row that it takes.
  */
 final class SequentialScan implements ReceiverScan {
-    private static final int PAGE_ROWS = 1024;
-
     private static final String PAGE = """
         SELECT position, receiver, receiver_type, %s,
             (SELECT true FROM {outbox} f WHERE f.receiver = o.receiver AND f.retry_at > now() LIMIT 1)
         FROM {outbox} o WHERE position > ? ORDER BY position LIMIT %d
-        """.formatted(BatchQuery.BYTES, PAGE_ROWS);
+        """.formatted(BatchQuery.BYTES, PAGE_RECEIVERS);
 
     private static final BatchQuery BATCH =
             new BatchQuery("{outbox} WHERE receiver = ANY (?::text[]) AND position <= ?", "position");
@@ -37,15 +35,13 @@ final class SequentialScan implements ReceiverScan {
     public Page nextPage() throws SQLException {
         var found = connection.query(PAGE, SequentialScan::read, nextPageAfter);
         var oldest = new LinkedHashMap<String, OldestRow>();
-        int used = 0;
-        while (used < found.size() && oldest.size() < PAGE_RECEIVERS) {
-            var each = found.get(used++);
+        for (var each : found) {
             endOfPage = each.position();
             if (!each.isPostponed()) {
                 oldest.putIfAbsent(each.row().receiver(), each.row());
             }
         }
-        boolean isLast = used == found.size() && used < PAGE_ROWS;
+        boolean isLast = found.size() < PAGE_RECEIVERS;
         nextPageAfter = isLast ? Long.MIN_VALUE : endOfPage;
         return new Page(List.copyOf(oldest.values()), isLast);
     }
