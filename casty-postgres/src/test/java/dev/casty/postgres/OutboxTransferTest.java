@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.casty.ActorSystem;
 import dev.casty.depth.Slow;
 import dev.casty.postgres.database.DatabaseConnection;
+import dev.casty.postgres.database.Purpose;
 import dev.casty.postgres.outbox.OutboxTable;
 import dev.casty.postgres.outbox.OutboxTransfer;
 import dev.casty.postgres.outbox.ReceiverScan;
@@ -44,7 +45,7 @@ class OutboxTransferTest {
 
     @BeforeEach
     void connect() throws SQLException {
-        connection = journal.database().connect();
+        connection = journal.connector(Purpose.onPrimary()).connect();
         table = new SqlOutboxTable(connection);
     }
 

@@ -27,14 +27,15 @@ final class BacklogLedger implements DeliveryBacklog {
     private final Map<String, Channel> channels = new HashMap<>();
     private final Map<String, Long> classes = new HashMap<>();
     private long weight;
+    /** The weight of the sequences that have become idle since the last closing. Earlier ones await their receivers. */
     private long idleWeight;
-    /** The lowest idle weight since the last closing. It belongs to sequences whose receivers don't answer. */
-    private long unclosableWeight;
+
+    private long closings;
 
     private record Receiver(String name, String stableName) {}
 
-    /** One sequence's part of the sums. */
-    private record Share(Receiver receiver, Channel channel, long weight, boolean isIdle) {}
+    /** One sequence's part of the sums, and the number of closings when it was weighed. */
+    private record Share(Receiver receiver, Channel channel, long weight, boolean isIdle, long closings) {}
 
     BacklogLedger(EffectContext activation, Runnable closeIdle) {
         this.activation = activation;
@@ -64,9 +65,9 @@ final class BacklogLedger implements DeliveryBacklog {
     @Override
     public void closeIdleAbove(long limit) {
         update();
-        unclosableWeight = Math.min(unclosableWeight, idleWeight);
-        if (idleWeight - unclosableWeight > limit) {
-            unclosableWeight = idleWeight;
+        if (idleWeight > limit) {
+            idleWeight = 0;
+            closings++;
             activation.runInTurn(closeIdle);
         }
     }
@@ -96,10 +97,10 @@ final class BacklogLedger implements DeliveryBacklog {
         channels.compute(share.receiver().name(), (name, old) -> next.equals(EMPTY) ? null : next);
         classes.merge(share.receiver().stableName(), sign * share.weight(), Long::sum);
         weight += sign * share.weight();
-        idleWeight += share.isIdle() ? sign * share.weight() : 0;
+        idleWeight += share.isIdle() && share.closings() == closings ? sign * share.weight() : 0;
     }
 
-    private static Share weigh(DeliverySequence sequence, Receiver receiver) {
+    private Share weigh(DeliverySequence sequence, Receiver receiver) {
         long pending =
                 sequence.pending().stream().mapToLong(BacklogLedger::weigh).sum();
         long dead = sequence.deadLetters().stream()
@@ -107,7 +108,8 @@ final class BacklogLedger implements DeliveryBacklog {
                 .sum();
         var last = sequence.lastConfirmed();
         var channel = new Channel(pending, dead, last == null || dead > 0 ? 0 : last.number());
-        return new Share(receiver, channel, pending + dead + (last == null ? 0 : weigh(last)), sequence.isDone());
+        return new Share(
+                receiver, channel, pending + dead + (last == null ? 0 : weigh(last)), sequence.isDone(), closings);
     }
 
     private static long weigh(OutboxEntry entry) {
