@@ -52,10 +52,6 @@ public final class Connector {
         void run(DatabaseConnection connection) throws SQLException;
     }
 
-    public Connector(Database database) {
-        this(database, Purpose.onPrimary());
-    }
-
     public Connector(Database database, Purpose purpose) {
         this(database, purpose, Step.NONE);
     }

@@ -17,11 +17,6 @@ public record Database(DataSource source, Tables tables, Duration timeout) {
         return new Connector(this, purpose).connect(migration);
     }
 
-    /** Opens a single connection to the primary. */
-    public DatabaseConnection connect() throws SQLException {
-        return new Connector(this).connect();
-    }
-
     /** Returns the table names for use in messages. */
     public String describe() {
         return tables.describe();
