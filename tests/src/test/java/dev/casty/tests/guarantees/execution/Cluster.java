@@ -92,7 +92,7 @@ final class Cluster implements Deployment {
     }
 
     @Override
-    public Optional<Set<String>> storedPaths() {
+    public Optional<Map<String, Integer>> storedBytes() {
         return Optional.empty();
     }
 

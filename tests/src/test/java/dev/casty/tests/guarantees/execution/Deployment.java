@@ -4,8 +4,8 @@ import dev.casty.ActorSystem;
 import dev.casty.tests.guarantees.program.Action;
 import dev.casty.tests.guarantees.program.Release;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** The nodes that a program runs on. */
 interface Deployment {
@@ -28,6 +28,6 @@ interface Deployment {
     /** Starts a fault of the nodes, the network or the storage, and returns the task that ends it. */
     Runnable inject(Action.Inject fault);
 
-    /** Returns the paths of the actors that have a record, if the storage can list them. May restart the nodes. */
-    Optional<Set<String>> storedPaths();
+    /** Returns the size in bytes of each record by its path, if the storage can list them. May restart the nodes. */
+    Optional<Map<String, Integer>> storedBytes();
 }

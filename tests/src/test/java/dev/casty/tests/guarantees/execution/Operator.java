@@ -83,7 +83,7 @@ final class Operator {
     }
 
     private static String targetOf(EffectReport effect) {
-        return effect.id().replaceFirst("(@-?\\d+| stashed)$", "");
+        return effect.id().replaceFirst("(@-?\\d+| stashed| deferred)$", "");
     }
 
     private CompletableFuture<?> request(

@@ -6,21 +6,26 @@ import dev.casty.testkit.Simulation;
 import dev.casty.tests.guarantees.oracle.Kind;
 import dev.casty.tests.guarantees.oracle.Oracle;
 import dev.casty.tests.guarantees.program.Action;
+import dev.casty.tests.guarantees.program.Command;
 import dev.casty.tests.guarantees.program.Program;
 import dev.casty.tests.guarantees.program.Release;
 import dev.casty.tests.guarantees.release.ReleaseLoader;
+import dev.casty.tests.guarantees.trace.Observation.Effect;
 import dev.casty.tests.guarantees.trace.Observation.Healed;
 import dev.casty.tests.guarantees.trace.Observation.Leftover;
 import dev.casty.tests.guarantees.trace.Observation.Probing;
+import dev.casty.tests.guarantees.trace.Observation.Tombstone;
 import dev.casty.tests.guarantees.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Runs a program in four phases.
@@ -126,7 +131,8 @@ public final class Runner {
         waitQuietly();
         probe();
         var trace = recorder.trace();
-        boolean checksLeftovers = kinds.contains(Kind.RECORD_REMAINS) || kinds.contains(Kind.READ_LEAVES_RECORD);
+        boolean checksLeftovers = Stream.of(Kind.RECORD_REMAINS, Kind.READ_LEAVES_RECORD, Kind.LARGE_VALUE_REMAINS)
+                .anyMatch(kinds::contains);
         return checksLeftovers && Oracle.expectsEmptyJournal(trace) ? withLeftovers(trace) : trace;
     }
 
@@ -158,25 +164,31 @@ public final class Runner {
 
     /** Adds only the leftovers to the trace: the deletions come after the snapshots that the oracle relies on. */
     private Trace withLeftovers(Trace trace) {
+        if (trace.all(Effect.class).stream()
+                .anyMatch(each -> Command.kilobytes(each.command().body()) > 0)) {
+            // A tombstone includes the effects whose completion is not stored yet, which look like retained values.
+            deployment.advance(MAX_PAUSE_MILLIS);
+        }
         if (!prober.deleteAll(trace)) {
             return trace;
         }
         deployment.advance(MAX_PAUSE_MILLIS);
-        var paths = leftovers();
-        if (!paths.isEmpty()) {
-            deployment.advance(CLEANUP_MILLIS);
-            paths = leftovers();
-        }
         var observations = new ArrayList<>(trace.observations());
-        paths.forEach(path -> observations.add(new Leftover(recorder.now(), EventRecorder.name(path))));
+        var tombstones = records();
+        tombstones.forEach((actor, bytes) -> observations.add(new Tombstone(recorder.now(), actor, bytes)));
+        if (!tombstones.isEmpty()) {
+            deployment.advance(CLEANUP_MILLIS);
+            records().keySet().forEach(actor -> observations.add(new Leftover(recorder.now(), actor)));
+        }
         return new Trace(trace.program(), observations, trace.end());
     }
 
-    /** The outbox's relay is never deleted. */
-    private List<String> leftovers() {
-        return deployment.storedPaths().orElse(Set.of()).stream()
-                .filter(path -> !path.equals("/" + Program.RELAY))
-                .toList();
+    /** Returns the size of each actor's record, except that of the outbox's relay, which is never deleted. */
+    private Map<String, Integer> records() {
+        var sizes = new TreeMap<String, Integer>();
+        deployment.storedBytes().orElse(Map.of()).forEach((path, bytes) -> sizes.put(EventRecorder.name(path), bytes));
+        sizes.remove(Program.RELAY);
+        return sizes;
     }
 
     private long now() {

@@ -12,9 +12,9 @@ import dev.casty.tests.guarantees.trace.Observation.Rewound;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 
 /** One simulated process with a journal of its own. */
 final class SingleNode implements Deployment {
@@ -134,10 +134,11 @@ final class SingleNode implements Deployment {
     }
 
     @Override
-    public Optional<Set<String>> storedPaths() {
-        var paths = new TreeSet<String>();
-        journal.whileClosed(contents -> paths.addAll(contents.keySet()));
+    public Optional<Map<String, Integer>> storedBytes() {
+        var sizes = new TreeMap<String, Integer>();
+        journal.whileClosed(contents -> contents.forEach((path, entries) -> sizes.put(
+                path, entries.stream().mapToInt(each -> each.payload().length).sum())));
         restart(simulation::restart);
-        return Optional.of(paths);
+        return Optional.of(sizes);
     }
 }

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Checks calls and {@code once} requests. {@link Channels} checks that no call is handled twice. */
 final class Calls {
@@ -37,14 +38,30 @@ final class Calls {
         return check.violations;
     }
 
-    /** Returns the calls that had no result when their callers were last read. */
+    /** Returns the calls that had no result when their callers were last read, or have yet to be handled. */
     static List<Violation> open(History history) {
         var latest = new TreeMap<String, OpenCalls>();
         history.all(OpenCalls.class).forEach(each -> latest.put(each.actor(), each));
-        return latest.values().stream()
+        var withoutResult = latest.values().stream()
                 .flatMap(each -> each.effects().stream())
-                .map(each -> Violation.of(Kind.RESULT_LOST, "%s has no result", history.effect(each)))
-                .toList();
+                .map(history::effect)
+                .filter(each -> !(each.isInvocationWithoutDeadline() && history.isVoidedByImport(each)))
+                .map(each -> Violation.of(Kind.RESULT_LOST, "%s has no result", each));
+        var unhandled = history.effects().stream()
+                .filter(each -> each.isInvocationWithoutDeadline() && isUnhandled(history, each))
+                .map(each -> Violation.of(Kind.DELIVERY_LOST, "%s had the attempts %s", each, history.attempts(each)));
+        return Stream.concat(withoutResult, unhandled).toList();
+    }
+
+    /** Even if its caller is deleted, a call is completed. Only the receiver's deletion ends it in the stash. */
+    private static boolean isUnhandled(History history, Effect call) {
+        return history.commits().isCommitted(call.origin())
+                && !history.isVoidedByImport(call)
+                && !history.mayBeRepaired(call, Remedy.DROP)
+                && !history.mayHave(call, Result.HANDLED)
+                && history.attempts(call, Result.REFUSED).isEmpty()
+                && !(history.mayHave(call, Result.STASHED)
+                        && history.mayRun(call.receiver(), Command.Delete.class::isInstance));
     }
 
     private void checkResult(Resolved result) {

@@ -128,6 +128,8 @@ public enum Kind {
     RETRY_LIMIT_CHANGED(16),
     /** An event or a compensation was dead-lettered. */
     GIVEN_UP(17),
+    /** A deleted actor keeps a large value of a completed effect, such as a reply that its caller has received. */
+    LARGE_VALUE_REMAINS(18),
     /** A delivery between two idle actors was delayed on a healthy system. */
     RECEIVER_HELD_UP(19);
 

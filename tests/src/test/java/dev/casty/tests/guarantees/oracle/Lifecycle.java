@@ -1,5 +1,6 @@
 package dev.casty.tests.guarantees.oracle;
 
+import dev.casty.tests.guarantees.program.Command;
 import dev.casty.tests.guarantees.program.Program;
 import dev.casty.tests.guarantees.program.Storage;
 import dev.casty.tests.guarantees.trace.Observation.Attempt;
@@ -13,13 +14,17 @@ import dev.casty.tests.guarantees.trace.Observation.Snapshot;
 import dev.casty.tests.guarantees.trace.Observation.Spawned;
 import dev.casty.tests.guarantees.trace.Observation.Started;
 import dev.casty.tests.guarantees.trace.Observation.Subscribed;
+import dev.casty.tests.guarantees.trace.Observation.Tombstone;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Checks when actors start, with which arguments, and what they leave behind (rules 8, 14 and 15). */
+/** Checks when actors start, with which arguments, and what they leave behind (rules 8, 14, 15 and 18). */
 final class Lifecycle {
     /** How long a spawn may be on its way through a healthy cluster. */
     private static final long SPAWN_MILLIS = 30_000;
+
+    /** Far more than the marks, request ids and small events of any program take. */
+    private static final int BOOKKEEPING_KILOBYTES = 32;
 
     private final History history;
 
@@ -49,7 +54,21 @@ final class Lifecycle {
             var kind = wasUsed ? Kind.RECORD_REMAINS : Kind.READ_LEAVES_RECORD;
             violations.add(Violation.of(kind, "the journal still has a record of %s", leftover.actor()));
         }
+        trace.all(Tombstone.class).stream()
+                .filter(new Lifecycle(history)::isTooLarge)
+                .forEach(each -> violations.add(Violation.of(Kind.LARGE_VALUE_REMAINS, "%s", each)));
         return violations;
+    }
+
+    /** A tombstone keeps the actor's events for its readers. */
+    private boolean isTooLarge(Tombstone tombstone) {
+        int eventKilobytes = history.effects().stream()
+                .filter(each -> each.sender().equals(tombstone.actor())
+                        && each.command() instanceof Command.Deliver deliver
+                        && deliver.terms() == Command.Terms.EVENT)
+                .mapToInt(each -> 1 + Command.kilobytes(each.command().body()))
+                .sum();
+        return tombstone.bytes() > 1_024 * (BOOKKEEPING_KILOBYTES + eventKilobytes);
     }
 
     /** The probing gives actors a state without an attempt, and activates them. */

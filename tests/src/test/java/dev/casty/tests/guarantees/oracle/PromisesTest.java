@@ -17,6 +17,7 @@ import dev.casty.tests.guarantees.trace.Observation.Inspected;
 import dev.casty.tests.guarantees.trace.Observation.Limited;
 import dev.casty.tests.guarantees.trace.Observation.Parked;
 import dev.casty.tests.guarantees.trace.Observation.Resolved;
+import dev.casty.tests.guarantees.trace.Observation.Tombstone;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -156,5 +157,23 @@ class PromisesTest {
         trace.advance(delayMillis);
 
         assertViolation(trace.handle(effect, 0), expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EVENT,", "PLAIN, LARGE_VALUE_REMAINS"})
+    void aTombstoneKeepsNoLargeValueExceptInEvents(Command.Terms terms, Kind expected) {
+        int head = trace.handle(commit(terms, new Command.Carry(60)), 0);
+        trace.add(at -> new Tombstone(at, "a", 62_000));
+
+        assertViolation(head, expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000,", "0, DELIVERY_LOST"})
+    void aCallWithoutADeadlineMustReachItsReceiver(int millis, Kind expected) {
+        commit(new Command.Invoke("b", millis, false, List.of()));
+        trace.settle();
+
+        assertViolation(0, expected);
     }
 }

@@ -22,6 +22,7 @@ public final class Generator {
             Feature.EVENTS,
             Feature.REPAIR,
             Feature.DELIVERY_TERMS,
+            Feature.NO_DEADLINE,
             Feature.LARGE_VALUES,
             Feature.DEPLOY);
 

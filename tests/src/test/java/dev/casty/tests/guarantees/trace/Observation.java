@@ -197,6 +197,9 @@ public sealed interface Observation {
     /** A dead letter that is kept in an actor's state. */
     record Parked(String deliveryId, String receiver) {}
 
+    /** The journal had a record of this size a minute after all actors had deleted their state. */
+    record Tombstone(Moment at, String actor, int bytes) implements Observation {}
+
     /** The journal still had a record of an actor long after all actors had deleted their state. */
     record Leftover(Moment at, String actor) implements Observation {}
 
