@@ -47,7 +47,7 @@ final class CallSender {
     /** The timeout of a call without a deadline. */
     static final long NO_TIMEOUT = Long.MAX_VALUE;
 
-    /** The limit of the calls that wait for deferred replies. The outbox's backpressure limits those in transit. */
+    /** The limit of the calls that wait for a reply or a handler. The outbox's backpressure limits those in transit. */
     private static final long MAX_WAITING_BYTES = 64 << 20;
 
     final EffectContext activation;
@@ -95,9 +95,10 @@ final class CallSender {
     }
 
     void requireCapacity() {
-        if (table.promisedBytes() >= MAX_WAITING_BYTES) {
+        if (table.waitingBytes() >= MAX_WAITING_BYTES) {
             throw new IllegalStateException(activation.path + " can't make another call: those that wait for a deferred"
-                    + " reply must take less than " + MAX_WAITING_BYTES + " bytes, but take " + table.promisedBytes()
+                    + " reply or for their result handler must take less than " + MAX_WAITING_BYTES
+                    + " bytes, but take " + table.waitingBytes()
                     + ". Spread the calls over more actors, or make their messages smaller");
         }
     }

@@ -18,7 +18,7 @@ public final class CallTable extends KeyedPart<CallTable.Call> {
     private int active;
 
     private int promisedWithDeadline;
-    private long promisedBytes;
+    private long waitingBytes;
     private int withoutDeadline;
 
     /** Zero (immediately) until the actor has resumed its calls, because the start hook may write an entry before. */
@@ -109,9 +109,9 @@ public final class CallTable extends KeyedPart<CallTable.Call> {
         return active > 0;
     }
 
-    /** Returns the approximate size of the calls whose replies are promised. */
-    public long promisedBytes() {
-        return promisedBytes;
+    /** Returns the approximate size of the calls that wait for a promised reply, or for their result to be handled. */
+    public long waitingBytes() {
+        return waitingBytes;
     }
 
     /** Returns when the promised calls that have a deadline next need the actor, or {@link WakeTime#NEVER}. */
@@ -163,10 +163,15 @@ public final class CallTable extends KeyedPart<CallTable.Call> {
         withoutDeadline += call.hasDeadline() ? 0 : sign;
         if (call.isPromised()) {
             promisedWithDeadline += call.hasDeadline() ? sign : 0;
-            promisedBytes += (long) sign
-                    * (ENTRY_BYTES + call.receiver().length + call.message().bytes().length);
         } else {
             active += sign;
+        }
+        if (call.isPromised() || !call.reply().isPending()) {
+            waitingBytes += (long) sign
+                    * (ENTRY_BYTES
+                            + call.receiver().length
+                            + call.message().bytes().length
+                            + call.reply().bytes());
         }
     }
 
