@@ -27,8 +27,8 @@ import java.util.Objects;
  * {@linkplain dev.casty.ActorContext#deliverTo deliveries} of the actor {@code casty_outbox}, with the usual retries
  * and dead letters. Messages to a receiver that is slow or failing wait in the table.
  *
- * <p>Start one outbox in each process, and close it before the system. It holds one connection. While it relays, it adds
- * a warning to {@link ActorSystem#health} if messages are stuck or the table can't be read.
+ * <p>Start one outbox in each process, and close it before the system. It holds one connection. While it relays, it
+ * adds a warning to {@link ActorSystem#health} if messages are stuck or the table can't be read.
  *
  * @since 0.1.0
  */
@@ -52,8 +52,8 @@ public final class PostgresOutbox implements AutoCloseable {
      *
      * @param journal the instance with which the system was started
      * @throws IllegalArgumentException if no system has been started with this journal
-     * @throws JournalException if the database is unavailable, if its user may not read and delete rows, or if the table is missing and
-     *     {@linkplain PostgresJournal#migrate must not be created}
+     * @throws JournalException if the database is unavailable, if its user may not read and delete rows, or if the
+     *     table is missing and {@linkplain PostgresJournal#migrate must not be created}
      */
     public static PostgresOutbox start(PostgresJournal journal, ActorSystem system) {
         var outbox = open(journal, system, OutboxPoller.PURPOSE);
@@ -102,7 +102,8 @@ public final class PostgresOutbox implements AutoCloseable {
      * commits or closes the connection, and can't be asked. {@code send} blocks for one {@code INSERT}, and throws:
      *
      * <ul>
-     *   <li>{@link IllegalStateException} if the connection is in auto-commit mode, or leads to another database than the journal's;
+     *   <li>{@link IllegalStateException} if the connection is in auto-commit mode, or leads to another database than
+     *       the journal's;
      *   <li>{@link IllegalArgumentException} if the message is not serializable or exceeds 256 KiB, or if the receiver
      *       or a ref in the message is not a keyed actor of the system;
      *   <li>{@link JournalException}, caused by the {@link SQLException}, if the statement fails. Roll back.
@@ -129,9 +130,9 @@ public final class PostgresOutbox implements AutoCloseable {
     }
 
     /**
-     * Returns the number of committed messages that have not become deliveries yet, or -1 if that is unknown because this
-     * process isn't relaying or can't read the table. Like the other measurements, it is refreshed about every two seconds,
-     * and less often if the table is very large. Does not block.
+     * Returns the number of committed messages that have not become deliveries yet, or -1 if that is unknown because
+     * this process isn't relaying or can't read the table. Like the other measurements, it is refreshed about every two
+     * seconds, and less often if the table is very large. Does not block.
      */
     public long pendingMessages() {
         return poller.census().current().map(Count::rows).orElse(UNKNOWN);
@@ -143,8 +144,8 @@ public final class PostgresOutbox implements AutoCloseable {
     }
 
     /**
-     * Returns the age of the oldest of the {@link #pendingMessages}, or zero if there are none. While that is unknown, the
-     * result grows as if the last measurement had found a message that is still waiting.
+     * Returns the age of the oldest of the {@link #pendingMessages}, or zero if there are none. While that is unknown,
+     * the result grows as if the last measurement had found a message that is still waiting.
      */
     public Duration oldestMessageAge() {
         return poller.census().oldestAge();

@@ -17,9 +17,9 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * Fills the outbox for receivers that are down, restarts, and then lets them catch up. Meanwhile it measures how long messages
- * to other receivers of the same class take. Run it with {@code -Xmx128m}. The arguments are the megabytes for one receiver,
- * and the number of further receivers, which get a few small messages each.
+ * Fills the outbox for receivers that are down, restarts, and then lets them catch up. Meanwhile it measures how long
+ * messages to other receivers of the same class take. Run it with {@code -Xmx128m}. The arguments are the megabytes for
+ * one receiver, and the number of further receivers, which get a few small messages each.
  */
 final class OutboxAtScale implements AutoCloseable {
     private static final int DOCUMENT_BYTES = 200_000;

@@ -135,7 +135,8 @@ class OutboxChecksTest {
     @Test
     void oldRowsAreCountedInPagesAndAreAHealthWarningUntilTheOutboxIsClosed() {
         sql.run("""
-            INSERT INTO $.casty_outbox (receiver, receiver_type, message_type, signature, payload, enqueued_at, retry_at)
+            INSERT INTO $.casty_outbox
+                (receiver, receiver_type, message_type, signature, payload, enqueued_at, retry_at)
             SELECT 'wallet-ada', '', '', '', '', now() - n * interval '1 second', 'infinity'
             FROM generate_series(1, 1000) n
             """);

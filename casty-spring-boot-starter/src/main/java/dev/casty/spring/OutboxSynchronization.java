@@ -17,9 +17,9 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * Follows one transaction for its outbox messages, so that each is either committed or refused. Not thread-safe.
  *
  * <p>While Spring runs the callbacks after a commit, it still reports the transaction as active, and an insert begins a
- * new database transaction that Spring never commits. Whether it survives would depend on the pool's auto-commit setting,
- * so this class commits it. If the transaction's first message is sent from such a callback, that shows only afterwards:
- * the synchronization gets {@link #afterCompletion} without {@link #afterCommit}.
+ * new database transaction that Spring never commits. Whether it survives would depend on the pool's auto-commit
+ * setting, so this class commits it. If the transaction's first message is sent from such a callback, that shows only
+ * afterwards: the synchronization gets {@link #afterCompletion} without {@link #beforeCompletion}.
  */
 final class OutboxSynchronization implements TransactionSynchronization {
     private final DataSource dataSource;
@@ -65,8 +65,12 @@ final class OutboxSynchronization implements TransactionSynchronization {
     }
 
     @Override
-    public void afterCommit() {
+    public void beforeCompletion() {
         hasUncommitted = false;
+    }
+
+    @Override
+    public void afterCommit() {
         wake.run();
     }
 
@@ -81,7 +85,9 @@ final class OutboxSynchronization implements TransactionSynchronization {
     /** A {@code @Transactional} method that has joined the completed transaction may have asked for a rollback. */
     private void endLateTransaction() {
         try {
-            if (holder.isRollbackOnly()) {
+            if (connection.getAutoCommit()) {
+                return; // Hibernate has restored it, so the messages were sent just before the commit
+            } else if (holder.isRollbackOnly()) {
                 connection.rollback();
             } else {
                 connection.commit();

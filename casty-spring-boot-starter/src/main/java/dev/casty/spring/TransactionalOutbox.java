@@ -33,8 +33,8 @@ public final class TransactionalOutbox {
 
     /**
      * Returns a ref whose {@code send} methods enqueue a message in the current transaction. They throw
-     * {@link IllegalTransactionStateException} once that transaction has ended, and {@link PostgresOutbox#deliverTo} lists
-     * their other exceptions. A message from a callback that runs after the commit is committed separately.
+     * {@link IllegalTransactionStateException} once that transaction has ended, and {@link PostgresOutbox#deliverTo}
+     * lists their other exceptions. A message from a callback that runs after the commit is committed separately.
      *
      * @throws IllegalTransactionStateException if this thread has no writable transaction on the application's primary
      *     {@code DataSource}

@@ -31,6 +31,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
@@ -116,6 +117,23 @@ class TransactionalOutboxTest {
                 assertThat(purse.ask(new Purse.Coins())).containsExactly(2, 3);
                 assertThat(meters.get("casty.outbox.pending").gauge().value()).isZero();
             });
+        });
+    }
+
+    @Test
+    void theGaugesAreNotZeroWhileTheTableCannotBeCounted() {
+        contexts.withPropertyValues("casty.postgres.schema=uncounted").run(context -> {
+            var meters = new SimpleMeterRegistry();
+            context.getBean(MeterBinder.class).bindTo(meters);
+
+            new JdbcTemplate(database).execute("DROP TABLE uncounted.casty_outbox");
+
+            await().atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() -> assertThat(
+                                    meters.get("casty.outbox.pending").gauge().value())
+                            .isNaN());
+            assertThat(meters.get("casty.outbox.unreadable").gauge().value()).isNaN();
+            assertThat(meters.get("casty.outbox.oldest").gauge().value()).isPositive();
         });
     }
 

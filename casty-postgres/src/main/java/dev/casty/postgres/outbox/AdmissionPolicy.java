@@ -14,9 +14,9 @@ import dev.casty.runtime.host.DeliveryBacklog;
  *       one class are failing.
  *   <li>A receiver without pending deliveries gets one message, if that needs at most a quarter of its class's room. So
  *       large messages are the first to wait, and can't crowd out small ones.
- *   <li>Further messages and dead letters must leave a quarter of the capacity to those first messages. Unless the relay
- *       is almost empty, a receiver also gets no more than it has confirmed, as in TCP's slow start, so that one that is
- *       down occupies a single message.
+ *   <li>Further messages and dead letters must leave a quarter of the capacity to those first messages. Unless the
+ *       relay is almost empty, a receiver also gets no more than it has confirmed, as in TCP's slow start, so that one
+ *       that is down occupies a single message.
  * </ul>
  *
  * @param capacity the limit of the backlog's {@linkplain DeliveryBacklog#weight weight}

@@ -8,13 +8,13 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 
 /**
- * Checks that an application's connection leads to the journal's database, since a row in another database would never be
- * delivered. The {@link Connector} can't check it, because the application's user may have no access to the journal's
- * tables. Thread-safe.
+ * Checks that an application's connection leads to the journal's database, since a row in another database would never
+ * be delivered. The {@link Connector} can't check it, because the application's user may have no access to the
+ * journal's tables. Thread-safe.
  *
  * <p>Each insert compares the database's name and the server's start time. After a restart or a failover, the server's
- * system identifier decides. If that differs too, as after an upgrade, a new connection of the journal decides. It is the
- * last resort because the callers may be holding all connections of the pool.
+ * system identifier decides. If that differs too, as after an upgrade, a new connection of the journal decides. It is
+ * the last resort because the callers may be holding all connections of the pool.
  */
 public final class DatabaseCheck {
     /** An SQL expression that identifies a database until its server restarts. */

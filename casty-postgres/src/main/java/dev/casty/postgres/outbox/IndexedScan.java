@@ -6,8 +6,8 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Visits the receivers in the order of their names, with one lookup in the {@link ReceiverIndex} for each (a loose index
- * scan). A round therefore costs the same however many rows each receiver has.
+ * Visits the receivers in the order of their names, with one lookup in the {@link ReceiverIndex} for each (a loose
+ * index scan). A round therefore costs the same however many rows each receiver has.
  */
 final class IndexedScan implements ReceiverScan {
     private static final String NEXT_RECEIVER = """

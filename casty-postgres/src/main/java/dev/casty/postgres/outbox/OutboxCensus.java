@@ -11,8 +11,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the rows of the outbox table between transfers. It reads one short page at a time and then pauses, so that it takes
- * about a tenth of the poller's time at most, however large the table is. One thread may count, and any may read the result.
+ * Counts the rows of the outbox table between transfers. It reads one short page at a time and then pauses, so that it
+ * takes about a tenth of the poller's time at most, however large the table is. One thread may count, and any may read
+ * the result.
  */
 public final class OutboxCensus {
     /** How long a result remains current while no page is read. */

@@ -14,8 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports what keeps messages in the outbox table, in the log and as health warnings. The warnings leave out the causes,
- * because health reports are often public. Any thread may call {@link #health}, and only the poller the other methods.
+ * Reports what keeps messages in the outbox table, in the log and as health warnings. The warnings leave out the
+ * causes, because health reports are often public. Any thread may call {@link #health}, and only the poller the other
+ * methods.
  */
 final class OutboxMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(OutboxPoller.class);

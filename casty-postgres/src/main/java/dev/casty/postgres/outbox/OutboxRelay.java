@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * The sender of all outbox messages. It commits a batch of rows as deliveries, together with the ids of those rows, so
  * that any process can delete them later. {@link OutboxTransfer} is the other side of the protocol.
  *
- * <p>It takes only the rows that its {@link AdmissionPolicy} allows. During a rolling upgrade, the relay or a poller may
- * predate that policy, so the components that concern it are nullable.
+ * <p>It takes only the rows that its {@link AdmissionPolicy} allows. During a rolling upgrade, the relay or a poller
+ * may predate that policy, so the components that concern it are nullable.
  */
 @Actor
 @Durable
@@ -46,7 +46,8 @@ public final class OutboxRelay implements DeliveryBacklog.SelfLimiting {
      * The reply to {@link Begin}.
      *
      * @param ids the rows that have become deliveries, but may still be in the table
-     * @param room a number of rows for each waiting receiver. If all are zero, nothing was written, and there are no ids
+     * @param room a number of rows for each waiting receiver. If all are zero, nothing was written, and there are no
+     *     ids
      */
     public record LastBatch(
             long version, List<UUID> ids, @Nullable List<Integer> room) {}

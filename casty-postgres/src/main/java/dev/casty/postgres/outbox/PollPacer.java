@@ -5,8 +5,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Decides how long the poller pauses after a step. A busy receiver makes room within milliseconds and one that is down
- * never does, so the pause after a blocked round starts short and doubles. It also lasts a multiple of the round itself,
- * which grows with the number of blocked receivers. Not thread-safe.
+ * never does, so the pause after a blocked round starts short and doubles. It also lasts a multiple of the round
+ * itself, which grows with the number of blocked receivers. Not thread-safe.
  */
 final class PollPacer {
     static final long POLL_MILLIS = 200;

@@ -18,8 +18,8 @@ public interface ReceiverScan {
     Page nextPage() throws SQLException;
 
     /**
-     * Returns a batch for some receivers of the current page. For each receiver, it has the oldest rows without a gap, in
-     * the order of their insertion. They are read in one statement, so that no row overtakes one that was committed
+     * Returns a batch for some receivers of the current page. For each receiver, it has the oldest rows without a gap,
+     * in the order of their insertion. They are read in one statement, so that no row overtakes one that was committed
      * before it.
      */
     List<OutboxRow> readBatch(List<Turn> turns) throws SQLException;

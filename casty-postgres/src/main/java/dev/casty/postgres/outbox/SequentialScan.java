@@ -8,8 +8,8 @@ import java.util.List;
 
 /**
  * Pages through all rows in the order of their insertion, for a table without the {@link ReceiverIndex}. A round takes
- * time in proportion to the backlog. A receiver may appear in several pages, and is then described by a later row than its
- * oldest, which is harmless because the relay checks each row that it takes.
+ * time in proportion to the backlog. A receiver may appear in several pages, and is then described by a later row than
+ * its oldest, which is harmless because the relay checks each row that it takes.
  */
 final class SequentialScan implements ReceiverScan {
     private static final String PAGE = """
