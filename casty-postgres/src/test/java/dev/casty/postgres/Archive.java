@@ -28,10 +28,12 @@ final class Archive {
     }
 
     @On
-    @Retry(timeLimit = "1h", initialBackoff = "1s", maxBackoff = "10s")
+    @Retry(timeLimit = "1h", initialBackoff = "1s", maxBackoff = "10s", abortOn = IllegalArgumentException.class)
     void store(Store order) {
         if (!isOpen) {
             throw new IllegalStateException("the archive is down");
+        } else if (order.number() < 0) {
+            throw new IllegalArgumentException("number must not be negative");
         }
         misplaced += order.number() == stored++ ? 0 : 1;
     }

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.ActorSystem;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Slow;
+import dev.casty.inspect.EffectFilter;
+import dev.casty.inspect.EffectReport;
+import dev.casty.inspect.RepairAction;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.outbox.OutboxPoller;
 import dev.casty.postgres.outbox.OutboxRelay;
@@ -116,6 +119,37 @@ class OutboxBacklogTest {
                 .forEach(each -> ArchiveRef.of(system, each).ask(new Archive.Open()));
         awaitStored("down-large", 12);
         awaitStored("down-small", 2_500);
+    }
+
+    @Test
+    void deadLettersKeepTheirReceiversLaterMessagesInTheTableUntilTheyAreDropped() throws SQLException {
+        try (var transaction = sql.hold("SELECT")) {
+            var archive = outbox.deliverTo(transaction, ArchiveRef.of(system, "picky"));
+            for (int i = 0; i < 40; i++) { // more than one receiver's share in any heap
+                archive.send(new Archive.Store(-1, new byte[LARGE]));
+            }
+            transaction.commit();
+        }
+        enqueue("picky", 1, 0);
+        var operations = system.inspector().operations();
+        var deadLetters = EffectFilter.all().withStatus(EffectReport.Status.DEAD_LETTER);
+
+        Eventually.holds(() -> {
+            transferUntilBlocked();
+            int waiting = Integer.parseInt(sql.value("SELECT count(*) FROM $.casty_outbox"));
+            assertThat(operations.effects(deadLetters, "", 100).join().effects())
+                    .hasSize(41 - waiting);
+            assertThat(round()).isEqualTo(Outcome.BLOCKED);
+        });
+        enqueue("up", 1, LARGE);
+        awaitStored("up", 1);
+
+        Eventually.holds(() -> {
+            operations.repair(RepairAction.DROP, deadLetters).join();
+            round();
+            assertThat(table.epoch()).isEmpty();
+        });
+        awaitStored("picky", 1);
     }
 
     @Test
