@@ -79,7 +79,7 @@ public final class EventualReplication implements ReplicationStrategy, VersionMe
         this.actors = actors;
         this.activator = activator;
         messages = new VersionMessages(context.links(), limits, this);
-        distributor = new VersionDistributor(context.self(), self, storages, view, messages);
+        distributor = new VersionDistributor(context.self(), self, storages, view, messages, this::rebalance);
         collector = new VersionCollector(loop);
         merger = new VersionMerger(store, actors, distributor, loop, context.local(), this::activate);
     }
@@ -397,7 +397,7 @@ public final class EventualReplication implements ReplicationStrategy, VersionMe
         long owner = distributor.ownerOf(shard);
         replica.runsElsewhere = owner != self && owner != 0;
         if (replica.runsElsewhere) {
-            actors.movedAway(shard, key);
+            actors.movedAway(key);
             dropIfRedundant(key, replica);
         }
     }

@@ -23,13 +23,25 @@ final class VersionDistributor {
     private final PeerStorages storages;
     private final MembershipView view;
     private final VersionMessages messages;
+    private final Runnable onPostponed;
     /** The peers that have announced that they are leaving. */
     private final Set<Peer> leavingPeers = new HashSet<>();
 
     private boolean selfLeaving;
 
+    /**
+     * Creates the distributor of one node.
+     *
+     * @param onPostponed called when a version was not sent to a slow peer; must call {@link #sendMissing} later
+     */
     VersionDistributor(
-            Peer self, long storageId, PeerStorages storages, MembershipView view, VersionMessages messages) {
+            Peer self,
+            long storageId,
+            PeerStorages storages,
+            MembershipView view,
+            VersionMessages messages,
+            Runnable onPostponed) {
+        this.onPostponed = onPostponed;
         this.self = self;
         this.storageId = storageId;
         this.storages = storages;
@@ -102,7 +114,7 @@ final class VersionDistributor {
     void sendChange(String key, ReplicatedName name, LocalReplica replica, VectorVersion before, Entry entry) {
         for (var each : replicasOf(name.shard())) {
             long other = storageIdOf(each);
-            if (!isOther(other)) {
+            if (!isOther(other) || postpone(each)) {
                 continue;
             }
             if (before.equals(replica.sent.getOrDefault(other, VectorVersion.NONE))) {
@@ -112,6 +124,15 @@ final class VersionDistributor {
                 sendState(each, other, key, replica);
             }
         }
+    }
+
+    /** A slow peer gets the newest state once it has caught up, instead of a queue of all changes. */
+    private boolean postpone(Peer peer) {
+        boolean isCongested = messages.isCongested(peer);
+        if (isCongested) {
+            onPostponed.run();
+        }
+        return isCongested;
     }
 
     void sendState(Peer to, long other, String key, LocalReplica replica) {
@@ -130,7 +151,8 @@ final class VersionDistributor {
                     && !replica.peerVersions
                             .getOrDefault(other, VectorVersion.NONE)
                             .includes(replica.current.version())
-                    && !replica.current.version().equals(replica.sent.get(other))) {
+                    && !replica.current.version().equals(replica.sent.get(other))
+                    && !postpone(each)) {
                 sendState(each, other, key, replica);
             }
         }

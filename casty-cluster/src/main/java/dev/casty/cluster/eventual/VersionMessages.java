@@ -104,6 +104,11 @@ final class VersionMessages {
         }
     }
 
+    /** Returns whether too much data is already queued for a peer. */
+    boolean isCongested(Peer peer) {
+        return links.to(peer).isCongested(0);
+    }
+
     void acknowledge(Peer to, String key, VectorVersion version) {
         send(to, ACK, key, version::write);
     }

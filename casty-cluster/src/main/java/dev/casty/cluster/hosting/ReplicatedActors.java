@@ -3,6 +3,7 @@ package dev.casty.cluster.hosting;
 import dev.casty.AskException;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.OwnerUnavailableException;
+import dev.casty.cluster.hosting.PassivatedActors.Passivated;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.messaging.HostedActors;
@@ -20,7 +21,6 @@ import dev.casty.cluster.wire.Primitives;
 import dev.casty.codec.CodecException;
 import dev.casty.runtime.host.HostedActor;
 import dev.casty.spi.ActorType;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -44,11 +44,12 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
     private final Map<String, EncodedSpec> starting = new ConcurrentHashMap<>();
 
     private final ShardEvictions evictions;
-    /** The passivated actors of each owned shard that aren't keyed. Other nodes still send their messages here. */
-    private final Map<Shard, Map<String, ActorType<?, ?>>> passivated = new HashMap<>();
-
+    private final TargetContext context;
+    private final PassivatedActors<ActorType<?, ?>> passivated =
+            new PassivatedActors<>(PassivatedActors.MAX_BYTES, this::invalidateRoutes);
     private final ForwardingTable<ActorType<?, ?>> remembered = new ForwardingTable<>();
 
+    @SuppressWarnings("this-escape") // no actor is passivated before the node starts
     public ReplicatedActors(
             TargetContext context,
             ClusteredActorFactory factory,
@@ -58,6 +59,7 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
             OwnershipSettings settings,
             StateJournal journal) {
         self = context.self().address();
+        this.context = context;
         this.factory = factory;
         this.targets = targets;
         this.handovers = handovers;
@@ -99,7 +101,7 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
         }
         // Needed even without local senders: when the actor moves, new messages must not overtake its queued ones.
         handovers.started(cell, target);
-        forgetPassivated(shard, key);
+        passivated.remove(key);
         var idleTimeout = factory.passivateAfter(encoded);
         if (!idleTimeout.isZero()) {
             cell.passivateAfter(idleTimeout, target);
@@ -119,11 +121,18 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
         }
     }
 
-    private void forgetPassivated(Shard shard, String key) {
-        passivated.computeIfPresent(shard, (any, keys) -> {
-            keys.remove(key);
-            return keys.isEmpty() ? null : keys;
-        });
+    private void invalidateRoutes(List<Passivated<ActorType<?, ?>>> actors, Runnable onInvalidated) {
+        var links = context.links().all().stream().filter(PeerLink::isReachable).toList();
+        links.forEach(link -> actors.forEach(each -> sendNotHere(link, each.key())));
+        context.barriers()
+                .flush(
+                        links,
+                        () -> context.loop().execute(() -> {
+                            // A sender may have read its route just before, so the actors stay known for a little
+                            // longer.
+                            actors.forEach(each -> remembered.onCreated(each.shard(), each.key(), each.type()));
+                            onInvalidated.run();
+                        }));
     }
 
     /** Returns the actor with this key, even if it is stopping, or null if it is not on this node. */
@@ -158,16 +167,14 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
         if (resident != null) {
             return resident.target();
         }
-        var shard = ReplicatedName.parse(key).shard();
-        var type = passivatedIn(shard).getOrDefault(key, remembered.typeOf(shard, key));
+        var type = passivated.typeOf(key);
+        if (type == null) {
+            type = remembered.typeOf(ReplicatedName.parse(key).shard(), key);
+        }
         if (type == null) {
             type = factory.keyedType(key);
         }
         return type == null ? null : targets.target(key, type);
-    }
-
-    private Map<String, ActorType<?, ?>> passivatedIn(Shard shard) {
-        return passivated.getOrDefault(shard, Map.of());
     }
 
     /** Returns the target that reactivates an actor passivated on this node, or null if there is no such actor. */
@@ -179,7 +186,7 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
         var name = ReplicatedName.parse(key);
         var resident = residents.get(key);
         return (resident == null
-                        ? passivatedIn(name.shard()).containsKey(key) || isIdleKey(key)
+                        ? passivated.typeOf(key) != null || isIdleKey(key)
                         : resident.cell().hasPassivated())
                 && strategies.apply(name).isLocal(name.shard());
     }
@@ -226,8 +233,8 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
     }
 
     /** Retires an actor, running or passivated, that now belongs to another node. */
-    public void movedAway(Shard shard, String key) {
-        forgetPassivated(shard, key);
+    public void movedAway(String key) {
+        passivated.remove(key);
         retire(key);
     }
 
@@ -260,7 +267,7 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
         var name = ReplicatedName.parse(key);
         // The shard may have been lost since the actor was passivated.
         if (cell.hasPassivated() && strategies.apply(name).isLocal(resident.shard())) {
-            passivated.computeIfAbsent(resident.shard(), any -> new HashMap<>()).put(key, cell.actorType());
+            passivated.add(resident.shard(), key, cell.actorType());
         }
         if (strategies.apply(name).isKnownAbsent(name)) {
             tombstonePurged(key);
@@ -279,13 +286,13 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
     public void lost(Shard shard) {
         var running = residents.valuesOf(shard);
         if (isEvicting(shard)) {
-            passivatedIn(shard).forEach((key, type) -> remembered.onHandedOver(shard, key, type));
+            passivated.forEachIn(shard, (key, type) -> remembered.onHandedOver(shard, key, type));
             running.stream()
                     .filter(each -> !each.target().isKeyed())
                     .forEach(each -> remembered.onHandedOver(
                             shard, each.cell().path(), each.cell().actorType()));
         }
-        passivated.remove(shard);
+        passivated.removeAll(shard);
         Runnable stop = () -> running.forEach(each -> each.cell().retire(each.target()));
         if (isEvicting(shard) || running.isEmpty() || shard.isForSingletons()) {
             stop.run();

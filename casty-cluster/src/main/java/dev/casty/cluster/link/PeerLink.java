@@ -154,6 +154,16 @@ public final class PeerLink implements ReliableSession.Effects {
         }
     }
 
+    /**
+     * Returns whether the event loop, which can't block, should postpone bulk data. The limit is above that of blocking
+     * senders, so that they can't starve it.
+     *
+     * @param promisedBytes the data that the caller is already about to send
+     */
+    public boolean isCongested(long promisedBytes) {
+        return backlog() + promisedBytes > 2 * MAX_BACKLOG;
+    }
+
     private long backlog() {
         return inFlight + outbound.bytes();
     }

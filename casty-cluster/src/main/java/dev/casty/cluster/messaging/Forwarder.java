@@ -7,8 +7,13 @@ import dev.casty.spi.ActorType;
 public interface Forwarder extends ActorEndpoint {
     ActorType<?, ?> type();
 
-    /** Forwards a message, an ask or a barrier. */
-    void forwardInbound(Object element);
+    /** Forwards a barrier, or another element whose size is negligible. */
+    default void forwardInbound(Object element) {
+        forwardInbound(element, 0);
+    }
+
+    /** Forwards a message or an ask that took this many bytes on the wire. */
+    void forwardInbound(Object element, int bytes);
 
     /**
      * Returns whether older messages are waiting for space in the actor's mailbox. If so, the callback runs once they

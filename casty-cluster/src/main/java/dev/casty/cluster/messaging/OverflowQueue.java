@@ -17,8 +17,12 @@ import java.util.function.Predicate;
  * Messages that were already in flight are buffered too, in order. Confined to the event loop.
  */
 final class OverflowQueue {
-    /** The total capacity. Further messages are rejected. */
+    /** The capacity that all actors share. Further messages are rejected, unless they fit into the reserve. */
     static final int MAX_BYTES = 64 * 1024 * 1024;
+    /** Additional capacity for actors with a short backlog, so that a flooded actor doesn't cost them messages. */
+    private static final int RESERVE_BYTES = 16 * 1024 * 1024;
+
+    private static final int SHORT_BACKLOG_BYTES = 2 * 1024 * 1024;
     /** The approximate memory overhead per message. */
     private static final int OVERHEAD_BYTES = 128;
     /** A sender that keeps sending for this long has missed the pause request, so it is repeated. */
@@ -44,6 +48,7 @@ final class OverflowQueue {
         private final Deque<InboundMessage> messages = new ArrayDeque<>();
         private final Map<PeerLink, Long> pausedAt = new HashMap<>();
         private final List<Runnable> afterDrain = new ArrayList<>();
+        private long bytes;
     }
 
     /** Returns whether messages are buffered for the actor, in which case new ones must queue behind them. */
@@ -64,12 +69,15 @@ final class OverflowQueue {
     /** Buffers a message. Returns false if the queue is full. */
     boolean add(InboundMessage message) {
         int size = sizeOf(message);
-        if (bytes + size > MAX_BYTES) {
+        var before = backlogs.get(message.to());
+        boolean isShort = before == null || before.bytes < SHORT_BACKLOG_BYTES;
+        if (bytes + size > MAX_BYTES + (isShort ? RESERVE_BYTES : 0)) {
             return false;
         }
         bytes += size;
         var backlog = backlogs.computeIfAbsent(message.to(), any -> new ActorBacklog());
         backlog.messages.add(message.copy());
+        backlog.bytes += size;
         long now = loop.nanoTime();
         Long pausedAt = backlog.pausedAt.get(message.from());
         if (pausedAt == null || now - pausedAt > REMIND_NANOS) {
@@ -103,6 +111,7 @@ final class OverflowQueue {
                 return;
             }
             backlog.messages.remove();
+            backlog.bytes -= size;
             bytes -= size;
         }
         backlogs.remove(actor);

@@ -6,8 +6,10 @@ import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.wire.Primitives;
 import dev.casty.runtime.host.Barrier;
 import io.netty.buffer.ByteBuf;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Sends barriers to other nodes and tracks them until they are reached. A barrier is reached once its actor has handled
@@ -65,5 +67,21 @@ public final class RemoteBarriers {
         var lost = sent.values().stream().filter(each -> each.link() == link).toList();
         sent.values().removeIf(each -> each.link() == link);
         lost.forEach(each -> each.barrier().reach());
+    }
+
+    /** Runs a task once all messages in flight to and from these peers have arrived. Runs on the event loop. */
+    public void flush(List<PeerLink> links, Runnable onFlushed) {
+        var remaining = new AtomicInteger(links.size() + 1);
+        Runnable countDown = () -> {
+            if (remaining.decrementAndGet() == 0) {
+                onFlushed.run();
+            }
+        };
+        for (var each : links) {
+            if (!send(each, NO_ACTOR, new Barrier(countDown))) {
+                countDown.run();
+            }
+        }
+        countDown.run();
     }
 }

@@ -1,10 +1,7 @@
 package dev.casty.cluster.node;
 
 import dev.casty.cluster.IncompleteHandoverException;
-import dev.casty.cluster.link.PeerLink;
-import dev.casty.cluster.messaging.RemoteBarriers;
 import dev.casty.cluster.transport.Loop;
-import dev.casty.runtime.host.Barrier;
 import dev.casty.runtime.host.HostedSystem;
 import java.util.List;
 import java.util.Optional;
@@ -200,20 +197,8 @@ final class GracefulLeave {
 
     /** Runs a task once all messages in flight to and from the other nodes have arrived. Runs on the event loop. */
     private void flushLinks(Runnable onFlushed) {
-        var others = wiring.view().others();
-        var remaining = new int[] {others.size() + 1};
-        Runnable countDown = () -> {
-            if (--remaining[0] == 0) {
-                onFlushed.run();
-            }
-        };
-        for (var each : others) {
-            PeerLink link = wiring.links().to(each);
-            if (!wiring.barriers().send(link, RemoteBarriers.NO_ACTOR, new Barrier(countDown))) {
-                countDown.run();
-            }
-        }
-        countDown.run();
+        var links = wiring.view().others().stream().map(wiring.links()::to).toList();
+        wiring.barriers().flush(links, onFlushed);
     }
 
     /** Starts a task on the event loop and waits for it. Returns false on timeout, or if no other node is left. */

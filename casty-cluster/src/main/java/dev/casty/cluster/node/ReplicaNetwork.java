@@ -101,6 +101,12 @@ public final class ReplicaNetwork implements StoreNetwork {
     }
 
     @Override
+    public boolean isCongested(long storageId, long bytes) {
+        var peer = storages.livePeer(storageId);
+        return peer != null && links.to(peer).isCongested(bytes);
+    }
+
+    @Override
     public void askToTake(long storageId, Shard shard) {
         var peer = storages.livePeer(storageId);
         if (peer != null) {

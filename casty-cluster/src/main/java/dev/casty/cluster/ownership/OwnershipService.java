@@ -304,6 +304,8 @@ public final class OwnershipService implements LocalLease.Listener {
     /** Dispatches a replication request to the backup, or a response to the shard's primary. */
     public void received(long from, ReplicationMessage message) {
         switch (message) {
+            // The owner has underestimated the states, or is of a version that requests all at once. It will retry.
+            case ReplicationMessage.Fetch any when network.isCongested(from, store.bytesBeingRead()) -> {}
             case ReplicationMessage.Request request -> {
                 boolean isNewToDrain = leaving && request.epoch() > store.epoch(request.shard());
                 if (started && (!isNewToDrain || drain.admitNewEpoch(request.shard()))) {

@@ -5,6 +5,7 @@ import dev.casty.cluster.lease.RegisterClient;
 import dev.casty.cluster.quorum.FencedPrimary;
 import dev.casty.cluster.quorum.QuorumPrimary;
 import dev.casty.cluster.quorum.ReplicaStore;
+import dev.casty.cluster.quorum.ReplicaTraffic;
 import dev.casty.cluster.quorum.ReplicationMessage;
 import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.quorum.ShardPrimary;
@@ -44,6 +45,7 @@ final class ShardLifecycle implements QuorumPrimary.Effects, FencedPrimary.Effec
     private final OwnershipLog log;
     private final ReplicationLagTracker progress;
     private final OwnedShardTable table;
+    private final ReplicaTraffic traffic = new ReplicaTraffic();
     /** The previous owners of the shards that this node is opening. */
     private final Map<Shard, Long> previousOwners = new HashMap<>();
 
@@ -118,7 +120,7 @@ final class ShardLifecycle implements QuorumPrimary.Effects, FencedPrimary.Effec
             Shard shard, ShardAssignment assignment, @Nullable QuorumPrimary predecessor) {
         var replicaSet = new QuorumPrimary.ReplicaSet(
                 self, assignment.replicas(), assignment.previousReplicas(), assignment.baseline());
-        var primary = new QuorumPrimary(shard, assignment.epoch(), replicaSet, store, this);
+        var primary = new QuorumPrimary(shard, assignment.epoch(), replicaSet, store, traffic, this);
         if (predecessor != null) {
             primary.takeOverFrom(predecessor);
         }

@@ -39,6 +39,7 @@ public final class QuorumPrimary implements ShardPrimary {
     private final long epoch;
     private final ReplicaSet replicaSet;
     private final ReplicaStore store;
+    private final ReplicaTraffic traffic;
     private final Effects effects;
     private final ReplicaStreams streams;
     /** The local store's heads at the start of the epoch; null until its promise is durable. */
@@ -107,14 +108,21 @@ public final class QuorumPrimary implements ShardPrimary {
         }
     }
 
-    public QuorumPrimary(Shard shard, long epoch, ReplicaSet replicaSet, ReplicaStore store, Effects effects) {
+    public QuorumPrimary(
+            Shard shard,
+            long epoch,
+            ReplicaSet replicaSet,
+            ReplicaStore store,
+            ReplicaTraffic traffic,
+            Effects effects) {
+        this.traffic = traffic;
         this.shard = shard;
         this.epoch = epoch;
         this.replicaSet = replicaSet;
         this.store = store;
         this.effects = effects;
-        streams = new ReplicaStreams(replicaSet, each -> new ReplicaStream(this, each));
-        fetcher = new StateFetcher(shard, epoch, store, effects, this::startSyncing, this::close);
+        streams = new ReplicaStreams(replicaSet, each -> new ReplicaStream(this, store, traffic, each));
+        fetcher = new StateFetcher(shard, epoch, store, traffic, effects, this::startSyncing, this::close);
     }
 
     @Override
@@ -202,7 +210,7 @@ public final class QuorumPrimary implements ShardPrimary {
         pending.takeOver(predecessor.pending, effects.nanoTime());
         deferred.addAll(predecessor.deferred);
         predecessor.deferred.clear();
-        predecessor.phase = Phase.CLOSED;
+        predecessor.stop();
     }
 
     @Override
@@ -366,16 +374,12 @@ public final class QuorumPrimary implements ShardPrimary {
 
     @Override
     public void read(String key, Consumer<ReplicaState> reader) {
-        readStored(
+        store.read(
                 key,
                 state -> reader.accept(
                         state.head().equals(ReplicaHead.NONE)
                                 ? new ReplicaState(tombstones.head(), state.entries())
                                 : state));
-    }
-
-    void readStored(String key, Consumer<ReplicaState> reader) {
-        store.read(key, reader);
     }
 
     /** Includes keys that have only a tombstone. */
@@ -460,10 +464,21 @@ public final class QuorumPrimary implements ShardPrimary {
         if (phase == Phase.CLOSED) {
             return;
         }
-        phase = Phase.CLOSED;
+        stop();
         pending.failAll(shard, reason);
         runDeferred();
         effects.closed(this, reason);
+    }
+
+    private void stop() {
+        phase = Phase.CLOSED;
+        streams.close();
+        fetcher.close();
+    }
+
+    /** Returns whether writes can be acknowledged without a backup, by replicas that are less far behind. */
+    boolean hasFasterQuorum(long replica) {
+        return streams.countFaster(replica, traffic.writes) >= shard.requiredAcks();
     }
 
     private void runDeferred() {

@@ -5,6 +5,7 @@ import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Receipt;
+import dev.casty.journal.Stored;
 import dev.casty.journal.WakeTime;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -34,6 +35,7 @@ public final class ReplicaStore {
     private final ToLongFunction<Entry> wakeTimes;
     private final ObjLongConsumer<String> wakeAt;
     private final Map<Shard, ShardState> shards = new HashMap<>();
+    private long bytesBeingRead;
 
     private static final class ShardState {
         private long epoch;
@@ -48,11 +50,19 @@ public final class ReplicaStore {
     private static final class KeyState {
         private ReplicaHead head = ReplicaHead.NONE;
         private long records;
+        /** The size of the records since the last snapshot, which is what a read of the state loads. */
+        private long bytes;
+
         private boolean rereading;
         /** Whether the state is a tombstone. */
         private boolean deleted;
 
-        void set(ReplicaState state) {
+        void set(Stored stored) {
+            var state = ReplicaRecord.replay(stored);
+            records = stored.sequence();
+            bytes = stored.entries().stream()
+                    .mapToLong(each -> each.payload().length)
+                    .sum();
             head = state.head();
             deleted = state.entries().isEmpty();
         }
@@ -89,8 +99,7 @@ public final class ReplicaStore {
     private void recoverState(String key) {
         var stored = journal.read(STATE_PREFIX + key);
         var keyState = new KeyState();
-        keyState.records = stored.sequence();
-        keyState.set(ReplicaRecord.replay(stored));
+        keyState.set(stored);
         if (keyState.head.equals(ReplicaHead.NONE)) {
             // Earlier versions leave such empty records behind.
             journal.append(
@@ -224,13 +233,35 @@ public final class ReplicaStore {
         return keyState == null ? ReplicaHead.NONE : keyState.head;
     }
 
+    /** Returns the approximate size of a key's state. */
+    long bytes(Shard shard, String key) {
+        var known = shards.get(shard);
+        var keyState = known == null ? null : known.keys.get(key);
+        return keyState == null ? 0 : keyState.bytes;
+    }
+
+    /** Returns the total size of the states whose {@link #read} is in progress. */
+    public long bytesBeingRead() {
+        return bytesBeingRead;
+    }
+
     /** Reads a key's state and reports it on the loop. Reports nothing if the journal can't be read. */
     void read(String key, Consumer<ReplicaState> reader) {
-        var unused = journal.readAsync(STATE_PREFIX + key).whenComplete((stored, failure) -> {
-            if (stored != null) {
-                loop.dispatch(() -> reader.accept(ReplicaRecord.replay(stored)));
-            }
-        });
+        read(key, reader, () -> {});
+    }
+
+    void read(String key, Consumer<ReplicaState> reader, Runnable onFailure) {
+        long bytes = bytes(ReplicatedName.parse(key).shard(), key);
+        bytesBeingRead += bytes;
+        var unused = journal.readAsync(STATE_PREFIX + key)
+                .whenComplete((stored, failure) -> loop.dispatch(() -> {
+                    bytesBeingRead -= bytes;
+                    if (stored == null) {
+                        onFailure.run();
+                    } else {
+                        reader.accept(ReplicaRecord.replay(stored));
+                    }
+                }));
     }
 
     /**
@@ -279,17 +310,14 @@ public final class ReplicaStore {
             keyState.head = record.head();
             keyState.deleted = record.deletes();
         }
-        journal.append(
-                STATE_PREFIX + key,
-                ++keyState.records,
-                record.kind(),
-                bytesOf(key, record),
-                new LoopReceipt(durable -> {
-                    if (!durable) {
-                        reread(shardState, key, shardState.keys.computeIfAbsent(key, any -> keyState));
-                    }
-                    written.done(durable);
-                }));
+        var payload = bytesOf(key, record);
+        keyState.bytes = payload.length + (record.kind() == Entry.Kind.CHANGE ? keyState.bytes : 0);
+        journal.append(STATE_PREFIX + key, ++keyState.records, record.kind(), payload, new LoopReceipt(durable -> {
+            if (!durable) {
+                reread(shardState, key, shardState.keys.computeIfAbsent(key, any -> keyState));
+            }
+            written.done(durable);
+        }));
     }
 
     /** Prefixes the record with the actor's wake-up time, which the journal can't see in the nested entries. */
@@ -312,8 +340,7 @@ public final class ReplicaStore {
                 .whenComplete((stored, failure) -> loop.dispatch(() -> {
                     // If the journal can't be read, the key keeps rejecting writes.
                     if (stored != null) {
-                        keyState.records = stored.sequence();
-                        keyState.set(ReplicaRecord.replay(stored));
+                        keyState.set(stored);
                         keyState.rereading = false;
                     }
                     onRereadDone(shardState);

@@ -19,18 +19,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * The primary's replication stream to one backup. It asks for the backup's heads, sends the states that differ, and
  * then forwards each write. If anything is lost, a new round starts from the beginning.
+ *
+ * <p>If the backup falls too far behind, and the quorum doesn't need it, the stream only records the keys of further
+ * writes. It sends their states as the backup catches up, so a slow backup costs no memory and delays no write.
  */
 final class ReplicaStream {
-    /** The maximum number of unacknowledged bytes of state transfers. */
-    private static final int WINDOW_BYTES = 1024 * 1024;
-
     private static final long FIRST_RETRY_NANOS = 300_000_000;
     private static final long MAX_RETRY_NANOS = 5_000_000_000L;
-    /** The bytes charged for a state in addition to its payload. */
-    private static final int STATE_OVERHEAD_BYTES = 100;
 
     private final QuorumPrimary primary;
+    private final ReplicaStore store;
+    private final ReplicaTraffic traffic;
     private final long replica;
+    private final Runnable resume = this::pump;
     private int round;
     private long lastActivity;
     /** The response timeout. It doubles with each retry, so that a slow backup isn't slowed down further. */
@@ -46,6 +47,7 @@ final class ReplicaStream {
     /** The entries that were appended to that key during the read. */
     private final List<Appended> appendedDuringRead = new ArrayList<>();
 
+    private boolean pumping;
     private boolean synced;
     private long index;
     private long acknowledgedIndex;
@@ -53,19 +55,22 @@ final class ReplicaStream {
     private long acknowledged = -1;
 
     private final Deque<Checkpoint> checkpoints = new ArrayDeque<>(1);
-    private final Deque<Sent> transfers = new ArrayDeque<>(1);
-    private int bytesInFlight;
+    private final Unacknowledged transfers;
+    private final Unacknowledged writes;
+    /** The part of the transfer window that is reserved for the state that is being read. */
+    private long readingBytes;
 
     /** Once the index is acknowledged, all writes up to the position are durable on the backup. */
     private record Checkpoint(long index, long position) {}
 
-    /** An unacknowledged state transfer. */
-    private record Sent(long index, int bytes) {}
-
     private record Appended(ReplicaHead head, Entry entry) {}
 
-    ReplicaStream(QuorumPrimary primary, long replica) {
+    ReplicaStream(QuorumPrimary primary, ReplicaStore store, ReplicaTraffic traffic, long replica) {
         this.primary = primary;
+        this.store = store;
+        this.traffic = traffic;
+        transfers = new Unacknowledged(traffic.transfers, replica);
+        writes = new Unacknowledged(traffic.writes, replica);
         this.replica = replica;
     }
 
@@ -75,8 +80,14 @@ final class ReplicaStream {
 
     /** Starts a new round. */
     void startRound(long now) {
-        round++;
+        endRound();
         lastActivity = now;
+        primary.send(replica, new StartRound(primary.shard(), primary.epoch(), round));
+    }
+
+    /** Abandons the current round, and returns its share of the windows. */
+    void endRound() {
+        round++;
         heads.clear();
         headsComplete = false;
         differing = null;
@@ -86,14 +97,22 @@ final class ReplicaStream {
         index = 0;
         acknowledgedIndex = 0;
         checkpoints.clear();
-        transfers.clear();
-        bytesInFlight = 0;
-        primary.send(replica, new StartRound(primary.shard(), primary.epoch(), round));
+        writes.releaseUpTo(Long.MAX_VALUE);
+        transfers.releaseUpTo(Long.MAX_VALUE);
+        endRead();
     }
 
-    /** Starts a new round if the current one has timed out. */
+    private void endRead() {
+        long reserved = readingBytes;
+        readingBytes = 0;
+        traffic.transfers.release(replica, reserved);
+    }
+
+    /** Resumes the transfers, or starts a new round if the request for the heads has timed out. */
     void retry(long now) {
-        if (!synced && reading == null && transfers.isEmpty() && now - lastActivity > retryNanos) {
+        if (differing != null) {
+            pump();
+        } else if (now - lastActivity > retryNanos) {
             retryNanos = Math.min(MAX_RETRY_NANOS, 2 * retryNanos);
             startRound(now);
         }
@@ -140,10 +159,15 @@ final class ReplicaStream {
         if (todo == null || synced) {
             return;
         }
-        while (reading == null && bytesInFlight < WINDOW_BYTES && !todo.isEmpty()) {
+        if (pumping) {
+            return; // A read has completed synchronously, and the loop below continues.
+        }
+        pumping = true;
+        while (reading == null && differing == todo && !todo.isEmpty() && traffic.transfers.admits(replica, resume)) {
             transfer(todo.removeFirst());
         }
-        if (reading == null && todo.isEmpty()) {
+        pumping = false;
+        if (reading == null && differing == todo && todo.isEmpty()) {
             synced = true;
             checkpoints.add(new Checkpoint(index, primary.position()));
             advanceAcknowledged();
@@ -156,19 +180,32 @@ final class ReplicaStream {
             return;
         }
         reading = key;
+        readingBytes = store.bytes(primary.shard(), key);
+        traffic.transfers.charge(replica, readingBytes);
         int roundAtStart = round;
-        primary.readStored(key, state -> {
-            if (round == roundAtStart && key.equals(reading)) {
-                reading = null;
-                if (state.head().equals(ReplicaHead.NONE)
-                        || primary.storedHead(key).equals(ReplicaHead.NONE)) {
-                    requeue(key);
-                } else {
-                    install(key, state);
-                }
-                pump();
-            }
-        });
+        store.read(
+                key,
+                state -> {
+                    if (round == roundAtStart) {
+                        onRead(key, state);
+                    }
+                },
+                () -> {
+                    if (round == roundAtStart) {
+                        endRound(); // The next retry starts over.
+                    }
+                });
+    }
+
+    private void onRead(String key, ReplicaState state) {
+        reading = null;
+        if (state.head().equals(ReplicaHead.NONE) || primary.storedHead(key).equals(ReplicaHead.NONE)) {
+            requeue(key);
+        } else {
+            install(key, state);
+        }
+        endRead();
+        pump();
     }
 
     /** Requeues a key that was dropped while it was being read, because it may have been recreated since. */
@@ -181,7 +218,7 @@ final class ReplicaStream {
 
     private void install(String key, ReplicaState state) {
         var chunks = state.chunks();
-        int bytes = STATE_OVERHEAD_BYTES;
+        long bytes = ReplicaTraffic.OVERHEAD_BYTES;
         for (int at = 0; at < chunks.size(); at++) {
             var chunk = chunks.get(at);
             bytes += chunk.stream().mapToInt(each -> each.payload().length).sum();
@@ -189,8 +226,7 @@ final class ReplicaStream {
             send(new Install(
                     primary.shard(), primary.epoch(), round, ++index, key, at == 0, last, state.head(), chunk));
         }
-        transfers.add(new Sent(index, bytes));
-        bytesInFlight += bytes;
+        transfers.add(index, bytes);
         for (var each : appendedDuringRead) {
             if (each.head().compareTo(state.head()) > 0) {
                 send(new Append(primary.shard(), primary.epoch(), round, ++index, key, each.head(), each.entry()));
@@ -213,12 +249,18 @@ final class ReplicaStream {
             appendedDuringRead.add(new Appended(head, entry));
             return;
         }
+        if (traffic.writes.isFull(replica) && primary.hasFasterQuorum(replica)) {
+            todo.add(key);
+            synced = false; // The next acknowledgment or retry resumes the transfers.
+            return;
+        }
         boolean isNewKey = primary.storedHead(key).equals(ReplicaHead.NONE);
         send(
                 isNewKey
                         ? new Install(
                                 primary.shard(), primary.epoch(), round, ++index, key, true, true, head, List.of(entry))
                         : new Append(primary.shard(), primary.epoch(), round, ++index, key, head, entry));
+        writes.add(index, entry.payload().length + ReplicaTraffic.OVERHEAD_BYTES);
         if (synced) {
             checkpoints.add(new Checkpoint(index, position));
         }
@@ -236,12 +278,8 @@ final class ReplicaStream {
     void acknowledge(long upTo, long now) {
         lastActivity = now;
         acknowledgedIndex = Math.max(acknowledgedIndex, upTo);
-        for (var first = transfers.peek();
-                first != null && first.index() <= acknowledgedIndex;
-                first = transfers.peek()) {
-            bytesInFlight -= first.bytes();
-            transfers.remove();
-        }
+        writes.releaseUpTo(acknowledgedIndex);
+        transfers.releaseUpTo(acknowledgedIndex);
         pump();
         advanceAcknowledged();
     }

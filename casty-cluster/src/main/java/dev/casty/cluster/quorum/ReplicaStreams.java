@@ -51,9 +51,24 @@ final class ReplicaStreams {
     void dropPrevious() {
         for (long each : replicaSet.previous()) {
             if (!replicaSet.replicas().contains(each)) {
-                streams.remove(each);
+                var dropped = streams.remove(each);
+                if (dropped != null) {
+                    dropped.endRound();
+                }
             }
         }
+    }
+
+    void close() {
+        List.copyOf(streams.values()).forEach(ReplicaStream::endRound);
+    }
+
+    /** Returns how many replicas are in sync and have fewer unacknowledged bytes than the given one. */
+    long countFaster(long replica, ByteWindows writes) {
+        long bytes = writes.bytes(replica);
+        return replicaSet.replicas().stream()
+                .filter(each -> isSynced(each) && writes.bytes(each) < bytes)
+                .count();
     }
 
     boolean isSynced(long replica) {

@@ -2,7 +2,9 @@ package dev.casty.cluster.quorum;
 
 import dev.casty.cluster.quorum.ReplicationMessage.Fetch;
 import dev.casty.cluster.quorum.ReplicationMessage.Fetched;
+import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +14,8 @@ import java.util.function.Consumer;
 
 /**
  * Brings a new primary up to date by fetching the newest state of each key from the previous epoch's replicas. States
- * arrive in chunks; if a transfer stalls, the next replica that has the state is tried. Runs on the loop.
+ * arrive in chunks; if a transfer stalls, the next replica that has the state is tried. The node's
+ * {@link ReplicaTraffic} limits how many are requested at once. Runs on the loop.
  */
 final class StateFetcher {
     /** The time without a chunk after which a transfer is restarted. */
@@ -21,10 +24,15 @@ final class StateFetcher {
     private final Shard shard;
     private final long epoch;
     private final ReplicaStore store;
+    private final ReplicaTraffic traffic;
     private final QuorumPrimary.Effects effects;
     private final Runnable fetched;
     private final Consumer<String> failed;
+    /** The transfers that have been requested. */
     private final Map<String, Transfer> transfers = new HashMap<>();
+
+    private final Deque<Transfer> queued = new ArrayDeque<>(1);
+    private final Runnable resume = this::fetchQueued;
     /** The number of stale local copies whose removal is not durable yet. */
     private int dropping;
 
@@ -38,30 +46,36 @@ final class StateFetcher {
             Shard shard,
             long epoch,
             ReplicaStore store,
+            ReplicaTraffic traffic,
             QuorumPrimary.Effects effects,
             Runnable fetched,
             Consumer<String> failed) {
         this.shard = shard;
         this.epoch = epoch;
         this.store = store;
+        this.traffic = traffic;
         this.effects = effects;
         this.fetched = fetched;
         this.failed = failed;
     }
 
-    /** A transfer in progress. */
+    /** The transfer of one key's state. */
     private static final class Transfer {
+        private final String key;
         private final ReplicaHead wanted;
         private final List<Long> sources;
         private int next;
         /** The replica that was asked last. Late chunks from an earlier one must not be mixed with its chunks. */
         private long source;
 
+        private long reservedBytes;
+        private long receivedBytes;
         private long lastProgress;
         private boolean started;
         private boolean written;
 
-        Transfer(ReplicaHead wanted, List<Long> sources) {
+        Transfer(String key, ReplicaHead wanted, List<Long> sources) {
+            this.key = key;
             this.wanted = wanted;
             this.sources = sources;
         }
@@ -77,7 +91,7 @@ final class StateFetcher {
         var current = current(reported, baseline);
         current.forEach((key, head) -> {
             if (!head.equals(local.get(key))) {
-                transfers.put(key, new Transfer(head, sources(reported, key, head)));
+                queued.add(new Transfer(key, head, sources(reported, key, head)));
             }
         });
         var stale = local.keySet().stream()
@@ -85,7 +99,7 @@ final class StateFetcher {
                 .toList();
         dropping = stale.size();
         stale.forEach(this::drop);
-        transfers.forEach(this::fetch);
+        fetchQueued();
     }
 
     private static Map<String, ReplicaHead> current(Map<Long, Map<String, ReplicaHead>> reported, Baseline baseline) {
@@ -117,11 +131,35 @@ final class StateFetcher {
         });
     }
 
-    private void fetch(String key, Transfer transfer) {
+    private void fetchQueued() {
+        while (!queued.isEmpty() && traffic.fetches.admits(nextSource(queued.element()), resume)) {
+            fetch(queued.remove());
+        }
+    }
+
+    private long nextSource(Transfer transfer) {
+        return transfer.sources.stream()
+                .filter(each -> !traffic.isStalled(each))
+                .findFirst()
+                .orElse(transfer.sources.get(transfer.next % transfer.sources.size()));
+    }
+
+    private void fetch(Transfer transfer) {
         transfer.started = false;
         transfer.lastProgress = effects.nanoTime();
-        transfer.source = transfer.sources.get(transfer.next++ % transfer.sources.size());
-        effects.send(transfer.source, new Fetch(shard, epoch, key));
+        transfer.source = nextSource(transfer);
+        transfer.next++;
+        transfer.receivedBytes = 0;
+        transfer.reservedBytes = traffic.estimatedFetchBytes();
+        traffic.fetches.charge(transfer.source, transfer.reservedBytes);
+        transfers.put(transfer.key, transfer);
+        effects.send(transfer.source, new Fetch(shard, epoch, transfer.key));
+    }
+
+    private void end(Transfer transfer) {
+        if (transfers.remove(transfer.key, transfer)) {
+            traffic.fetches.release(transfer.source, transfer.reservedBytes);
+        }
     }
 
     void received(long from, Fetched chunk) {
@@ -138,11 +176,15 @@ final class StateFetcher {
         transfer.started = true;
         transfer.lastProgress = effects.nanoTime();
         transfer.written = chunk.last();
+        transfer.receivedBytes += chunk.entries().stream()
+                .mapToLong(each -> each.payload().length)
+                .sum();
         store.install(shard, chunk.key(), chunk.head(), chunk.first(), chunk.last(), chunk.entries(), durable -> {
             if (!durable) {
                 failed.accept("a write to the local journal failed");
             } else if (chunk.last()) {
-                transfers.remove(chunk.key());
+                traffic.onFetched(from, transfer.receivedBytes);
+                end(transfer);
                 fetched.run();
             }
         });
@@ -150,16 +192,23 @@ final class StateFetcher {
 
     /** Restarts stalled transfers. */
     void retry(long now) {
-        List.copyOf(transfers.keySet()).forEach(key -> {
-            var transfer = transfers.get(key);
-            if (transfer != null && !transfer.written && now - transfer.lastProgress > STALL_TIMEOUT_NANOS) {
-                fetch(key, transfer);
-            }
-        });
+        var stalled = transfers.values().stream()
+                .filter(each -> !each.written && now - each.lastProgress > STALL_TIMEOUT_NANOS)
+                .toList();
+        stalled.forEach(each -> traffic.onStalled(each.source));
+        stalled.forEach(this::end);
+        queued.addAll(stalled);
+        fetchQueued();
+    }
+
+    /** Abandons all transfers, and returns their share of the window. */
+    void close() {
+        queued.clear();
+        List.copyOf(transfers.values()).forEach(this::end);
     }
 
     /** Returns whether the local store holds exactly the current copies. */
     boolean isDone() {
-        return transfers.isEmpty() && dropping == 0;
+        return queued.isEmpty() && transfers.isEmpty() && dropping == 0;
     }
 }

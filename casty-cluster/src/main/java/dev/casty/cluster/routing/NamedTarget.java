@@ -180,8 +180,8 @@ public final class NamedTarget implements Target, ActorEndpoint, Watchable, Forw
     }
 
     @Override
-    public void forwardInbound(Object element) {
-        if (!route.passOn(element)) {
+    public void forwardInbound(Object element, int bytes) {
+        if (!route.passOn(element, bytes)) {
             reject(
                     element,
                     () -> new MailboxFullException(

@@ -34,6 +34,8 @@ import org.jspecify.annotations.Nullable;
 final class Route {
     /** The maximum number of buffered messages. */
     static final int MAX_WAITING = 10_000;
+    /** The maximum size of the buffered messages from other nodes. Local messages are not serialized, like a mailbox's. */
+    static final int MAX_FORWARDED_BYTES = 64 * 1024 * 1024;
 
     private final TargetContext context;
     private final NamedTarget target;
@@ -53,6 +55,9 @@ final class Route {
     private final Deque<Object> waiting = new ArrayDeque<>(1);
 
     private final OutstandingBarriers barriers = new OutstandingBarriers();
+
+    /** An upper bound of the size of the {@link Forwarded} messages. */
+    private int forwardedBytes;
 
     private boolean locating;
     /** Whether messages wait for the search in progress, although the actor's location is known. */
@@ -86,7 +91,7 @@ final class Route {
      *
      * @param deadline the time until which it may wait for a barrier
      */
-    private record Forwarded(Object element, long deadline) {}
+    private record Forwarded(Object element, long deadline, int bytes) {}
 
     private static Object contentOf(Object pending) {
         return pending instanceof Forwarded forwarded ? forwarded.element() : pending;
@@ -135,16 +140,28 @@ final class Route {
     }
 
     /** Like {@link #buffer}, but called on the loop, so it flushes immediately. Returns false if the buffer is full. */
-    synchronized boolean passOn(Object element) {
-        if (waiting.size() >= MAX_WAITING) {
+    synchronized boolean passOn(Object element, int bytes) {
+        if (waiting.size() >= MAX_WAITING || !reserve(bytes)) {
             return false;
         }
-        waiting.add(new Forwarded(element, context.loop().nanoTime() + context.handoverNanos()));
+        waiting.add(new Forwarded(element, context.loop().nanoTime() + context.handoverNanos(), bytes));
         flush();
         if (!waiting.isEmpty()) {
             scheduleExpiry(context.handoverNanos());
         }
         return true;
+    }
+
+    /** Messages leave the buffer in many ways, so their total is recounted only when it seems to be too large. */
+    private boolean reserve(int bytes) {
+        if (bytes > MAX_FORWARDED_BYTES - forwardedBytes) {
+            forwardedBytes = waiting.stream()
+                    .mapToInt(pending -> pending instanceof Forwarded forwarded ? forwarded.bytes() : 0)
+                    .sum();
+        }
+        boolean fits = forwardedBytes == 0 || bytes == 0 || bytes <= MAX_FORWARDED_BYTES - forwardedBytes;
+        forwardedBytes += fits ? bytes : 0;
+        return fits;
     }
 
     private void scheduleExpiry(long nanos) {

@@ -65,6 +65,20 @@ class OverflowQueueTest {
     }
 
     @Test
+    void aFloodedActorDoesNotCostOtherActorsTheirMessages() {
+        var link = here.to(sender);
+        var large = Unpooled.wrappedBuffer(new byte[1024 * 1024]);
+        int accepted = 0;
+        while (overflow.add(new InboundMessage(link, 0, 0, ACTOR, 4, large))) {
+            accepted++;
+        }
+
+        assertThat(accepted).isEqualTo(OverflowQueue.MAX_BYTES / large.readableBytes() - 1);
+        assertThat(overflow.add(new InboundMessage(link, 0, 0, new ActorAddress.Named("other"), 5, large)))
+                .isTrue();
+    }
+
+    @Test
     void aBarrierWaitsForTheBufferedMessages() {
         overflow.afterBacklog(ACTOR, () -> delivered.add(4L));
         room = 3;

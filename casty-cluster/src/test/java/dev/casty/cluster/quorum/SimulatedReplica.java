@@ -26,6 +26,7 @@ final class SimulatedReplica implements QuorumPrimary.Effects {
     boolean up;
     private ReplicaStore store;
     private BackupReplica backup;
+    private ReplicaTraffic traffic;
     QuorumPrimary primary;
     /** The reason why its last primary closed. */
     String closeReason = "";
@@ -46,6 +47,8 @@ final class SimulatedReplica implements QuorumPrimary.Effects {
         loop = new SimulatedLoop(world.agenda);
         store = ReplicaStore.open(journal, loop, any -> WakeTime.NEVER, (key, millis) -> {});
         backup = new BackupReplica(store);
+        // In tiny windows, transfers take turns and backups fall behind all the time.
+        traffic = random.nextBoolean() ? new ReplicaTraffic() : new ReplicaTraffic(1, 1);
         loop.schedule(TICK_NANOS, this::tick);
     }
 
@@ -79,6 +82,7 @@ final class SimulatedReplica implements QuorumPrimary.Effects {
                     grant.epoch(),
                     new QuorumPrimary.ReplicaSet(id(), grant.replicas(), grant.former(), grant.baseline()),
                     store,
+                    traffic,
                     this);
             primary.start();
         });
