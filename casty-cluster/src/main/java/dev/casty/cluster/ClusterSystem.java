@@ -125,8 +125,8 @@ public interface ClusterSystem extends ActorSystem {
 
     /**
      * Reports whether this node can currently serve requests, and the reasons if it can't: it has not joined yet or is
-     * leaving, it can't reach a majority of the founders, or its journal has failed or is low on space. Returns
-     * immediately, so a health probe may call it at any rate.
+     * leaving, it can't reach a majority of the founders or the owners of most actors, or its journal has failed or is
+     * low on space. Returns immediately, so a health probe may call it at any rate.
      */
     @Override
     default Health health() {

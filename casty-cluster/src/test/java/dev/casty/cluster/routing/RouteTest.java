@@ -168,6 +168,19 @@ class RouteTest {
     }
 
     @Test
+    void theForwardedMessagesThatWaitAreBoundedInBytes() {
+        int half = Route.MAX_FORWARDED_BYTES / 2;
+        var route = new Route(TestTargets.context(here, this::locate, HANDOVER), target);
+        assertThat(List.of("first", "second", "third"))
+                .filteredOn(each -> route.passOn(each, half))
+                .containsExactly("first", "second");
+
+        route.found(leavingAfter(10), true);
+        assertThat(route.passOn("fourth", half)).isTrue();
+        assertThat(handled).containsExactly("first", "second", "fourth");
+    }
+
+    @Test
     void aTargetThatHasSentOutlivesItsRefsForAtMostTwoPeriods() {
         var recent = new RecentTargets(here.transport().loop(), HANDOVER);
         var sender = TestTargets.named("other", here, this::locate, HANDOVER);

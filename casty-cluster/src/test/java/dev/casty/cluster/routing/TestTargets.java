@@ -8,8 +8,12 @@ final class TestTargets {
     private TestTargets() {}
 
     static NamedTarget named(String name, LinkedNode node, ActorLocator locator, long handoverNanos) {
+        return new NamedTarget(context(node, locator, handoverNanos), name, new NoActorType());
+    }
+
+    static TargetContext context(LinkedNode node, ActorLocator locator, long handoverNanos) {
         var loop = node.transport().loop();
-        var context = new TargetContext(
+        return new TargetContext(
                 node.self(),
                 null,
                 null,
@@ -22,6 +26,5 @@ final class TestTargets {
                 locator,
                 null,
                 handoverNanos);
-        return new NamedTarget(context, name, new NoActorType());
     }
 }
