@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
 import dev.casty.tests.guarantees.execution.Runner;
 import dev.casty.tests.guarantees.program.Fault;
 import dev.casty.tests.guarantees.program.Feature;
@@ -26,12 +27,25 @@ import org.junit.jupiter.params.provider.EnumSource;
 class GuaranteesTest {
     private static final Duration SHRINK_LIMIT = Duration.ofSeconds(20);
 
-    private final Checker checker = new Checker(Selection.ALL);
+    private final Checker checker = new Checker(new Selection(
+            EnumSet.complementOf(EnumSet.of(Feature.DEPLOY)), Selection.ALL.faults(), Selection.ALL.kinds()));
 
     @ParameterizedTest
     @EnumSource
     void generatedProgramsKeepTheGuarantees(Storage storage) {
-        Seeds.forEach(Depth.scaled(storage == Storage.FILE ? 200 : 50), seed -> check(checker, storage, seed));
+        int seeds = storage == Storage.FILE ? Depth.of(10, 100, 4_000) : Depth.of(2, 16, 1_000);
+        Seeds.forEach(seeds, seed -> check(checker, storage, seed));
+    }
+
+    /** Compiling the later releases takes seconds. */
+    @Slow
+    @ParameterizedTest
+    @EnumSource
+    void generatedProgramsKeepTheGuaranteesAcrossDeployments(Storage storage) {
+        var deploying = new Checker(new Selection(
+                Selection.ALL.features(), Selection.ALL.faults(), Selection.ALL.kinds(), Set.of(Feature.DEPLOY)));
+        int seeds = storage == Storage.FILE ? Depth.of(10, 50, 2_000) : Depth.of(2, 10, 500);
+        Seeds.forEach(seeds, seed -> check(deploying, storage, seed));
     }
 
     @ParameterizedTest(name = "{2}")

@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Checks that an effect keeps its destination, its value and its terms, whichever release handles it (rules 16 and 17). */
+/** Checks that an effect keeps its destination, its value and its terms in every release (rules 16 and 17). */
 final class Promises {
     private final History history;
 

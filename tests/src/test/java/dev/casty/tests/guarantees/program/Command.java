@@ -84,7 +84,11 @@ public sealed interface Command {
         }
     }
 
-    /** Calls a durable top-level actor with a timeout, or without one for 0. A deferred reply is given by the receiver's next request. */
+    /**
+     * Calls a durable top-level actor. A deferred reply is given by the receiver's next request.
+     *
+     * @param millis the timeout, or 0 for a call without a deadline
+     */
     record Invoke(String receiver, int millis, boolean isDeferred, List<Command> body) implements WithBody {
         @Override
         public Invoke with(List<Command> changed) {
@@ -140,7 +144,7 @@ public sealed interface Command {
 
     record Block(int millis) implements Command {}
 
-    /** Enlarges the message that has this command. Its handler keeps the value in the state, in place of the last one. */
+    /** Enlarges the message that has this command. Its handler stores the value in place of the previous one. */
     record Carry(int kilobytes) implements Command {}
 
     /** Emits an event that only readers get. */

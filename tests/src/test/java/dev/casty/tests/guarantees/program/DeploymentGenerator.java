@@ -53,7 +53,7 @@ final class DeploymentGenerator {
         return List.copyOf(all);
     }
 
-    /** Few effects happen to be failing at the moment of a step, or to be repaired by another release than their own. */
+    /** Surrounds a step with effects that are failing during it, and with a repair by the new release. */
     private List<Action> duringRetries(Action deploy, String actor) {
         var body = List.<Command>of(new Command.Change(), new Command.Throw(choices.between(2, 5)));
         var effects = new ArrayList<Command>(List.of(new Command.Deliver(actor, body)));

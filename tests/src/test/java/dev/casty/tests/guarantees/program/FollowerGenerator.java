@@ -4,7 +4,7 @@ import java.util.List;
 
 /** Turns some of a program's deliveries into events for followers, and adds followers that stash or fail. */
 final class FollowerGenerator {
-    /** A follower that gets nothing but events. */
+    /** Stands in for the receivers that are not keyed, and therefore can't be followers. */
     static final String FOLLOWER = Program.keyed(3);
 
     /** From a moment to longer than it takes to close an idle channel, and to report an effect as stuck. */

@@ -5,7 +5,7 @@ public enum Release {
     FIRST,
     /** Can share a cluster with the first release, and can be rolled back. */
     COMPATIBLE,
-    /** Also migrates the workers' states, which are then unavailable on the first release until it is replaced again. */
+    /** Also migrates the workers' states. After a rollback, they are unavailable until it is deployed again. */
     MIGRATING,
     /**
      * Is compiled without the schema check, and renames the worker but gives its messages no stable names. The first

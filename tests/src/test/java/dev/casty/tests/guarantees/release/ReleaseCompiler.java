@@ -22,8 +22,10 @@ final class ReleaseCompiler {
         var renamed = new Sources();
         new Changes(renamed).renameKeyComponent();
         var trial = compile(renamed, scratch.resolve("renamed"), firstSchema, "-proc:only");
-        acceptsRenamedKeyComponent = !trial.output().contains("error: [CASTY-0748]")
-                && requireSuccess(trial).succeeded();
+        if (!trial.output().contains("error: [CASTY-0748]")) {
+            requireSuccess(trial);
+        }
+        acceptsRenamedKeyComponent = trial.succeeded();
     }
 
     /** Writes the classes of a later release to an existing folder. */
