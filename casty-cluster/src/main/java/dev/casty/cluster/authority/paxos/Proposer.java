@@ -15,6 +15,7 @@ import dev.casty.cluster.authority.paxos.PaxosMessage.Request;
 import dev.casty.cluster.authority.paxos.PaxosMessage.Response;
 import dev.casty.cluster.transport.Loop;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -238,7 +239,7 @@ public final class Proposer implements Authority {
         if (operation.done.isDone()) {
             return;
         }
-        if (loop.nanoTime() - operation.startNanos > timeoutNanos) {
+        if (isExpired(operation)) {
             dequeue(operation);
             fail(operation);
             return;
@@ -255,6 +256,10 @@ public final class Proposer implements Authority {
             send(tryQuorumRead ? new ReadValue(operation.name, ballot) : new Prepare(operation.name, ballot));
         }
         scheduleRetry(operation, (RETRY_NANOS / 2 + random.nextLong(RETRY_NANOS)) << operation.slowdown);
+    }
+
+    private boolean isExpired(Operation operation) {
+        return loop.nanoTime() - operation.startNanos > timeoutNanos;
     }
 
     private void fail(Operation operation) {
@@ -385,12 +390,18 @@ public final class Proposer implements Authority {
         var queue = waiting.get(operation.name);
         if (queue != null) {
             queue.remove(operation);
+            // Not left to startAttempt, whose recursion would overflow the stack after a long stall.
+            var expired = new ArrayList<Operation>();
+            while (!queue.isEmpty() && isExpired(queue.element())) {
+                expired.add(queue.remove());
+            }
             var next = queue.peek();
             if (next == null) {
                 waiting.remove(operation.name);
             } else {
                 startAttempt(next);
             }
+            expired.forEach(this::fail);
         }
     }
 }
