@@ -20,7 +20,7 @@ import java.lang.annotation.Target;
  *
  * <p>When an actor is renamed and given its old name, the stored messages and events that are nested in it remain
  * readable. Cluster nodes identify a message or an event only by its own stable name, so for a rolling upgrade, give
- * each one its old binary name as well.
+ * each one its old binary name as well, and a {@link SubtypeName} if it is a permitted subtype.
  *
  * @since 0.1.0
  */
@@ -33,12 +33,4 @@ public @interface StableName {
      * type or actor.
      */
     String value();
-
-    /**
-     * The name of a class as a permitted subtype, if it differs from {@link #value}. A message or an event that is also
-     * serialized as a value of its sealed type has two default names, and needs both to stay compatible with older nodes:
-     *
-     * <pre>{@code @StableName(value = "shop.Account$Paid", subtype = "Paid")}</pre>
-     */
-    String subtype() default "";
 }

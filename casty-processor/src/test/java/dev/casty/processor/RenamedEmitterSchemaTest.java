@@ -56,13 +56,14 @@ class RenamedEmitterSchemaTest {
     @Test
     void inAClusterTheErrorsLeadToBothNames() {
         var module = new SchemaModule(temp).clustered().release(PROGRAM);
-        var both = "value = \"shop.Account$Paid\", subtype = \"Paid\"";
+        var both = "@StableName(\"shop.Account$Paid\") @SubtypeName(\"Paid\")";
 
         assertThat(module.update(RENAMED)).anyMatch(each -> each.contains("@StableName(\"shop.Account$Paid\")"));
         assertThat(module.update(named("\"shop.Account$Paid\"")))
                 .singleElement()
                 .asString()
-                .contains("@StableName(" + both + ")");
-        assertThat(module.update(named(both))).isEmpty();
+                .contains(both);
+        assertThat(module.update(RENAMED.replace("record Paid", both + " record Paid")))
+                .isEmpty();
     }
 }

@@ -58,7 +58,7 @@ final class RemovalError {
                         && SubtypeNames.simple(each).equals(removed.name()))
                 .toList();
         if (qualified.size() == 1) {
-            return "to keep both of its names, use @StableName(value = \"" + qualified.getFirst() + "\", subtype = \""
+            return "to keep both of its names, use @StableName(\"" + qualified.getFirst() + "\") @SubtypeName(\""
                     + removed.name() + "\");";
         }
         var target = added.size() == 1

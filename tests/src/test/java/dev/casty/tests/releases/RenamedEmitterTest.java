@@ -77,10 +77,15 @@ class RenamedEmitterTest {
 
     @Slow
     @ParameterizedTest
-    @ValueSource(strings = {"\"shop.Account$Paid\"", "\"Paid\"", "value = \"shop.Account$Paid\", subtype = \"Paid\""})
+    @ValueSource(
+            strings = {
+                "@StableName(\"shop.Account$Paid\")",
+                "@StableName(\"Paid\")",
+                "@StableName(\"shop.Account$Paid\") @SubtypeName(\"Paid\")"
+            })
     void aRenamedEventMayKeepEitherOfItsNames(String names) {
-        assertEveryConsumerGetsTheEvent(RENAMED.replace("Paid", "Settled")
-                .replace("record Settled", "@StableName(" + names + ") record Settled"));
+        assertEveryConsumerGetsTheEvent(
+                RENAMED.replace("Paid", "Settled").replace("record Settled", names + " record Settled"));
     }
 
     @Slow

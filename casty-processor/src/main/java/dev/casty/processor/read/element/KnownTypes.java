@@ -17,6 +17,7 @@ public final class KnownTypes {
     public static final ClassName SUPERVISED = annotation("Supervised");
     public static final ClassName DURABLE = annotation("Durable");
     static final ClassName STABLE_NAME = annotation("StableName");
+    static final ClassName SUBTYPE_NAME = annotation("SubtypeName");
     public static final ClassName ENCODED_BY = annotation("EncodedBy");
     public static final ClassName PROVIDED = annotation("Provided");
     public static final ClassName SENSITIVE = annotation("Sensitive");

@@ -31,12 +31,12 @@ public final class StableNames {
     }
 
     public static String of(Element element, String otherwise) {
-        return declared(element, "value").orElse(otherwise);
+        return declared(element, KnownTypes.STABLE_NAME).orElse(otherwise);
     }
 
-    private static Optional<String> declared(Element element, String member) {
-        return Annotations.find(element, KnownTypes.STABLE_NAME)
-                .flatMap(each -> Annotations.value(each, member))
+    private static Optional<String> declared(Element element, ClassName annotation) {
+        return Annotations.find(element, annotation)
+                .flatMap(each -> Annotations.value(each, "value"))
                 .flatMap(each -> Annotations.text(each.getValue()));
     }
 
@@ -84,8 +84,6 @@ public final class StableNames {
     }
 
     private static String named(TypeElement type, Function<ClassName, String> naming) {
-        return declared(type, "subtype")
-                .filter(each -> !each.isEmpty())
-                .orElseGet(() -> of(type, naming.apply(ClassName.get(type))));
+        return declared(type, KnownTypes.SUBTYPE_NAME).orElseGet(() -> of(type, naming.apply(ClassName.get(type))));
     }
 }

@@ -80,7 +80,10 @@ final class Changes {
     /** Nodes identify a message only by its own stable name. One of the messages is renamed as well. */
     private void keepMessageNames() {
         var name = "@StableName(value = \"" + WORKER + "\\$$1\"";
-        sources.replace("Worker", "record (\\w+)\\([^{]*implements Event", name + ", subtype = \"$1\") $0");
+        sources.replace(
+                "Worker",
+                "record (\\w+)\\([^{]*implements Event",
+                name + ") @dev.casty.annotation.SubtypeName(\"$1\") $0");
         sources.replace("Worker", "(?m)^ +record (?!Receipt)(\\w+)\\(", name + ") $0");
         sources.replaceEverywhere("(?<!\\$)\\bDelivery\\b", "Shipment");
     }
