@@ -164,12 +164,7 @@ public final class Runner {
 
     /** Adds only the leftovers to the trace: the deletions come after the snapshots that the oracle relies on. */
     private Trace withLeftovers(Trace trace) {
-        if (trace.all(Effect.class).stream()
-                .anyMatch(each -> Command.kilobytes(each.command().body()) > 0)) {
-            // A tombstone includes the effects whose completion is not stored yet, which look like retained values.
-            deployment.advance(MAX_PAUSE_MILLIS);
-        }
-        if (!prober.deleteAll(trace)) {
+        if (!awaitStoredCompletions(trace) || !prober.deleteAll(trace)) {
             return trace;
         }
         deployment.advance(MAX_PAUSE_MILLIS);
@@ -181,6 +176,19 @@ public final class Runner {
             records().keySet().forEach(actor -> observations.add(new Leftover(recorder.now(), actor)));
         }
         return new Trace(trace.program(), observations, trace.end());
+    }
+
+    /**
+     * A tombstone includes the effects whose completion is not stored yet, and large ones would look like retained
+     * values. Returns false if a reminder that was backing off has created effects meanwhile, which the trace lacks.
+     */
+    private boolean awaitStoredCompletions(Trace trace) {
+        if (trace.all(Effect.class).stream()
+                .anyMatch(each -> Command.kilobytes(each.command().body()) > 0)) {
+            deployment.advance(MAX_PAUSE_MILLIS);
+        }
+        return recorder.trace().all(Effect.class).stream()
+                .noneMatch(each -> each.id() > trace.end().id() && !each.isReminder());
     }
 
     /** Returns the size of each actor's record, except that of the outbox's relay, which is never deleted. */
