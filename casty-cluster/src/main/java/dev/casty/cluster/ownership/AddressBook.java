@@ -2,6 +2,7 @@ package dev.casty.cluster.ownership;
 
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.authority.Authority;
+import dev.casty.cluster.authority.Register;
 import dev.casty.cluster.lease.Lease;
 import dev.casty.cluster.lease.RegisterClient;
 import dev.casty.cluster.transport.Loop;
@@ -32,8 +33,12 @@ public final class AddressBook {
         registers = new RegisterClient(authority, loop);
     }
 
-    private static String register(long store) {
+    static String register(long store) {
         return "address/" + Long.toHexString(store);
+    }
+
+    static NodeAddress addressIn(Register register) {
+        return NodeAddress.parse(new String(register.value(), StandardCharsets.UTF_8));
     }
 
     /** Publishes this node's address once per journal generation. Call again if the authority doesn't respond. */
@@ -100,8 +105,7 @@ public final class AddressBook {
         private void readAddress(long store, Lease lease) {
             registers.read(register(store), register -> {
                 if (register != null && register.version() > 0) {
-                    var parsed = NodeAddress.parse(new String(register.value(), StandardCharsets.UTF_8));
-                    listings.add(new Listing(store, parsed, lease));
+                    listings.add(new Listing(store, addressIn(register), lease));
                 }
                 onStoreDone();
             });

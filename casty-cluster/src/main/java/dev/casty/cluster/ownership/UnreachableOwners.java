@@ -127,13 +127,27 @@ final class UnreachableOwners {
         return renewing.contains(store) && !network.isLive(store);
     }
 
+    /** Reads the addresses first, because this node may never have met those nodes. */
     private void report(boolean isComplete, boolean affectsMost) {
-        surveying = false;
-        decided |= isComplete;
-        var names = renewing.stream()
-                .filter(this::isUnreachable)
-                .map(network::nameOf)
-                .toList();
+        var stores = renewing.stream().filter(this::isUnreachable).toList();
+        readAll(stores, AddressBook::register, addresses -> {
+            surveying = false;
+            decided |= isComplete;
+            publish(
+                    stores.stream()
+                            .map(each -> nameOf(each, addresses.get(each)))
+                            .toList(),
+                    affectsMost);
+        });
+    }
+
+    private String nameOf(long store, @Nullable Register address) {
+        return address == null || address.version() == 0
+                ? network.nameOf(store)
+                : AddressBook.addressIn(address).toString();
+    }
+
+    private void publish(List<String> names, boolean affectsMost) {
         var before = gap;
         gap = names.isEmpty()
                 ? null
@@ -149,6 +163,9 @@ final class UnreachableOwners {
     /** Reads one register for each key. If the authority doesn't respond, the last result stays in force. */
     private <K> void readAll(Collection<K> keys, Function<K, String> register, Consumer<Map<K, Register>> done) {
         var read = new HashMap<K, Register>();
+        if (keys.isEmpty()) {
+            done.accept(read);
+        }
         var remaining = new int[] {keys.size()};
         for (var key : keys) {
             registers.read(register.apply(key), value -> {

@@ -52,6 +52,9 @@ class ReadinessTest {
 
             assertThat(cluster.await(OBSERVATION, () -> areReady(cluster, 1) || !areReady(cluster, 0)))
                     .isFalse();
+            assertThat(cluster.node(1).health().reasons())
+                    .asString()
+                    .contains("can't reach " + cluster.node(0).nodeId());
         });
     }
 
