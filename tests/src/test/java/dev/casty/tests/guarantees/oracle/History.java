@@ -21,6 +21,7 @@ import dev.casty.tests.guarantees.trace.Observation.Parked;
 import dev.casty.tests.guarantees.trace.Observation.RepairRequested;
 import dev.casty.tests.guarantees.trace.Observation.Result;
 import dev.casty.tests.guarantees.trace.Observation.Rewound;
+import dev.casty.tests.guarantees.trace.Observation.Warning;
 import dev.casty.tests.guarantees.trace.Trace;
 import java.util.Collection;
 import java.util.HashMap;
@@ -171,7 +172,16 @@ final class History {
                 || parked().anyMatch(each -> receivers.contains(each.receiver())
                         && deliveryIds(effect).isEmpty()
                         && hasUnknownId(each))
-                || isParkedAfterStashing(effect);
+                || isParkedAfterStashing(effect)
+                || isUnconfirmedAfterStashing(effect);
+    }
+
+    /** If the outcome of a deletion's write is unknown, its stashed effects are reported only by a warning. */
+    private boolean isUnconfirmedAfterStashing(Effect effect) {
+        var report = "/" + effect.handler() + " may have been dead-lettered: it was stashed when the actor deleted";
+        return mayHave(effect, Result.STASHED)
+                && all(Warning.class).stream()
+                        .anyMatch(each -> each.id() > effect.id() && each.text().contains(report));
     }
 
     /**

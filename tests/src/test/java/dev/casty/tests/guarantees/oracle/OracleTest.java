@@ -186,4 +186,16 @@ class OracleTest {
 
         assertThat(settle(0)).isEmpty();
     }
+
+    @Test
+    void aWarningReportsAStashedDeliveryWhoseDeletionIsUnconfirmed() {
+        var delivery = commit(new Command.Deliver("b", List.of(new Command.Stash())));
+        int stashed = trace.attempt(delivery, 0, Result.STASHED).id();
+        trace.release(trace.request("b", stashed, new Command.Delete()).id());
+        assertThat(settle(0)).containsExactly(Kind.STASH_DROPPED_BY_DELETION);
+
+        trace.add(at -> new Warning(
+                at, "Delivery for /b may have been dead-lettered: it was stashed when the actor deleted its state"));
+        assertThat(trace.violations()).isEmpty();
+    }
 }
