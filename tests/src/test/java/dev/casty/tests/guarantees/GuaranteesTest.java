@@ -71,6 +71,11 @@ class GuaranteesTest {
     }
 
     @Test
+    void aDeletedActorForgetsAReplyThatItsPollingCallerHasGivenUpOn() {
+        check(checker, Storage.FILE, 4750);
+    }
+
+    @Test
     void aKeyedActorThatADeliveryStopsOnAFullDiskBacksOff() {
         var features = EnumSet.of(
                 Feature.KEYS,

@@ -109,8 +109,14 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
             return number == IMMEDIATE;
         }
 
-        /** Returns when the request expires if the state is deleted. A call stays until its caller releases it. */
+        /**
+         * Returns when the request expires if the state is deleted. A call stays until its caller releases it, except
+         * that a polling caller releases a deferred reply only once, and not at all after its deadline.
+         */
         public long expiryAfterDeletion(long retentionEndMillis) {
+            if (isCall() && !isImmediate() && caller.equals(RequestTag.POLLING_CALLER)) {
+                return Math.min(expiresMillis, retentionEndMillis);
+            }
             return expiresMillis == WakeTime.NEVER && !isCall() ? retentionEndMillis : expiresMillis;
         }
     }
