@@ -133,8 +133,9 @@ public final class InboundMessages {
     }
 
     private boolean forward(InboundMessage inbound, Forwarder target) {
+        int bytes = inbound.payload().readableBytes();
         return handOver(inbound, target, target.type(), element -> {
-            target.forwardInbound(element);
+            target.forwardInbound(element, bytes);
             return true;
         });
     }
