@@ -1,5 +1,6 @@
 package dev.casty.processor.evolution;
 
+import dev.casty.processor.model.KeyModel;
 import dev.casty.processor.model.declaration.Constructor;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.report.Code;
@@ -58,6 +59,7 @@ final class ConstructorRule {
     }
 
     private Violation uncallable(Fact known) {
+        boolean isKeyed = evolution.actor().key() instanceof KeyModel.Keyed;
         return Violation.of(
                         Code.REMOVED,
                         origin(""),
@@ -67,8 +69,12 @@ final class ConstructorRule {
                         "nodes of the previous version send these arguments, and journals store them with reminders",
                         evolution.quoted(known))
                 .help(
-                        "keep the old constructor in addition to the new one, or make each new parameter an Optional;",
-                        "if these arguments are no longer in use, delete the line from " + evolution.file());
+                        isKeyed
+                                ? "restore the key's parameters;"
+                                : "keep the old constructor in addition to the new one, or make each new parameter an"
+                                        + " Optional;",
+                        (isKeyed ? "if they were only renamed" : "if these arguments are no longer in use")
+                                + ", delete the line from " + evolution.file());
     }
 
     private Violation missingArguments(Fact known) {

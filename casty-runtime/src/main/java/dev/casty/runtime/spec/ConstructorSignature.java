@@ -42,6 +42,18 @@ public record ConstructorSignature(String signature, List<Parameter> parameters)
         return parameters.stream().allMatch(each -> each.isOptional() || sent.indexOf(each.name()) >= 0);
     }
 
+    /** Returns the constructor that differs from this one only in the names of its parameters. */
+    public Optional<ConstructorSignature> renamedIn(Collection<String> signatures) {
+        return signatures.stream()
+                .map(ConstructorSignature::parse)
+                .filter(each -> each.types().equals(types()))
+                .findFirst();
+    }
+
+    private List<String> types() {
+        return parameters.stream().map(Parameter::type).toList();
+    }
+
     /** Returns the constructor that uses the most arguments of {@code sent}, among those that they satisfy. */
     public static Optional<ConstructorSignature> bestMatch(Collection<String> signatures, ConstructorSignature sent) {
         return signatures.stream()

@@ -9,6 +9,7 @@ import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -40,7 +41,13 @@ public record EncodedArguments(byte[] bytes) {
         var sent = ConstructorSignature.parse(signature);
         return ConstructorSignature.bestMatch(available, sent)
                 .map(each -> rearrange(sent, each))
+                .or(() -> renamedKey(type, sent).map(each -> rearrange(each, each)))
                 .orElseThrow(() -> new CodecException(mismatchMessage(type.name(), signature)));
+    }
+
+    /** The parts of a key are identified by their position, as in the actor's name, so they can be renamed. */
+    public static Optional<ConstructorSignature> renamedKey(ActorType<?, ?> type, ConstructorSignature sent) {
+        return type.key() == null ? Optional.empty() : sent.renamedIn(type.constructors());
     }
 
     /** Returns the error message for arguments that satisfy no constructor. */

@@ -76,6 +76,12 @@ class RenamedEmitterTest {
     }
 
     @Slow
+    @Test
+    void aRenamedPartOfTheKeyStillReactivatesTheEmitter() {
+        assertEveryConsumerGetsTheEvent(PROGRAM.replace("String owner", "String holder"));
+    }
+
+    @Slow
     @ParameterizedTest
     @ValueSource(
             strings = {
