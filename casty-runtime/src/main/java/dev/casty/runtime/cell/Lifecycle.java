@@ -230,6 +230,9 @@ final class Lifecycle {
                 CellEffects.close(cell, cold.forwarding != null && !cold.passivated && !cell.is(CellState.PASSIVATING));
             }
             if (instance != null) {
+                if (hadEffects) {
+                    Objects.requireNonNull(cell.persistence(), "persistence").beforeStopHook();
+                }
                 runHook(cell, "@OnStop", instance, () -> cell.type().stop(instance, cell.context()));
             }
             if (hadEffects) {

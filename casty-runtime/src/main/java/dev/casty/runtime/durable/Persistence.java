@@ -52,6 +52,8 @@ public final class Persistence {
     /** Whether the running hook is the last one before passivation. */
     private boolean passivating;
 
+    private boolean stopping;
+
     /** Whether the running handler, or the next commit, records the refusal of a message. */
     private boolean isRefusal;
 
@@ -206,8 +208,12 @@ public final class Persistence {
             if (passivating) {
                 writer.compact(current, instance);
             }
+            if (stopping) {
+                writer.dropUnneededMarker(current, instance);
+            }
         }
         passivating = false;
+        stopping = false;
     }
 
     /**
@@ -309,6 +315,11 @@ public final class Persistence {
     /** Announces that the actor is passivated after its stop hook. A small state is then written as one snapshot. */
     public void beforePassivation() {
         passivating = true;
+    }
+
+    /** Called before the stop hook, whose write is the last one that can include a snapshot. */
+    public void beforeStopHook() {
+        stopping = true;
     }
 
     // ---- journal queries

@@ -5,6 +5,7 @@ import dev.casty.journal.OpenJournal;
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.dispatch.Dispatcher;
 import dev.casty.runtime.dispatch.Task;
+import dev.casty.runtime.durable.format.FormatGuard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -43,6 +44,7 @@ final class SnapshotWriter {
     private long changeBytes;
     private long bytes;
     private @Nullable BackgroundSnapshot inProgress;
+    private boolean hasNewestMarker;
     /** Whether the next snapshot is encoded inline regardless of size, because the last one failed or fell behind. */
     private boolean forceInline;
 
@@ -113,11 +115,18 @@ final class SnapshotWriter {
         changeBytes = 0;
         bytes = 0;
         inProgress = null;
+        hasNewestMarker = false;
+    }
+
+    /** Abandons any background snapshot. */
+    void cancel() {
+        inProgress = null;
     }
 
     /** Counts an entry that was loaded or appended. The very first change counts as a snapshot. */
     void count(Entry.Kind kind, byte[] payload) {
         int size = payload.length + key.length() + ENTRY_OVERHEAD_BYTES;
+        hasNewestMarker = kind != Entry.Kind.SNAPSHOT && hasNewestMarker || FormatGuard.isNewestIn(payload);
         if (kind == Entry.Kind.SNAPSHOT || bytes == 0) {
             bytes = size;
             changeBytes = 0;
@@ -137,6 +146,7 @@ final class SnapshotWriter {
     /** Counts the growth of the last change when another one is coalesced with it. */
     void onCoalesced(byte[] before, byte[] payload) {
         changeBytes += payload.length - before.length;
+        hasNewestMarker |= FormatGuard.isNewestIn(payload);
         if (inProgress != null) {
             inProgress.laterChanges.set(inProgress.laterChanges.size() - 1, payload);
         }
@@ -151,6 +161,11 @@ final class SnapshotWriter {
                 && changeBytes > 0
                 && bytes + changeBytes <= MAX_SMALL_STATE_BYTES
                 && journal.snapshotThresholdBytes() >= MAX_SMALL_STATE_BYTES;
+    }
+
+    /** Whether the last snapshot or a later change makes earlier versions of Casty reject the state. */
+    boolean hasNewestMarker() {
+        return hasNewestMarker;
     }
 
     boolean isDue() {

@@ -146,6 +146,14 @@ final class StateWriter {
         }
     }
 
+    /** Replaces marked entries by a snapshot, which earlier versions can read unless it still needs the marker itself. */
+    void dropUnneededMarker(StateTracker<Object> state, Object instance) {
+        if (snapshots.hasNewestMarker()) {
+            snapshots.cancel();
+            snapshots.take(state.isDeleted() ? state::tombstone : state.snapshot(instance), true);
+        }
+    }
+
     void delete() {
         if (stored) {
             appender.append(key, Entry.Kind.DELETION, NOTHING, List.of());

@@ -6,6 +6,7 @@ import dev.casty.ActorSystem;
 import dev.casty.Scope;
 import dev.casty.SystemEvent;
 import dev.casty.cluster.ClusterScope;
+import dev.casty.journal.Entry;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.durable.parts.StateParts;
@@ -124,8 +125,12 @@ final class Deployment {
 
     /** Returns the bookkeeping in an actor's stored state. Only on one node. */
     StateParts storedParts(String path) {
-        return StateParts.read(
-                Objects.requireNonNull(journal, "journal").read(path).entries());
+        return StateParts.read(storedEntries(path));
+    }
+
+    /** Returns the entries of an actor's stored state. Only on one node. */
+    List<Entry> storedEntries(String path) {
+        return Objects.requireNonNull(journal, "journal").read(path).entries();
     }
 
     /** Returns the paths that have entries in the journal. Only on one node. */

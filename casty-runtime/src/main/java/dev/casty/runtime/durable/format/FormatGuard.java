@@ -51,6 +51,11 @@ public final class FormatGuard {
                 || has(payload, DELIVERY_TERMS_BYTES);
     }
 
+    /** Whether an entry has the marker that only this version knows. */
+    public static boolean isNewestIn(byte[] payload) {
+        return has(payload, DELIVERY_TERMS_BYTES);
+    }
+
     private static boolean has(byte[] payload, byte[] marker) {
         int end = WakeTime.BYTES + marker.length;
         return payload.length >= end && Arrays.equals(payload, WakeTime.BYTES, end, marker, 0, marker.length);
