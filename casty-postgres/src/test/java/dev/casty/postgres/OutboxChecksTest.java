@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What the outbox refuses, and what it reports when it can't work. The journal's user is not a superuser. */
+/** Tests the outbox's connection checks and its failure reports. The journal's user is not a superuser. */
 @Slow
 class OutboxChecksTest {
     private static PostgresServer server;

@@ -86,7 +86,7 @@ final class GracefulLeave {
     }
 
     /**
-     * What the other nodes would lack.
+     * The risks of stopping now.
      *
      * @param isInherent whether the handover has done all it can, and too few nodes remain
      */

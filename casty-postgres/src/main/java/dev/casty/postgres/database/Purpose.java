@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a connection is used for, and therefore what the {@link Connector} checks before it returns one. Immutable.
+ * The use of a connection, which determines the checks that the {@link Connector} runs before returning it. Immutable.
  *
  * <p>A purpose requires only the privileges that its own statements need, so that a program can run without privileges
  * on the tables of features that it doesn't use.

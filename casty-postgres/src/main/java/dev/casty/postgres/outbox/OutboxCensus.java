@@ -55,7 +55,7 @@ public final class OutboxCensus {
     private record Page(Count count, long lastPosition) {}
 
     /**
-     * What other threads see.
+     * The result that other threads read.
      *
      * @param count the last complete count, or null if there is none
      * @param failure why the last page could not be read, or null

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The thread that runs one process's transfers, and counts the table in between. Thread-safe. */
 public final class OutboxPoller implements AutoCloseable {
-    /** What relaying needs of a connection. */
+    /** The requirements for the relay's connection. */
     public static final Purpose PURPOSE = Purpose.onPrimary()
             .requiring("outbox", Privilege.SELECT, Privilege.DELETE)
             .requiring("writer", Privilege.SELECT)

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * What an effect is and how it is retried, as decided when it was committed. The terms are stored with the effect's
+ * An effect's kind and its retry policy, as decided when it was committed. The terms are stored with the effect's
  * message and sent with every attempt, so a later version of the application can't change them.
  *
  * <p>The exceptions of {@code @Retry(abortOn)} are not part of the terms. Like {@code ctx.refuse}, they are the verdict

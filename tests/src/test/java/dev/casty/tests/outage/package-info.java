@@ -1,4 +1,4 @@
-/** What an operator sees in the log and in the health report while an external service is down. */
+/** Tests the log and the health report while an external service is down. */
 @NullMarked
 package dev.casty.tests.outage;
 

@@ -35,7 +35,7 @@ record Release(Compiled compiled) {
     /** Longer than every reminder and every backoff. */
     private static final Duration SETTLING_TIME = Duration.ofMinutes(10);
 
-    /** What the program's handlers logged: first for the stored data, and then for the effects of acting again. */
+    /** The log of the program's handlers: first for the stored data, and then for the effects of acting again. */
     record Observations(List<String> stored, List<String> fresh) {}
 
     static Release compile(Path folder, String source, String... options) {

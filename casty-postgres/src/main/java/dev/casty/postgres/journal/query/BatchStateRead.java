@@ -20,7 +20,7 @@ public final class BatchStateRead {
     /** The size of a batch of more than one state. The driver may need twice as much while it decodes the rows. */
     private static final long MAX_BYTES = 2 << 20;
 
-    /** What a row takes in memory in addition to its payload. */
+    /** The memory overhead of a row, excluding its payload. */
     private static final int ROW_BYTES = 200;
 
     private static final int PIECES = 2;
