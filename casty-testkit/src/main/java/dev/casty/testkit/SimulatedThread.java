@@ -2,6 +2,7 @@ package dev.casty.testkit;
 
 import dev.casty.runtime.dispatch.Runner;
 import dev.casty.runtime.dispatch.Task;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
@@ -21,11 +22,9 @@ final class SimulatedThread extends Runner {
     long sequence;
     long deadline;
 
-    private SimulatedThread(SimulationScheduler scheduler, @Nullable Thread existing) {
+    private SimulatedThread(SimulationScheduler scheduler, Thread thread) {
         this.scheduler = scheduler;
-        thread = existing != null
-                ? existing
-                : Thread.ofVirtual().name("simulated").unstarted(this::workerLoop);
+        this.thread = thread;
     }
 
     /** Wraps the test's own thread. */
@@ -33,11 +32,21 @@ final class SimulatedThread extends Runner {
         return new SimulatedThread(scheduler, thread);
     }
 
-    /** Starts a worker thread, which waits for the baton. */
+    /**
+     * Starts a worker thread, which waits for the baton. The JDK keeps a virtual thread reachable until it ends, unless an
+     * executor started it. A handler that is blocked in a crashed process never ends, and would retain the simulation.
+     */
     static SimulatedThread ofWorker(SimulationScheduler scheduler) {
-        var simulated = new SimulatedThread(scheduler, null);
-        simulated.thread.start();
+        var simulated = new SimulatedThread(scheduler, Thread.currentThread());
+        var executor = Executors.newThreadPerTaskExecutor(simulated::moveToNewThread);
+        executor.execute(simulated::workerLoop);
+        executor.shutdown();
         return simulated;
+    }
+
+    private Thread moveToNewThread(Runnable task) {
+        moveTo(Thread.ofVirtual().name("simulated").unstarted(task));
+        return thread;
     }
 
     private void workerLoop() {
