@@ -379,6 +379,12 @@ public final class ClusterSimulation implements AutoCloseable {
         fakesOf(number).respawnIn(node(number));
     }
 
+    /** Sets the newest wire protocol of a node from its next start on, as if it ran another release of Casty. */
+    void limitProtocol(int number, int version) {
+        run.note("node " + number + " will speak protocol " + version);
+        nodes.limitProtocol(number, version);
+    }
+
     /** Discards the journal of a node that was killed or has left, so that it restarts with an empty journal. */
     public void loseJournal(int number) {
         storage.erase(number);

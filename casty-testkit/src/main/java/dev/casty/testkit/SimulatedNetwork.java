@@ -72,8 +72,8 @@ final class SimulatedNetwork {
     }
 
     /** Creates the endpoint of a new process, replacing any earlier endpoint of the same node. */
-    Port open(int number) {
-        var port = new Port(addressOf(number));
+    Port open(int number, int newestVersion) {
+        var port = new Port(addressOf(number), newestVersion);
         ports.put(port.address, port);
         return port;
     }
@@ -129,6 +129,7 @@ final class SimulatedNetwork {
     /** The network endpoint of one process. */
     final class Port implements Transport {
         private final NodeAddress address;
+        private final int newestVersion;
         private final SimulatedLoop loop = new SimulatedLoop(scheduler);
         private final ClusterIdentity origin = new ClusterIdentity();
         private final Map<NodeAddress, Peer> knownPeers = new HashMap<>();
@@ -136,13 +137,28 @@ final class SimulatedNetwork {
         private @Nullable Receiver receiver;
         private boolean closed;
 
-        Port(NodeAddress address) {
+        Port(NodeAddress address, int newestVersion) {
             this.address = address;
+            this.newestVersion = newestVersion;
         }
 
         @Override
         public NodeAddress address() {
             return address;
+        }
+
+        @Override
+        public int newestVersion() {
+            return newestVersion;
+        }
+
+        /** A frame from the peer stands for a completed handshake, so a peer behind a relay has no version. */
+        @Override
+        public int versionWith(Peer peer) {
+            var other = ports.get(peer.address());
+            return other != null && peer.equals(other.self) && peer.equals(knownPeers.get(peer.address()))
+                    ? Math.min(newestVersion, other.newestVersion)
+                    : 0;
         }
 
         @Override

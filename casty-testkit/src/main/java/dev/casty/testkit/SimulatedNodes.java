@@ -4,6 +4,7 @@ import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.node.DefaultClusterSystem;
 import dev.casty.cluster.node.WireTypes;
+import dev.casty.cluster.transport.Transport;
 import dev.casty.runtime.host.Platform;
 import dev.casty.runtime.spec.TypeIndex;
 import java.lang.ref.SoftReference;
@@ -34,6 +35,7 @@ final class SimulatedNodes {
     private final List<DefaultClusterSystem> nodes = new ArrayList<>();
     private final List<SimulatedNetwork.Port> ports = new ArrayList<>();
     private final Map<Integer, MutableProvider> provisions = new HashMap<>();
+    private final Map<Integer, Integer> protocolVersions = new HashMap<>();
 
     private Supplier<ClusterConfig.Builder> preset = () -> ClusterConfig.lan().replaceAfter(REPLACE_AFTER);
 
@@ -78,6 +80,11 @@ final class SimulatedNodes {
     /** Sets the timeouts and limits of the nodes that are created from now on. */
     void usePreset(Supplier<ClusterConfig.Builder> next) {
         preset = next;
+    }
+
+    /** Sets the newest protocol version of a node, from its next start on. */
+    void limitProtocol(int number, int version) {
+        protocolVersions.put(number, version);
     }
 
     int size() {
@@ -143,7 +150,7 @@ final class SimulatedNodes {
                 .forgetAfter(FORGET_AFTER)
                 .provide(provisionsOf(number));
         storage.openAuthority(number).ifPresent(config::authority);
-        var port = network.open(number);
+        var port = network.open(number, protocolVersions.getOrDefault(number, Transport.VERSION));
         if (number < ports.size()) {
             ports.set(number, port);
         } else {

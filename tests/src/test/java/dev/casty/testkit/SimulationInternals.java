@@ -21,6 +21,11 @@ public final class SimulationInternals {
         ClusterSimulation.runWithPreset(seed, size, kind, preset, test);
     }
 
+    /** Sets the newest wire protocol of a node from its next start on. The node may be added later. */
+    public static void limitProtocol(ClusterSimulation simulation, int node, int version) {
+        simulation.limitProtocol(node, version);
+    }
+
     /** Runs a task that may block on another simulated thread. */
     public static CompletableFuture<Void> runAsync(ClusterSimulation simulation, Runnable task) {
         return simulation.runAsync(task);

@@ -2,6 +2,7 @@ package dev.casty.cluster.keys;
 
 import dev.casty.cluster.hosting.ActivationRequest.Outcome;
 import dev.casty.cluster.hosting.ReplicationStrategy;
+import dev.casty.cluster.link.Capability;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.membership.Peer;
@@ -33,20 +34,22 @@ public final class KeyQueries {
     private final TargetContext context;
     private final PeerStorages storages;
     private final Function<Shard, ReplicationStrategy> strategies;
-    private final Predicate<Peer> supportsQueries;
+
     private final Map<Long, Consumer<KeyResponse>> attempts = new HashMap<>();
     private long lastAttempt;
 
-    /** {@code supportsQueries} is false for a peer that would treat a query as malformed. */
     public KeyQueries(
             TargetContext context,
             PeerStorages storages,
             Function<Shard, ReplicationStrategy> strategies,
-            Predicate<Peer> supportsQueries) {
+            Predicate<Peer> unused) {
+        this(context, storages, strategies);
+    }
+
+    public KeyQueries(TargetContext context, PeerStorages storages, Function<Shard, ReplicationStrategy> strategies) {
         this.context = context;
         this.storages = storages;
         this.strategies = strategies;
-        this.supportsQueries = supportsQueries;
     }
 
     /** Returns the longest time that a query takes to complete or fail. Thread-safe. */
@@ -95,8 +98,8 @@ public final class KeyQueries {
         var peer = storages.livePeer(owner);
         if (peer == null || peer.equals(context.self())) {
             retry(id, "its owner can't be reached");
-        } else if (!supportsQueries.test(peer)) {
-            retry(id, "its owner " + peer.address() + " runs a version of the application without keyed actors");
+        } else if (!context.links().to(peer).supports(Capability.KEY_QUERIES)) {
+            retry(id, "its owner " + peer.address() + " runs a version of Casty without keyed actors");
         } else {
             context.links().to(peer).send(out -> {
                 Primitives.writeVarint(out.writeByte(ItemKind.KEYS), id);

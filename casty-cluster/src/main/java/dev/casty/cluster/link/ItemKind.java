@@ -37,7 +37,7 @@ public final class ItemKind {
     /** A deadlock detection probe, which follows a chain of blocked asks. */
     public static final int PROBE = 17;
 
-    /** Announces the sender's storage id. */
+    /** Introduces the sender, with its storage id and the constructors of its actors. */
     public static final int STORE = 18;
     /** A message of the replication protocol. */
     public static final int REPLICATION = 19;
@@ -86,7 +86,17 @@ public final class ItemKind {
     /** The response to {@link #ADMIN}. */
     public static final int ADMIN_REPLY = 61;
 
+    // ---- protocol 2
+
+    /** Announces the sender's {@link Capabilities}. */
+    public static final int CAPABILITIES = 64;
+
     private ItemKind() {}
+
+    /** Returns the first protocol version that has this kind. A kind that needs a {@link Capability} counts as 2. */
+    public static int since(int kind) {
+        return kind < CAPABILITIES ? 1 : 2;
+    }
 
     /**
      * Returns whether the peer may wait for this item without a timeout and would not request it again. That includes

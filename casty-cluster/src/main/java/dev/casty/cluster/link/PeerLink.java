@@ -66,6 +66,15 @@ public final class PeerLink implements ReliableSession.Effects {
         return peer;
     }
 
+    /** Returns whether the peer has announced a feature. Thread-safe. */
+    public boolean supports(Capability feature) {
+        return links.negotiation().supports(peer, feature);
+    }
+
+    public Negotiation negotiation() {
+        return links.negotiation();
+    }
+
     public RemoteBackpressure backpressure() {
         return backpressure;
     }

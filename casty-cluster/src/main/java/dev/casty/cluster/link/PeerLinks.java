@@ -30,6 +30,7 @@ public final class PeerLinks {
     final HostedSystem local;
     final int maxItemBytes;
     final Listener listener;
+    private final Negotiation negotiation;
     private final AtomicLong lastSession = new AtomicLong();
     private final Map<Peer, PeerLink> links = new ConcurrentHashMap<>();
     private final Map<Peer, WeakReference<PeerLink>> former = new ConcurrentHashMap<>();
@@ -63,6 +64,11 @@ public final class PeerLinks {
         this.local = local;
         this.maxItemBytes = maxItemBytes;
         this.listener = listener;
+        negotiation = new Negotiation(transport);
+    }
+
+    public Negotiation negotiation() {
+        return negotiation;
     }
 
     long nextSession() {

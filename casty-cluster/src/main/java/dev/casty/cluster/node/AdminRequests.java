@@ -1,10 +1,10 @@
 package dev.casty.cluster.node;
 
+import dev.casty.cluster.link.Capability;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.link.PeerLinks;
 import dev.casty.cluster.messaging.MessageLimits;
-import dev.casty.cluster.routing.ProgramCompatibility;
 import dev.casty.cluster.view.MembershipView;
 import dev.casty.cluster.wire.Primitives;
 import dev.casty.runtime.host.AdminChannel;
@@ -25,21 +25,15 @@ final class AdminRequests implements AdminChannel {
     private final PeerLinks links;
     private final HostedSystem local;
     private final MessageLimits limits;
-    private final ProgramCompatibility programs;
+
     private final AtomicLong lastId = new AtomicLong();
     private final Map<Long, CompletableFuture<byte[]>> pending = new ConcurrentHashMap<>();
 
-    AdminRequests(
-            MembershipView view,
-            PeerLinks links,
-            HostedSystem local,
-            MessageLimits limits,
-            ProgramCompatibility programs) {
+    AdminRequests(MembershipView view, PeerLinks links, HostedSystem local, MessageLimits limits) {
         this.view = view;
         this.links = links;
         this.local = local;
         this.limits = limits;
-        this.programs = programs;
     }
 
     @Override
@@ -58,7 +52,8 @@ final class AdminRequests implements AdminChannel {
     @Override
     public CompletableFuture<byte[]> send(String node, byte[] request) {
         var peer = view.members().stream()
-                .filter(each -> each.address().toString().equals(node) && programs.answersAdminRequests(each))
+                .filter(each -> each.address().toString().equals(node)
+                        && links.negotiation().supports(each, Capability.ADMIN))
                 .findFirst();
         if (peer.isEmpty() || request.length > maxBytes()) {
             return CompletableFuture.failedFuture(new IllegalStateException(

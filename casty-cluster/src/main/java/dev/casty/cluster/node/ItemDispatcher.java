@@ -32,6 +32,9 @@ record ItemDispatcher(
         AdminRequests admin) {
     void received(PeerLink from, ByteBuf item) {
         int kind = readByte(item);
+        if (ItemKind.since(kind) > from.negotiation().ownVersion()) {
+            throw new MalformedException("unknown item kind " + kind);
+        }
         switch (kind) {
             case ItemKind.TELL -> messages.tell(from, item);
             case ItemKind.ASK -> messages.ask(from, item);
@@ -48,6 +51,7 @@ record ItemDispatcher(
             case ItemKind.LOCATED -> directory.lookup().located(from, item);
             case ItemKind.REGISTERED -> directory.registrar().onRegistration(from, item);
             case ItemKind.NOT_HERE -> targets.onNotHere(from, item);
+            case ItemKind.CAPABILITIES -> from.negotiation().onCapabilities(from, item);
             case ItemKind.STORE -> replication.network().onAnnouncement(from, item);
             case ItemKind.REPLICATION -> replication.network().onQuorumMessage(from, item);
             case ItemKind.ACTIVATE -> replication.locator().activate(from, item);

@@ -6,6 +6,7 @@ import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.directory.DirectoryServices;
 import dev.casty.cluster.failure.AskFailures;
+import dev.casty.cluster.link.Capability;
 import dev.casty.cluster.link.PeerLinks;
 import dev.casty.cluster.link.Relays;
 import dev.casty.cluster.membership.MembershipChange;
@@ -211,7 +212,11 @@ final class NodeComponents {
 
         // Incoming messages.
         inspection = new InspectionRequests(
-                view, links, platform.callbacks(), limits, replication.storages()::supportsInspection);
+                view,
+                links,
+                platform.callbacks(),
+                limits,
+                peer -> links.negotiation().supports(peer, Capability.INSPECTION));
         var actors = new LocalActorLookup(exports, directory.cells(), replication.actors(), handovers::queueFor);
         deadlocks = new DistributedDeadlockDetector(self, loop, links, pending, actors);
         items = new ItemDispatcher(
@@ -225,7 +230,7 @@ final class NodeComponents {
                 directory,
                 replication,
                 inspection,
-                new AdminRequests(view, links, local, limits, match));
+                new AdminRequests(view, links, local, limits));
     }
 
     // ---- components

@@ -3,14 +3,17 @@ package dev.casty.cluster.node;
 import dev.casty.cluster.coordination.EmbeddedAuthority;
 import dev.casty.cluster.eventual.EventualReplication;
 import dev.casty.cluster.hosting.CoordinatedReplication;
+import dev.casty.cluster.link.Capability;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.link.PeerLinks;
+import dev.casty.cluster.link.Protocol1;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.ownership.StoreNetwork;
 import dev.casty.cluster.quorum.ReplicationCodec;
 import dev.casty.cluster.quorum.ReplicationMessage;
 import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.routing.ConstructorsInUse;
 import dev.casty.cluster.routing.ProgramCompatibility;
 import dev.casty.cluster.storage.PeerStorages;
 import dev.casty.cluster.storage.StorageAnnouncement;
@@ -122,8 +125,17 @@ public final class ReplicaNetwork implements StoreNetwork {
         if (!authority.learn(from.peer(), announcement.voters())) {
             return;
         }
+        var constructors = ConstructorsInUse.read(item);
+        links.negotiation()
+                .onIntroduction(
+                        from,
+                        item,
+                        Protocol1.capabilities(
+                                announcement.supportsScopeQueries(),
+                                announcement.supportsInspection(),
+                                constructors.all().keySet()));
         storages.onAnnouncement(from.peer(), announcement);
-        if (announcement.supportsScopeQueries()) {
+        if (from.supports(Capability.SCOPE_QUERIES)) {
             scopes.addCapablePeer(from.peer());
         }
         if (announcement.sharesJournal() != mode.sharesJournal()) {
@@ -132,7 +144,7 @@ public final class ReplicaNetwork implements StoreNetwork {
                             + from.peer().address() + " in " + describeJournal(announcement.sharesJournal())
                             + ", so two actors could have the same name: give all nodes the same kind of journal");
         }
-        match.onAnnouncement(from.peer(), item);
+        match.onAnnouncement(from.peer(), constructors);
         onReachable(announcement.storageId());
         if (announcement.isStale()) {
             onPeerDead(from.peer());
@@ -195,9 +207,9 @@ public final class ReplicaNetwork implements StoreNetwork {
         var owners = coordinated.owners();
         boolean isNew = owners != null && owners.isJoiningRoster();
         var announcement = authority.announcement(mode.sharesJournal(), isNew, stale);
-        links.to(peer).send(out -> {
-            announcement.write(out.writeByte(ItemKind.STORE));
-            match.write(out); // last, because older versions stop reading before it
+        links.negotiation().introduce(links.to(peer), (out, pseudoClasses) -> {
+            announcement.write(out);
+            match.write(out, pseudoClasses);
         });
     }
 
@@ -236,6 +248,7 @@ public final class ReplicaNetwork implements StoreNetwork {
     public void forget(Peer peer) {
         storages.forget(peer);
         match.forget(peer);
+        links.negotiation().forget(peer);
         eventual.forget(peer);
     }
 }

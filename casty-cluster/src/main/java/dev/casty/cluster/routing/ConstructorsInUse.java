@@ -2,8 +2,10 @@ package dev.casty.cluster.routing;
 
 import dev.casty.cluster.wire.Primitives;
 import io.netty.buffer.ByteBuf;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -14,6 +16,9 @@ public final class ConstructorsInUse {
     /** These limits are far above what a real program needs. */
     private static final int MAX_TYPES = 10_000;
 
+    /** Leaves room for the pseudo classes within a peer's limit. */
+    private static final int RESERVED_TYPES = 2;
+
     private static final int MAX_CONSTRUCTORS = 100;
     private static final int MAX_SIGNATURE_BYTES = 64 * 1024;
 
@@ -21,7 +26,7 @@ public final class ConstructorsInUse {
     private final Map<String, Set<String>> signatures = new ConcurrentHashMap<>();
 
     void add(String type, String signature) {
-        if (signatures.size() < MAX_TYPES || signatures.containsKey(type)) {
+        if (signatures.size() < MAX_TYPES - RESERVED_TYPES || signatures.containsKey(type)) {
             var known = signatures.computeIfAbsent(type, any -> ConcurrentHashMap.newKeySet());
             if (known.size() < MAX_CONSTRUCTORS) {
                 known.add(signature);
@@ -34,8 +39,10 @@ public final class ConstructorsInUse {
         return signatures;
     }
 
-    public void write(ByteBuf out) {
-        var all = Map.copyOf(signatures);
+    /** Writes the signatures, and lists each of {@code pseudoClasses} like a class without parameters. */
+    public void write(ByteBuf out, List<String> pseudoClasses) {
+        var all = new TreeMap<>(signatures);
+        pseudoClasses.forEach(each -> all.put(each, Set.of("")));
         Primitives.writeVarint(out, all.size());
         all.forEach((type, each) -> {
             var some = Set.copyOf(each);

@@ -8,6 +8,7 @@ import dev.casty.runtime.spec.TypeIndex;
 import dev.casty.spi.ActorType;
 import io.netty.buffer.ByteBuf;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,24 +19,13 @@ import org.jspecify.annotations.Nullable;
  * node announces the constructors that it has used, except for nodes on older Casty versions. Thread-safe.
  */
 public final class ProgramCompatibility {
-    /** Announced like a class, which versions without keyed actors ignore because they don't have it. */
-    private static final String KEYED = "@keyed";
-    /** Announced in the same way by the versions that answer admin requests. */
-    private static final String ADMIN = "@admin";
-
     private final TypeIndex types;
     private final ConstructorsInUse own = new ConstructorsInUse();
     private final Set<Peer> announced = ConcurrentHashMap.newKeySet();
-    private final Set<Peer> withKeyedActors = ConcurrentHashMap.newKeySet();
-    private final Set<Peer> withAdmin = ConcurrentHashMap.newKeySet();
     private volatile @Nullable String incompatibility;
 
     public ProgramCompatibility(TypeIndex types) {
         this.types = types;
-        own.add(ADMIN, "");
-        if (!types.keys().isEmpty()) {
-            own.add(KEYED, "");
-        }
     }
 
     /** Records the constructor of an actor that was created here. */
@@ -43,21 +33,14 @@ public final class ProgramCompatibility {
         own.add(encoded.type(), encoded.arguments().signature());
     }
 
-    /** Writes this node's announcement. */
-    public void write(ByteBuf out) {
-        own.write(out);
+    /** Writes this node's announcement, with further names that are not classes. */
+    public void write(ByteBuf out, List<String> pseudoClasses) {
+        own.write(out, pseudoClasses);
     }
 
     /** Checks another node's announcement. */
-    public void onAnnouncement(Peer from, ByteBuf announcement) {
-        ConstructorsInUse.read(announcement).all().forEach((name, signatures) -> {
-            if (name.equals(KEYED)) {
-                withKeyedActors.add(from);
-                return;
-            } else if (name.equals(ADMIN)) {
-                withAdmin.add(from);
-                return;
-            }
+    public void onAnnouncement(Peer from, ConstructorsInUse announcement) {
+        announcement.all().forEach((name, signatures) -> {
             var type = findType(name);
             if (type != null && !type.constructors().isEmpty() && incompatibility == null) {
                 incompatibility = incompatibility(type, signatures);
@@ -84,18 +67,22 @@ public final class ProgramCompatibility {
 
     private static @Nullable String incompatibility(ActorType<?, ?> type, Set<String> signatures) {
         for (var each : signatures) {
-            if (ConstructorSignature.bestMatch(type.constructors(), ConstructorSignature.parse(each))
-                    .isEmpty()) {
+            if (!accepts(type, type.constructors(), each)) {
                 return EncodedArguments.mismatchMessage(type.name(), each);
             }
         }
-        boolean fitsRemote = type.constructors().stream()
-                .anyMatch(each -> ConstructorSignature.bestMatch(signatures, ConstructorSignature.parse(each))
-                        .isPresent());
+        boolean fitsRemote = type.constructors().stream().anyMatch(each -> accepts(type, signatures, each));
         return fitsRemote
                 ? null
                 : "nodes of another version need " + signatures + " to create a " + type.name() + ", but no constructor"
                         + " on this node provides that. Keep these parameters until those nodes are gone";
+    }
+
+    /** Returns whether one of the constructors takes these arguments. The parts of a key also match by position. */
+    private static boolean accepts(ActorType<?, ?> type, Collection<String> constructors, String signature) {
+        var sent = ConstructorSignature.parse(signature);
+        return ConstructorSignature.bestMatch(constructors, sent).isPresent()
+                || type.key() != null && sent.renamedIn(constructors).isPresent();
     }
 
     /** Returns whether all the given nodes have sent their announcements. */
@@ -103,25 +90,18 @@ public final class ProgramCompatibility {
         return announced.containsAll(others);
     }
 
+    /** Returns whether a peer has sent its announcement. */
+    public boolean hasKeyedActors(Peer peer) {
+        return announced.contains(peer);
+    }
+
     /** Forgets a process that is permanently gone. */
     public void forget(Peer peer) {
         announced.remove(peer);
-        withAdmin.remove(peer);
-        withKeyedActors.remove(peer);
     }
 
     /** Returns a description of the first incompatibility found, and how to fix it. */
     public Optional<String> incompatibility() {
         return Optional.ofNullable(incompatibility);
-    }
-
-    /** Returns whether a peer's program has keyed classes, so that the peer answers queries for keys. */
-    public boolean hasKeyedActors(Peer peer) {
-        return withKeyedActors.contains(peer);
-    }
-
-    /** Returns false for a peer that would treat an admin request as malformed. */
-    public boolean answersAdminRequests(Peer peer) {
-        return withAdmin.contains(peer);
     }
 }

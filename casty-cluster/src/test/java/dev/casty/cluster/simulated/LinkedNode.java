@@ -50,7 +50,12 @@ public final class LinkedNode implements Transport.Receiver, PeerLinks.Listener 
 
     /** Adds another node to this node's network. */
     public LinkedNode another() {
-        var added = transport.another();
+        return another(Transport.VERSION);
+    }
+
+    /** Adds a node whose newest protocol version is the given one. */
+    public LinkedNode another(int version) {
+        var added = transport.another().limitedTo(version);
         return new LinkedNode(added, added.address().port());
     }
 

@@ -17,12 +17,16 @@ class ProgramCompatibilityTest {
     private final ProgramCompatibility match = new ProgramCompatibility(TypeIndex.load());
 
     private Optional<String> misfitWith(String signature) {
+        return misfitWith(Trough.class, signature);
+    }
+
+    private Optional<String> misfitWith(Class<?> actor, String signature) {
         var theirs = new ConstructorsInUse();
-        theirs.add(Trough.class.getName(), signature);
+        theirs.add(actor.getName(), signature);
         theirs.add("shop.Unknown", "int any");
         var told = Unpooled.buffer();
-        theirs.write(told);
-        match.onAnnouncement(OTHER, told);
+        theirs.write(told, List.of());
+        match.onAnnouncement(OTHER, ConstructorsInUse.read(told));
         return match.incompatibility();
     }
 
@@ -45,8 +49,25 @@ class ProgramCompatibilityTest {
     }
 
     @Test
+    void aRenamedKeyParameterIsCompatible() {
+        assertThat(misfitWith(Stall.class, "java.lang.String farm, int position"))
+                .isEmpty();
+    }
+
+    @Test
+    void aRenamedKeyParameterOfAnotherTypeIsAMismatch() {
+        assertThat(misfitWith(Stall.class, "java.lang.String farm, java.lang.String position"))
+                .isPresent();
+    }
+
+    @Test
+    void aRenamedParameterThatIsNotAKeyIsAMismatch() {
+        assertThat(misfitWith("int gallons")).isPresent();
+    }
+
+    @Test
     void anOlderNodeThatSendsNoSignaturesIsCompatible() {
-        match.onAnnouncement(OTHER, Unpooled.EMPTY_BUFFER);
+        match.onAnnouncement(OTHER, ConstructorsInUse.read(Unpooled.EMPTY_BUFFER));
         assertThat(match.incompatibility()).isEmpty();
         assertThat(match.hasHeardFrom(List.of(OTHER))).isTrue();
     }

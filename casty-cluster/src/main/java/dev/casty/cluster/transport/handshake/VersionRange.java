@@ -1,10 +1,11 @@
 package dev.casty.cluster.transport.handshake;
 
+import dev.casty.cluster.transport.Transport;
 import io.netty.buffer.ByteBuf;
 
 /** An inclusive range of protocol versions. */
 public record VersionRange(int first, int last) {
-    public static final VersionRange SUPPORTED = new VersionRange(1, 1);
+    public static final VersionRange SUPPORTED = new VersionRange(1, Transport.VERSION);
 
     /** Returns the highest version in both ranges, or 0 if they don't overlap. */
     public int common(VersionRange other) {

@@ -92,10 +92,10 @@ class HostileAcceptorsTest {
 
     @Test
     void aVersionThatWasNotOfferedIsRefused() throws IOException {
-        answer(accepted(2, "test", address));
+        answer(accepted(3, "test", address));
 
         expect(RefusalReason.NO_COMMON_VERSION);
-        expectToBeTold("this node supports version 1, the peer version 2");
+        expectToBeTold("this node supports versions 1 to 2, the peer version 3");
     }
 
     @Test

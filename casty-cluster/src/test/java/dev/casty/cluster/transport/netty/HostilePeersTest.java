@@ -140,7 +140,7 @@ class HostilePeersTest {
 
     @Test
     void anotherVersionIsRefusedWithAReason() {
-        expectRefusal(RefusalReason.NO_COMMON_VERSION, new VersionRange(2, 9), "test", node.peer.address());
+        expectRefusal(RefusalReason.NO_COMMON_VERSION, new VersionRange(3, 9), "test", node.peer.address());
     }
 
     @Test

@@ -1,0 +1,32 @@
+package dev.casty.cluster.link;
+
+/**
+ * A feature that a node may lack because it runs another version of Casty. A node uses such a feature with a peer only
+ * if {@link PeerLink#supports} returns true, because a peer closes the connection on an item that it doesn't know.
+ *
+ * <p>To add a feature, add a constant. That needs no new protocol version, because nodes ignore unknown names.
+ */
+public enum Capability {
+    /** Answers whether a name has a state in another scope. */
+    SCOPE_QUERIES("scope-queries"),
+
+    /** Answers the requests of inspection tools, such as the dashboard. */
+    INSPECTION("inspection"),
+
+    /** Lists the keys of its shards. */
+    KEY_QUERIES("key-queries"),
+
+    /** Answers an operator's requests to list or repair effects, and to read states. */
+    ADMIN("admin");
+
+    private final String wireName;
+
+    Capability(String wireName) {
+        this.wireName = wireName;
+    }
+
+    /** Returns the name that nodes announce, which must never change. */
+    String wireName() {
+        return wireName;
+    }
+}
