@@ -35,6 +35,8 @@ module dev.casty {
             dev.casty.journal.tool;
     exports dev.casty.runtime.keys to
             dev.casty.cluster;
+    exports dev.casty.runtime.layout to
+            dev.casty.cluster;
     exports dev.casty.runtime.signature to
             dev.casty.cluster,
             dev.casty.journal.tool;

@@ -1,5 +1,6 @@
 package dev.casty.journal;
 
+import dev.casty.runtime.layout.Layout;
 import java.net.InetAddress;
 import java.util.Optional;
 
@@ -31,5 +32,30 @@ public interface SharedJournal extends Journal {
      */
     default Optional<InetAddress> localAddress() {
         return Optional.empty();
+    }
+
+    /**
+     * Returns whether a single process and a cluster can continue from each other's states in this journal. Otherwise,
+     * which is the default, an actor refuses to start if the other mode has written its state. It requires that:
+     *
+     * <ul>
+     *   <li>{@link OpenSharedJournal#due(java.util.Set, long, long, int)} also finds the keys that were written without
+     *       a claim, by their {@link #rangeOf};
+     *   <li>after {@link #open}, {@link OpenJournal#due} also finds the keys that were written with a claim;
+     *   <li>a process that has opened the journal and the nodes that share it never write at the same time.
+     * </ul>
+     */
+    default boolean supportsBothModes() {
+        return false;
+    }
+
+    /**
+     * Returns the {@linkplain Claim#range range} to which a cluster assigns an actor's key, whichever mode has written
+     * it. The result is the same in every version of Casty.
+     *
+     * @return -1 if the key is not that of an actor
+     */
+    static int rangeOf(String key) {
+        return Layout.rangeOf(key);
     }
 }

@@ -33,8 +33,6 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1.0
  */
 public final class SharedMemoryJournal implements SharedJournal {
-    /** The range of entries that are written without a claim. */
-    private static final int NO_RANGE = -1;
 
     /** The distance between a new generation and the greatest token before it. */
     private static final long GENERATION_GAP = 1_000_000;
@@ -49,6 +47,7 @@ public final class SharedMemoryJournal implements SharedJournal {
     private static final class Row {
         private final String key;
         private int range;
+        private boolean isClaimed;
         private long sequence;
         private long wakeMillis = WakeTime.NEVER;
         private final List<Entry> entries = new ArrayList<>(1);
@@ -60,6 +59,7 @@ public final class SharedMemoryJournal implements SharedJournal {
         Row copy() {
             var copy = new Row(key);
             copy.range = range;
+            copy.isClaimed = isClaimed;
             copy.sequence = sequence;
             copy.wakeMillis = wakeMillis;
             copy.entries.addAll(entries);
@@ -70,8 +70,9 @@ public final class SharedMemoryJournal implements SharedJournal {
             return number == sequence + 1 || number == 1 && entries.isEmpty();
         }
 
-        void add(int inRange, long number, Entry entry) {
-            range = inRange;
+        void add(@Nullable Claim claim, long number, Entry entry) {
+            range = claim == null ? SharedJournal.rangeOf(key) : claim.range();
+            isClaimed = claim != null;
             sequence = number;
             wakeMillis = WakeTime.of(entry.payload());
             if (entry.kind() != Entry.Kind.CHANGE) {
@@ -103,6 +104,11 @@ public final class SharedMemoryJournal implements SharedJournal {
         }
         nodes++;
         return new Opened(() -> nodes--);
+    }
+
+    @Override
+    public boolean supportsBothModes() {
+        return true;
     }
 
     /** Returns a journal with the present contents of this one. */
@@ -150,7 +156,7 @@ public final class SharedMemoryJournal implements SharedJournal {
             return new JournalException("entry " + sequence + " of " + key + " does not follow the last one, "
                     + row.sequence + ": an earlier entry was rejected, or another writer has used this key");
         }
-        row.add(claim == null ? NO_RANGE : claim.range(), sequence, entry);
+        row.add(claim, sequence, entry);
         return null;
     }
 
@@ -161,9 +167,9 @@ public final class SharedMemoryJournal implements SharedJournal {
                 .toList();
     }
 
-    private synchronized Due due(Set<Integer> ranges, long nowMillis, long againMillis, int max) {
+    private synchronized Due due(Predicate<Row> rule, long nowMillis, long againMillis, int max) {
         var waiting = rows.values().stream()
-                .filter(each -> each.wakeMillis != WakeTime.NEVER && ranges.contains(each.range))
+                .filter(each -> each.wakeMillis != WakeTime.NEVER && rule.test(each))
                 .sorted(Comparator.comparingLong((Row each) -> each.wakeMillis))
                 .toList();
         var due = waiting.stream()
@@ -242,12 +248,14 @@ public final class SharedMemoryJournal implements SharedJournal {
 
         @Override
         public CompletableFuture<Due> due(long nowMillis, long againMillis, int max) {
-            return due(Set.of(NO_RANGE), nowMillis, againMillis, max);
+            return CompletableFuture.completedFuture(SharedMemoryJournal.this.due(
+                    each -> isOpenExclusively || !each.isClaimed, nowMillis, againMillis, max));
         }
 
         @Override
         public CompletableFuture<Due> due(Set<Integer> ranges, long nowMillis, long againMillis, int max) {
-            return CompletableFuture.completedFuture(SharedMemoryJournal.this.due(ranges, nowMillis, againMillis, max));
+            return CompletableFuture.completedFuture(
+                    SharedMemoryJournal.this.due(each -> ranges.contains(each.range), nowMillis, againMillis, max));
         }
 
         @Override

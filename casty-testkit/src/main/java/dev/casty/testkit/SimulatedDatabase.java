@@ -107,6 +107,11 @@ final class SimulatedDatabase {
             public OpenSharedJournal openShared() {
                 return new Connection(node, journal.openShared());
             }
+
+            @Override
+            public boolean supportsBothModes() {
+                return true;
+            }
         };
     }
 
