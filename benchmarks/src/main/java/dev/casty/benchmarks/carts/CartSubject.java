@@ -6,6 +6,8 @@ import java.util.Locale;
 /** The implementations of the cart service. See docs/decisions/benchmark-method.md for their configuration. */
 public enum CartSubject {
     TRANSACTION("Hand-written transaction", 1),
+    /** The baseline for clusters over HTTP, where each process costs its own web server and compiler. */
+    TRANSACTION_INSTANCES("Hand-written transaction, three instances", 3),
     UPSERT("Single upsert", 1),
     CASTY("Casty, one process", 1),
     CASTY_CLUSTER("Casty, three nodes", 3),
@@ -35,7 +37,16 @@ public enum CartSubject {
     }
 
     boolean hasActors() {
-        return this != TRANSACTION && this != UPSERT;
+        return this != TRANSACTION && this != TRANSACTION_INSTANCES && this != UPSERT;
+    }
+
+    boolean usesDatabase() {
+        return this != CASTY_REPLICAS;
+    }
+
+    /** Returns the hand-written service with as many processes as this subject has over HTTP. */
+    public CartSubject httpBaseline() {
+        return hasActors() && nodes > 1 ? TRANSACTION_INSTANCES : TRANSACTION;
     }
 
     List<Lookup> lookups() {

@@ -11,12 +11,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.DoubleFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Collects the results of {@link CartsBenchmark} and formats them as Markdown. */
 final class CartTables {
     private static final String STARTUP = "startup";
+    private static final String DATABASE_MICROS = "database-micros";
 
     private final List<CartSubject> subjects;
     private final List<CartLoad> loads;
@@ -42,6 +44,14 @@ final class CartTables {
         of(new Cell(subject, lookup, load)).add(outcome);
     }
 
+    void addDatabaseCpu(CartSubject subject, Lookup lookup, CartLoad load, double nanosPerCall) {
+        addRound(
+                subject,
+                lookup,
+                load,
+                new Outcome.Measured(List.of(new Reading(DATABASE_MICROS, nanosPerCall / 1e3)), true));
+    }
+
     private ForkResults of(Cell cell) {
         return rounds.computeIfAbsent(cell, any -> new ForkResults());
     }
@@ -56,7 +66,8 @@ final class CartTables {
             """ + warmUpTable();
         return loads.isEmpty()
                 ? warmUp
-                : table("Calls per second", this::throughput) + "\n### Latency\n\n"
+                : table("Calls per second", this::throughput) + "\n### The database's CPU time\n\n"
+                        + table("Microseconds per call", this::databaseCpu) + "\n### Latency\n\n"
                         + table("p99 latency, ms", this::latency) + "\n" + warmUp;
     }
 
@@ -76,8 +87,16 @@ final class CartTables {
     }
 
     private String throughput(Cell cell) {
+        return compared(cell, CartsFork.RATE, NumberFormats::rate);
+    }
+
+    private String databaseCpu(Cell cell) {
+        return compared(cell, DATABASE_MICROS, NumberFormats::digits);
+    }
+
+    private String compared(Cell cell, String reading, DoubleFunction<String> format) {
         var baseline = of(new Cell(CartSubject.TRANSACTION, Lookup.BY_KEY, cell.load));
-        return NumberFormats.compared(of(cell).of(CartsFork.RATE), baseline.of(CartsFork.RATE), NumberFormats::rate);
+        return NumberFormats.compared(of(cell).of(reading), baseline.of(reading), format);
     }
 
     private String latency(Cell cell) {

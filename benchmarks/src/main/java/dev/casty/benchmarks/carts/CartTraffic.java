@@ -43,7 +43,7 @@ public final class CartTraffic {
     public Call next(CartLoad load) {
         var random = ThreadLocalRandom.current();
         return switch (load) {
-            case BUSY -> change(BUSY + random.nextInt(BUSY_CARTS), true);
+            case BUSY, DISTANT -> change(BUSY + random.nextInt(BUSY_CARTS), true);
             case READS ->
                 random.nextInt(CALLS_PER_CHANGE) == 0
                         ? next(CartLoad.BUSY)

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +27,9 @@ import java.util.Optional;
  * its short rounds, because a warm-up takes far longer than a measurement. A subject that fails drops out.
  */
 public final class CartsBenchmark {
+    private static final List<CartSubject> DEFAULT_SUBJECTS =
+            List.copyOf(EnumSet.complementOf(EnumSet.of(CartSubject.TRANSACTION_INSTANCES)));
+
     private final CartOptions options;
     private final List<CartSubject> subjects;
     private final List<CartLoad> loads;
@@ -43,7 +47,7 @@ public final class CartsBenchmark {
         this.options = options;
         this.loads = loads;
         this.warmUpLimit = options.quick() ? Duration.ofSeconds(5) : warmUpLimit;
-        subjects = options.subjects().isEmpty() ? List.of(CartSubject.values()) : options.subjects();
+        subjects = options.subjects().isEmpty() ? DEFAULT_SUBJECTS : options.subjects();
         training = Duration.ofSeconds(options.quick() ? 2 : 20);
         round = Duration.ofMillis(options.quick() ? 200 : 2_000);
         tables = new CartTables(subjects, loads);
@@ -70,7 +74,7 @@ public final class CartsBenchmark {
             }
             for (int run = 0; run < options.runs(); run++) {
                 var order = CartOptions.order(subjects, run);
-                loads.forEach(load -> order.forEach(subject -> measureRounds(subject, load)));
+                loads.forEach(load -> order.forEach(subject -> measureRounds(subject, load, database)));
             }
             audit(classPath);
             var background = NumberFormats.spread(backgroundCores, NumberFormats::digits);
@@ -128,23 +132,31 @@ public final class CartsBenchmark {
         }
     }
 
-    private void measureRounds(CartSubject subject, CartLoad load) {
+    private void measureRounds(CartSubject subject, CartLoad load, Database database) {
+        if (load == CartLoad.DISTANT && !subject.usesDatabase()) {
+            return;
+        }
         for (var lookup : subject.lookups()) {
             var contestant = running.get(subject);
             if (contestant != null) {
-                attempt(subject, "a round", () -> measureRound(subject, contestant.jvm, lookup, load));
+                attempt(subject, "a round", () -> measureRound(subject, contestant.jvm, lookup, load, database));
             }
         }
     }
 
-    private void measureRound(CartSubject subject, RunningJvm jvm, Lookup lookup, CartLoad load)
+    private void measureRound(CartSubject subject, RunningJvm jvm, Lookup lookup, CartLoad load, Database database)
             throws IOException, InterruptedException {
         backgroundCores.add(BackgroundLoad.awaitQuiet());
+        var databaseCpu = database.startCpuTimer();
         var result = call(subject, jvm, Command.MEASURE, lookup, load, round);
+        long databaseNanos = databaseCpu.elapsedNanos();
         if (load == CartLoad.COLD && subject.hasActors() && result.value(CartsFork.RESIDENT) > 0) {
             findings.add(subject, "a round was discarded, because some of its carts were still in memory");
         } else {
             tables.addRound(subject, lookup, load, result);
+            if (databaseNanos > 0 && subject.usesDatabase()) {
+                tables.addDatabaseCpu(subject, lookup, load, databaseNanos / result.value(CartsFork.CALLS));
+            }
         }
     }
 

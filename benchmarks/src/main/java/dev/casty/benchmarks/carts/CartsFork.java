@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 /** The main class of a JVM that runs all nodes of one subject, and their callers, on the harness's commands. */
 final class CartsFork {
     static final String RATE = "rate";
+    static final String CALLS = "calls";
     static final String P99 = "p99-nanos";
     static final String FAILED = "failed";
     static final String SECONDS = "seconds";
@@ -122,6 +123,7 @@ final class CartsFork {
             throws InterruptedException {
         boolean storedOnly = load == CartLoad.COLD && command == Command.MEASURE;
         traffic.rewind();
+        DistantDatabase.setRoundTrip(load.roundTrip());
         long activations = Activations.count();
         long startNanos = System.nanoTime();
         long skipped = 0;
@@ -135,7 +137,9 @@ final class CartsFork {
         double rate = rate(callers.completed() - skipped, startNanos);
         // The latencies include the calls in flight, because those of starved callers are among them.
         callers.stop();
+        DistantDatabase.setRoundTrip(Duration.ZERO);
         new Reading(RATE, rate).print();
+        new Reading(CALLS, (double) callers.completed()).print();
         new Reading(P99, (double) callers.takeLatencyNanos().getValueAtPercentile(99)).print();
         new Reading(FAILED, (double) callers.failed()).print();
         if (load == CartLoad.COLD && subject.hasActors()) {

@@ -26,7 +26,7 @@ public record Deployment(CartSubject subject, String url, Path folder, List<Inte
     /** Creates empty storage in the database and inside {@code parent}. */
     public static Deployment create(CartSubject subject, Database database, Path parent)
             throws IOException, SQLException {
-        var url = database.newSchema();
+        var url = database.newSchema() + "&" + DistantDatabase.URL_PARAMETER;
         if (subject == CartSubject.PEKKO) {
             PekkoCarts.createTables(url);
         } else if (!subject.hasActors()) {
@@ -67,7 +67,7 @@ public record Deployment(CartSubject subject, String url, Path folder, List<Inte
     /** Starts a node in this JVM. Blocks until it has served a read, so all nodes must start concurrently. */
     public CartNode start(int node) throws InterruptedException, SQLException {
         CartNode started = switch (subject) {
-            case TRANSACTION, UPSERT -> new SqlCarts(url, subject == CartSubject.UPSERT);
+            case TRANSACTION, TRANSACTION_INSTANCES, UPSERT -> new SqlCarts(url, subject == CartSubject.UPSERT);
             case CASTY -> CastyCarts.local(url);
             case CASTY_CLUSTER -> CastyCarts.withSharedJournal(this, node);
             case CASTY_REPLICAS -> CastyCarts.withReplicas(this, node);

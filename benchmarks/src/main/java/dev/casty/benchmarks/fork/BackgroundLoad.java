@@ -1,8 +1,6 @@
 package dev.casty.benchmarks.fork;
 
 import java.time.Duration;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /** Observes the CPU usage of the harness's child processes, which are the forks and the database, between rounds. */
 public final class BackgroundLoad {
@@ -27,17 +25,8 @@ public final class BackgroundLoad {
 
     /** Returns the average number of cores that the processes use during this time. */
     private static double cores(Duration time) throws InterruptedException {
-        var before = ProcessHandle.current()
-                .descendants()
-                .collect(Collectors.toMap(Function.identity(), BackgroundLoad::cpuNanos));
+        var timer = new CpuTimer(ProcessHandle.current().descendants());
         Thread.sleep(time);
-        return before.entrySet().stream()
-                        .mapToDouble(each -> (double) Math.max(0, cpuNanos(each.getKey()) - each.getValue()))
-                        .sum()
-                / (double) time.toNanos();
-    }
-
-    private static long cpuNanos(ProcessHandle process) {
-        return process.info().totalCpuDuration().orElse(Duration.ZERO).toNanos();
+        return timer.elapsedNanos() / (double) time.toNanos();
     }
 }

@@ -24,7 +24,7 @@ public final class Database implements AutoCloseable {
         if (url != null) {
             return new Database(null, url);
         }
-        var server = PostgresServer.start("fsync=on");
+        var server = PostgresServer.start("fsync=on", "max_connections=200");
         return new Database(server, server.url());
     }
 
@@ -45,6 +45,13 @@ public final class Database implements AutoCloseable {
             return "PostgreSQL %d with `fsync` %s"
                     .formatted(connection.getMetaData().getDatabaseMajorVersion(), fsync.getString(1));
         }
+    }
+
+    /** Starts measuring the CPU time of the temporary server. It stays zero for any other server. */
+    public CpuTimer startCpuTimer() {
+        return new CpuTimer(ProcessHandle.current()
+                .descendants()
+                .filter(each -> each.info().command().orElse("").endsWith("postgres")));
     }
 
     /** Executes a statement on a new connection. */

@@ -34,7 +34,7 @@ record Options(
         --workload LIST   for workloads, which becomes the default part: %s
         --peer LIST       likewise: %s
         --subject LIST    for carts, which becomes the default part, and for http and warm-up: %s
-        --load LIST       for carts and, except for cold, http: %s
+        --load LIST       for carts and, except for cold and distant, http: %s
         --classes FOLDER  for carts and warm-up: measure the Casty modules of another compiled checkout
         --aot             for carts and warm-up: train an AOT cache and start from it (JDK 25)
         --postgres URL    for carts, http, scaling and warm-up: a JDBC URL to use instead of a temporary server
@@ -110,8 +110,9 @@ record Options(
                 && !Set.of(Part.CARTS, Part.WARM_UP).containsAll(parts)) {
             throw new IllegalArgumentException("--classes and --aot work only with the parts carts and warm-up");
         }
-        if (parts.contains(Part.HTTP) && carts.loads().contains(CartLoad.COLD)) {
-            throw new IllegalArgumentException("the part http does not support --load cold");
+        if (parts.contains(Part.HTTP)
+                && !Collections.disjoint(carts.loads(), Set.of(CartLoad.COLD, CartLoad.DISTANT))) {
+            throw new IllegalArgumentException("the part http does not support the loads cold and distant");
         }
         if (forks < 0) {
             throw new IllegalArgumentException("--forks must not be negative, but was " + forks);

@@ -109,10 +109,10 @@ public final class HttpBenchmark {
         for (var subject : subjects) {
             table.row(List.of(
                     subject.title(),
-                    ofLoad.compared(subject, CartSubject.TRANSACTION, HttpService.SUSTAINED, NumberFormats::rate),
+                    ofLoad.compared(subject, subject.httpBaseline(), HttpService.SUSTAINED, NumberFormats::rate),
                     ofLoad.cell(subject, HttpService.P50, NumberFormats::millis),
                     ofLoad.cell(subject, HttpService.P99, NumberFormats::millis),
-                    ofLoad.compared(subject, CartSubject.TRANSACTION, HttpService.SATURATED, NumberFormats::rate)));
+                    ofLoad.compared(subject, subject.httpBaseline(), HttpService.SATURATED, NumberFormats::rate)));
         }
         return table;
     }
