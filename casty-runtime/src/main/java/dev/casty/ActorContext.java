@@ -219,8 +219,9 @@ public interface ActorContext<R extends ActorRef> {
 
     /**
      * Returns the id of the current message if it was sent with {@code once}, and an empty optional otherwise. For
-     * {@code once(source, number)}, it is the source, a colon and the number. The caller chooses the id, and it is unique
-     * only within this actor, so combine it with the actor's key before you use it as an idempotency key elsewhere.
+     * {@code once(source, number)}, it is the source, a colon and the number, so an actor that gets both kinds of
+     * request should not be sent plain ids of that form. The caller chooses the id, and it is unique only within this
+     * actor, so combine it with the actor's key before you use it as an idempotency key elsewhere.
      *
      * @throws IllegalStateException if no message is being handled
      */

@@ -261,8 +261,13 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
         asked.whenDurable(new RefusalReply(this, text, cause));
     }
 
-    /** Notifies the message listeners that the actor is about to answer with a failure. */
+    /** Reports that the actor is about to answer this attempt with a failure. */
     public void reportRefusal(Throwable cause) {
+        notifyListenersOfRefusal(cause);
+    }
+
+    /** Notifies the message listeners that the actor is about to answer with a failure. */
+    public final void notifyListenersOfRefusal(Throwable cause) {
         if (content instanceof ObservedMessage observed) {
             observed.refused(cause);
         }

@@ -1,5 +1,6 @@
 package dev.casty.runtime.effects;
 
+import dev.casty.SystemEvent;
 import dev.casty.inspect.EffectReport;
 import dev.casty.runtime.ask.DeliveredMessage;
 import dev.casty.runtime.ask.RequestAttempt;
@@ -128,9 +129,13 @@ public final class ActorEffects {
      * whose outcome this activation may never learn.
      */
     public void reportRejected(Object message, Throwable cause) {
+        var reason = "its handler refused it: " + Descriptions.describe(cause);
         activation
-                .deadLetter(activation.path, message, "its handler refused it: " + Descriptions.describe(cause))
-                .release();
+                .system
+                .events()
+                .publishRefusedEffect(
+                        new SystemEvent.DeadLetter(activation.path, message, reason),
+                        activation.type().actorClass());
     }
 
     /** Returns the message to handle, or null if the delivery has been answered without a handler. */

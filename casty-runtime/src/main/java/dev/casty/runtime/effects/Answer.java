@@ -57,7 +57,7 @@ record Answer(@Nullable Object reply, @Nullable Throwable failure) {
         if (failure == null) {
             return ask.replyEffect(reply);
         }
-        ask.reportRefusal(failure);
+        ask.notifyListenersOfRefusal(failure); // a stored refusal is a result, and no failed attempt
         if (ask instanceof DeliveredMessage) {
             return ask.replyEffect(new RequestStatus(RequestStatus.Kind.REFUSED, RequestStatus.reasonOf(failure)));
         }

@@ -90,13 +90,23 @@ public final class EventBus implements Events {
 
     /** Publishes the dead letter of a delivery, a reply or a reminder, which is always logged as a warning. */
     public void publishDeadEffect(SystemEvent.DeadLetter event, Class<?> actor) {
+        publishDeadEffect(
+                event,
+                actor,
+                "It is not retried automatically. Fix the cause, then resend or drop the stored dead letters");
+    }
+
+    /** Like {@link #publishDeadEffect}, for a message that a durable handler has refused, which is not stored. */
+    public void publishRefusedEffect(SystemEvent.DeadLetter event, Class<?> actor) {
+        publishDeadEffect(event, actor, "It counts as handled, and can't be resent. To have it retried, throw instead");
+    }
+
+    private void publishDeadEffect(SystemEvent.DeadLetter event, Class<?> actor, String advice) {
         count(actor, Count.DEAD_LETTERS, 1);
         warn(
                 actor,
-                Descriptions.name(event.message()) + " for " + event.path() + " was dead-lettered: "
-                        + event.reason()
-                        + ". It is not retried automatically. Fix the cause, then resend or drop the stored dead"
-                        + " letters");
+                Descriptions.name(event.message()) + " for " + event.path() + " was dead-lettered: " + event.reason()
+                        + ". " + advice);
         notify(event, actor);
     }
 
