@@ -1,6 +1,5 @@
 # The shop without disks: any number of pods that store their carts in one PostgreSQL database. It needs the secret
-# `shop-database`, whose `url` is the JDBC URL with user and password, and the secret `shop-authority` with the two
-# files that `casty-certificates ca` creates.
+# `shop-database`, whose `url` is the JDBC URL with user and password.
 apiVersion: v1
 kind: Service
 metadata: {name: shop} # Routes customers to a ready pod.
@@ -31,31 +30,10 @@ spec:
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: ScheduleAnyway
           labelSelector: {matchLabels: {app: shop}}
-      initContainers:
-        - name: certificate # Issues a certificate for this pod's address. The shop container never sees the CA's key.
-          image: casty-shop:1
-          env:
-            - name: HOST
-              valueFrom: {fieldRef: {fieldPath: status.podIP}}
-          command:
-            - sh
-            - -ec
-            - |
-              cd /certificates
-              cp /authority/authority.* .
-              java -cp '/app/libs/*' dev.casty.cluster.certificates.Main node --folder . --name tls --host "$HOST"
-              rm authority.key
-              mv tls.pem tls.crt
-              mv authority.pem ca.crt
-          volumeMounts:
-            - {name: certificates, mountPath: /certificates}
-            - {name: authority, mountPath: /authority, readOnly: true}
       containers:
         - name: shop
           image: casty-shop:1
           env:
-            - name: HOST
-              valueFrom: {fieldRef: {fieldPath: status.podIP}}
             - name: DATABASE
               valueFrom: {secretKeyRef: {name: shop-database, key: url}}
             - {name: LOG_LEVEL, value: info}
@@ -84,10 +62,3 @@ spec:
             failureThreshold: 6
           lifecycle: # Allows time for new requests to be routed to other pods.
             preStop: {sleep: {seconds: 5}}
-          volumeMounts:
-            - {name: certificates, mountPath: /certificates, readOnly: true}
-      volumes:
-        - name: certificates
-          emptyDir: {medium: Memory}
-        - name: authority
-          secret: {secretName: shop-authority}

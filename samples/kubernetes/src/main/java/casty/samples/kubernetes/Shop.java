@@ -13,9 +13,9 @@ import java.time.Duration;
 import java.util.concurrent.Executors;
 
 /**
- * One pod of the shop, configured by environment variables. {@code HOST} is the name or address at which other pods
- * reach it. If {@code DATABASE} is set to a JDBC URL, the state is stored in that PostgreSQL database. Otherwise it is
- * stored on the pods' disks, and {@code SEEDS} lists the addresses of the first pods.
+ * One pod of the shop, configured by environment variables. If {@code DATABASE} is set to a JDBC URL, the state is stored
+ * in that PostgreSQL database, which is all that the pods need. Otherwise it is stored on their disks: {@code HOST} is
+ * the name at which other pods reach this one, and {@code SEEDS} lists the addresses of the first pods.
  */
 final class Shop {
     static final int HTTP_PORT = 8080;
@@ -26,20 +26,21 @@ final class Shop {
 
     public static void main(String[] args) throws IOException {
         // region node
-        var certificates = Path.of("/certificates");
+        var config = ClusterConfig.lan().bindHost("0.0.0.0").askTimeout(Duration.ofSeconds(3));
         var database = System.getenv("DATABASE");
-        var config = ClusterConfig.lan()
-                .bindHost("0.0.0.0")
-                .advertisedHost(System.getenv("HOST"))
-                .seeds(System.getenv("SEEDS"))
-                .journal(database == null ? FileJournal.at(Path.of("/data/journal")) : PostgresJournal.at(database))
-                .tls(new ClusterTls(
-                        certificates.resolve("tls.crt"),
-                        certificates.resolve("tls.key"),
-                        certificates.resolve("ca.crt")))
-                .askTimeout(Duration.ofSeconds(3))
-                .build();
-        var system = ClusterSystem.start(config);
+        if (database != null) {
+            config.journal(PostgresJournal.at(database));
+        } else {
+            var certificates = Path.of("/certificates");
+            config.journal(FileJournal.at(Path.of("/data/journal")))
+                    .advertisedHost(System.getenv("HOST"))
+                    .seeds(System.getenv("SEEDS"))
+                    .tls(new ClusterTls(
+                            certificates.resolve("tls.crt"),
+                            certificates.resolve("tls.key"),
+                            certificates.resolve("ca.crt")));
+        }
+        var system = ClusterSystem.start(config.build());
         // endregion node
         var server = HttpServer.create(new InetSocketAddress(HTTP_PORT), 0);
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
