@@ -1,7 +1,7 @@
 package dev.casty.postgres;
 
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.casty.journal.Claim;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.OpenSharedJournal;
@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Measures what a change costs the database: rows, transactions, statements and CPU time. It drives the journal of one
@@ -90,8 +91,12 @@ final class CommitCost {
         var source = RoundTrips.observed(sql.url() + "&ApplicationName=measured", this::count);
         long rows;
         String costs;
-        try (var node = PostgresJournal.of(source).schema(sql.schema()).readers(1).openShared()) {
-            IntStream.range(0, SHARDS).mapToObj(range -> node.fence(range, 1)).toList().forEach(CompletableFuture::join);
+        try (var node =
+                PostgresJournal.of(source).schema(sql.schema()).readers(1).openShared()) {
+            IntStream.range(0, SHARDS)
+                    .mapToObj(range -> node.fence(range, 1))
+                    .toList()
+                    .forEach(CompletableFuture::join);
             rows = Long.parseLong(sql.value(ROWS));
             transactions.set(0);
             statements.set(0);

@@ -157,7 +157,31 @@ public final class DatabaseConnection implements ConnectionHolder {
 
     /** Runs a statement and returns its rows. */
     public <T> List<T> query(String sql, RowMapper<T> mapper, Object... parameters) throws SQLException {
-        var statement = run(sql, parameters);
+        return rows(run(sql, parameters), mapper);
+    }
+
+    /** Runs a query in a round trip of its own. */
+    public void query(Piggyback query) throws SQLException {
+        try (var result = run(query.sql(), query.parameters().toArray()).getResultSet()) {
+            query.accept(result);
+        }
+    }
+
+    /** Runs a statement and a second one in one round trip, and returns the rows of the first. */
+    public <T> List<T> queryWith(Piggyback second, String sql, RowMapper<T> mapper, List<Object> parameters)
+            throws SQLException {
+        var all = new ArrayList<>(parameters);
+        all.addAll(second.parameters());
+        var statement = run(sql + ";" + second.sql(), all.toArray());
+        var rows = rows(statement, mapper);
+        statement.getMoreResults();
+        try (var result = statement.getResultSet()) {
+            second.accept(result);
+        }
+        return rows;
+    }
+
+    private static <T> List<T> rows(PreparedStatement statement, RowMapper<T> mapper) throws SQLException {
         var rows = new ArrayList<T>();
         try (var result = statement.getResultSet()) {
             while (result.next()) {

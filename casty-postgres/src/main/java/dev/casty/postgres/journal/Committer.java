@@ -12,6 +12,7 @@ import dev.casty.postgres.journal.batch.EntryRun;
 import dev.casty.postgres.journal.lease.LeaseLostException;
 import dev.casty.postgres.journal.lease.WriterLease;
 import dev.casty.postgres.journal.lease.WriterSession;
+import dev.casty.postgres.journal.query.LoadBatch;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -139,12 +140,12 @@ final class Committer implements AutoCloseable {
     }
 
     /** Writes the runs that can be written, and marks the others as refused. */
-    void write(List<EntryRun> runs) {
+    void write(List<EntryRun> runs, LoadBatch loads) {
         long startNanos = System.nanoTime();
         var remaining = runs;
         while (terminalFailure == null && !remaining.isEmpty()) {
             try {
-                remaining = attempt(remaining, deadline(startNanos));
+                remaining = attempt(remaining, loads, deadline(startNanos));
                 endOutage();
                 wasFull = false;
                 health.recovered();
@@ -164,12 +165,16 @@ final class Committer implements AutoCloseable {
         refuse(remaining, terminalFailure);
     }
 
+    private void write(List<EntryRun> runs) {
+        write(runs, new LoadBatch(List.of()));
+    }
+
     private long deadline(long startNanos) {
         return (outageSince == 0 ? startNanos : outageSince) + timeoutNanos;
     }
 
     /** Returns the runs that have yet to be written. */
-    private List<EntryRun> attempt(List<EntryRun> all, long deadline) throws SQLException {
+    private List<EntryRun> attempt(List<EntryRun> all, LoadBatch loads, long deadline) throws SQLException {
         var session = sessions.get(deadline);
         if (resolve(session)) {
             return List.of();
@@ -179,7 +184,7 @@ final class Committer implements AutoCloseable {
         if (runs.isEmpty()) {
             return runs;
         }
-        var outcome = send(session, runs);
+        var outcome = send(session, runs, loads);
         if (outcome.written()) {
             lease.confirm(lease.confirmedBatches() + 1);
             return List.of();
@@ -192,10 +197,10 @@ final class Committer implements AutoCloseable {
         return runs.stream().filter(EntryRun::isAccepted).toList();
     }
 
-    private BatchWrite.Outcome send(WriterSession session, List<EntryRun> runs) throws SQLException {
+    private BatchWrite.Outcome send(WriterSession session, List<EntryRun> runs, LoadBatch loads) throws SQLException {
         inDoubt = new InDoubt(runs, false);
         try {
-            var outcome = session.write(runs, states);
+            var outcome = session.write(runs, states, loads);
             inDoubt = null;
             return outcome;
         } catch (SQLException e) {

@@ -5,8 +5,11 @@ import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.journal.batch.EntryRun;
 import dev.casty.postgres.journal.batch.PendingEntry;
 import dev.casty.postgres.journal.query.DueQuery;
+import dev.casty.postgres.journal.query.LoadBatch;
 import dev.casty.postgres.journal.query.Query;
 import dev.casty.postgres.journal.query.ReaderPool;
+import dev.casty.postgres.journal.query.RidingLoads;
+import dev.casty.postgres.journal.query.RidingLoads.Load;
 import dev.casty.postgres.journal.query.StateQuery;
 import dev.casty.postgres.journal.queue.QueuedTask;
 import dev.casty.postgres.journal.queue.TaskQueue;
@@ -16,10 +19,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * The thread that group-commits entries: the longer a commit takes, the more entries share the next one. It also sends
  * the heartbeats, and holds queries back until the entries before them have a known outcome.
+ *
+ * <p>While commits follow each other closely, loads {@linkplain RidingLoads ride with them}. That keeps the callers
+ * who activate an actor in step with those who change one, so that batches stay large.
  */
 final class GroupCommitWriter implements AutoCloseable {
     private static final int MAX_BATCH_ENTRIES = 1024;
@@ -35,12 +42,18 @@ final class GroupCommitWriter implements AutoCloseable {
     private static final long MAX_LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
     private final Committer committer;
+    private final RidingLoads riding;
+
+    /** Loads go to the readers while commits take longer than this, as they do if the loads wait for the disk. */
+    private final long maxRideNanos;
+
     private final ReaderPool readers;
     private final JournalMetrics metrics;
     private final WriterHealth health;
     private final long heartbeatNanos;
     private final TaskQueue<QueuedTask> queue = new TaskQueue<>(MAX_BATCH_ENTRIES, MAX_BATCH_BYTES);
     private final PendingKeys pending = new PendingKeys();
+    private final AtomicInteger queuedLoads = new AtomicInteger();
 
     /** Reads of keys that a batch in doubt may still change. */
     private final List<Query<?>> heldBack = new ArrayList<>();
@@ -49,13 +62,26 @@ final class GroupCommitWriter implements AutoCloseable {
             Thread.ofPlatform().name("casty-postgres-writer").daemon().unstarted(this::run);
     private long lastHeartbeat = System.nanoTime();
 
+    /** Whether the writer is committing a batch, or waiting for the callers of the last one. */
+    private volatile boolean isCommitting;
+
+    private volatile long commitStart;
+    private volatile long lastCommitNanos;
+
     GroupCommitWriter(
-            Committer committer, ReaderPool readers, JournalMetrics metrics, WriterHealth health, Duration heartbeat) {
+            Committer committer,
+            ReaderPool readers,
+            JournalMetrics metrics,
+            WriterHealth health,
+            Duration heartbeat,
+            Duration maxRide) {
         this.committer = committer;
         this.readers = readers;
         this.metrics = metrics;
         this.health = health;
         heartbeatNanos = heartbeat.toNanos();
+        riding = new RidingLoads(readers, maxRide);
+        maxRideNanos = maxRide.toNanos();
         thread.start();
     }
 
@@ -72,13 +98,26 @@ final class GroupCommitWriter implements AutoCloseable {
         entry.complete();
     }
 
-    /** Passes a query to the readers once the earlier entries that affect it have a known outcome. */
+    /** Runs a query once the earlier entries that affect it have a known outcome. */
     void read(Query<?> query) {
         boolean mustWait = query instanceof StateQuery state ? pending.mayContain(state.key()) : !pending.isEmpty();
-        if (!mustWait && committer.isAvailable()) {
-            readers.submit(query);
-        } else {
+        if (mustWait || !committer.isAvailable()) {
             enqueue(query);
+        } else if (query instanceof StateQuery state && isNextCommitSoon()) {
+            ride(riding.add(state));
+        } else {
+            readers.submit(query);
+        }
+    }
+
+    private boolean isNextCommitSoon() {
+        return isCommitting && lastCommitNanos < maxRideNanos && System.nanoTime() - commitStart < maxRideNanos;
+    }
+
+    private void ride(Load load) {
+        queuedLoads.incrementAndGet();
+        if (!queue.submit(load)) {
+            riding.divert(load);
         }
     }
 
@@ -110,48 +149,55 @@ final class GroupCommitWriter implements AutoCloseable {
     private void process(List<QueuedTask> tasks) {
         var entries = new ArrayList<PendingEntry>(tasks.size());
         var queries = new ArrayList<>(heldBack);
+        var loads = new ArrayList<Load>();
         heldBack.clear();
         for (var task : tasks) {
             switch (task) {
                 case PendingEntry entry -> entries.add(entry);
+                case Load load -> loads.add(load);
                 case Query<?> query -> queries.add(query);
                 default -> throw new AssertionError(task);
             }
         }
-        long startNanos = System.nanoTime();
-        int inFlight = entries.isEmpty() ? 0 : write(entries);
-        long commitNanos = System.nanoTime() - startNanos;
+        queuedLoads.addAndGet(-loads.size());
+        var batch = new LoadBatch(loads);
+        int inFlight = entries.isEmpty() ? loads.size() : write(entries, batch) + loads.size();
+        batch.finish(riding);
         queries.forEach(this::dispatch);
         if (nanosUntilHeartbeat() <= 0) {
             committer.heartbeat();
             lastHeartbeat = System.nanoTime();
         }
-        linger(inFlight, commitNanos);
+        linger(inFlight);
+        isCommitting = !pending.isEmpty();
     }
 
     /**
      * Waits briefly for the callers that the last commit has answered. Otherwise the first one to return would get a
      * commit almost to itself, and the others would have to wait for that.
      */
-    private void linger(int inFlight, long commitNanos) {
+    private void linger(int inFlight) {
         if (inFlight >= MIN_LINGER_KEYS) {
-            queue.awaitSize(Math.min(inFlight, MAX_LINGER_ENTRIES), Math.min(commitNanos, MAX_LINGER_NANOS));
+            queue.awaitSize(Math.min(inFlight, MAX_LINGER_ENTRIES), Math.min(lastCommitNanos, MAX_LINGER_NANOS));
         }
     }
 
-    /** Returns the number of keys that were in flight when the batch ended, including its own. */
-    private int write(List<PendingEntry> entries) {
+    /** Returns the number of keys that had an entry in flight or a load queued when the batch ended. */
+    private int write(List<PendingEntry> entries, LoadBatch loads) {
         long startNanos = System.nanoTime();
+        commitStart = startNanos;
+        isCommitting = true;
         try {
             var runs = EntryRun.of(entries);
-            committer.write(runs);
+            committer.write(runs, loads);
             metrics.written(runs, System.nanoTime() - startNanos);
         } catch (RuntimeException | Error e) {
             // Even after a bug or an OutOfMemoryError, every receipt must be completed.
             var cause = new JournalException("the journal could not write: " + e, e);
             entries.forEach(each -> each.refuse(cause));
         }
-        int inFlight = pending.size();
+        lastCommitNanos = System.nanoTime() - startNanos;
+        int inFlight = pending.size() + queuedLoads.get();
         entries.forEach(this::complete);
         return inFlight;
     }
@@ -190,5 +236,6 @@ final class GroupCommitWriter implements AutoCloseable {
     public void close() {
         queue.close();
         Threads.join(thread);
+        riding.close();
     }
 }

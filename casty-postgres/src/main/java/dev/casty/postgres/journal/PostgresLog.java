@@ -42,6 +42,9 @@ import org.jspecify.annotations.Nullable;
 public final class PostgresLog implements OpenJournal {
     private static final int HEARTBEATS_PER_LEASE = 5;
 
+    /** With the default timeout, a load waits 20 ms for a commit. A longer timeout suggests a slower database. */
+    private static final int RIDES_PER_TIMEOUT = 500;
+
     /** Each change rewrites the last row of its actor anyway, so a small state is compacted after a few changes. */
     private static final int SNAPSHOT_THRESHOLD_BYTES = 512;
 
@@ -65,7 +68,12 @@ public final class PostgresLog implements OpenJournal {
         var sessions = new Reconnecting<>(first, () -> connections.renew(lease));
         committer = new Committer(first, sessions, health, timeout, connections.states());
         writer = new GroupCommitWriter(
-                committer, readers, metrics, health, options.lease().dividedBy(HEARTBEATS_PER_LEASE));
+                committer,
+                readers,
+                metrics,
+                health,
+                options.lease().dividedBy(HEARTBEATS_PER_LEASE),
+                timeout.dividedBy(RIDES_PER_TIMEOUT));
         maintenance = new Maintenance(readers, metrics, context);
     }
 

@@ -1,11 +1,14 @@
 package dev.casty.postgres.journal.batch;
 
 import dev.casty.postgres.database.DatabaseConnection;
+import dev.casty.postgres.database.Piggyback;
+import dev.casty.postgres.database.SqlErrorKind;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The fast path for a batch. It checks each sequence number by writing the actor's row, instead of looking it up first.
@@ -82,8 +85,10 @@ public final class OptimisticWrite {
      * Writes all runs or none, and returns whether they were written.
      *
      * @param counter the parameters of {@link BatchCounter#ADVANCE}
+     * @param loads a query for the same round trip, or null
      */
-    public boolean execute(List<EntryRun> runs, StateRows states, List<Object> counter) throws SQLException {
+    public boolean execute(List<EntryRun> runs, StateRows states, List<Object> counter, @Nullable Piggyback loads)
+            throws SQLException {
         var created = new ArrayList<EntryRun>();
         var changed = new ArrayList<EntryRun>(runs.size());
         boolean clears = false;
@@ -112,14 +117,20 @@ public final class OptimisticWrite {
         if (shape.changes()) {
             parameters.add(changed.size());
         }
-        return send(statements.computeIfAbsent(shape, Shape::sql), parameters);
+        return send(statements.computeIfAbsent(shape, Shape::sql), parameters, loads);
     }
 
-    private boolean send(String sql, List<Object> parameters) throws SQLException {
+    private boolean send(String sql, List<Object> parameters, @Nullable Piggyback loads) throws SQLException {
         try {
-            return !connection.query(sql, row -> true, parameters.toArray()).isEmpty();
+            var rows = loads == null
+                    ? connection.query(sql, row -> true, parameters.toArray())
+                    : connection.queryWith(loads, sql, row -> true, parameters);
+            return !rows.isEmpty();
         } catch (SQLException e) {
-            if (DIVISION_BY_ZERO.equals(e.getSQLState()) || UNIQUE_VIOLATION.equals(e.getSQLState())) {
+            boolean mayBeDueToLoads = loads != null && SqlErrorKind.of(e) == SqlErrorKind.REFUSED;
+            if (DIVISION_BY_ZERO.equals(e.getSQLState())
+                    || UNIQUE_VIOLATION.equals(e.getSQLState())
+                    || mayBeDueToLoads) {
                 return false;
             }
             throw e;

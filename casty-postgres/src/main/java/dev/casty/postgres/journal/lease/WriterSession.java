@@ -7,6 +7,7 @@ import dev.casty.postgres.journal.batch.BatchWrite;
 import dev.casty.postgres.journal.batch.EntryRun;
 import dev.casty.postgres.journal.batch.OptimisticWrite;
 import dev.casty.postgres.journal.batch.StateTable;
+import dev.casty.postgres.journal.query.LoadBatch;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -55,10 +56,12 @@ public final class WriterSession implements ConnectionHolder {
         return generation;
     }
 
-    /** Writes the next batch: all of these runs, or none. */
-    public BatchWrite.Outcome write(List<EntryRun> runs, QueryableStates queryable) throws SQLException {
+    /** Writes the next batch: all of these runs, or none. The loads may get their result in the same round trip. */
+    public BatchWrite.Outcome write(List<EntryRun> runs, QueryableStates queryable, LoadBatch loads)
+            throws SQLException {
         var rows = states.rowsFor(runs, queryable, connection);
-        if (fastPath.execute(runs, rows, lease.nextBatch())) {
+        if (fastPath.execute(runs, rows, lease.nextBatch(), loads.takeQuery())) {
+            loads.committed();
             return BatchWrite.Outcome.WRITTEN;
         }
         return new BatchWrite(connection, runs, rows, lease.nextBatch()).execute();

@@ -4,6 +4,7 @@ import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.Stored;
 import dev.casty.postgres.database.DatabaseConnection;
+import dev.casty.postgres.database.Piggyback;
 import dev.casty.postgres.journal.batch.PayloadChunks;
 import dev.casty.postgres.journal.batch.Payloads;
 import java.io.ByteArrayOutputStream;
@@ -16,7 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Reads the states of as many keys as fit into a batch with one statement, plus further ones for large payloads. */
-public final class BatchStateRead {
+public final class BatchStateRead implements Piggyback {
     /** The size of a batch of more than one state. The driver may need twice as much while it decodes the rows. */
     private static final long MAX_BYTES = 2 << 20;
 
@@ -46,65 +47,96 @@ public final class BatchStateRead {
     private static final String READ_PIECES =
             "SELECT payload FROM {entry} WHERE key = ? AND sequence = ? AND piece BETWEEN ? AND ? ORDER BY piece";
 
-    private final DatabaseConnection connection;
     private final List<String> keys;
+    private final long maxBytes;
     private final long[] sequences;
     private final Map<Integer, TreeMap<Long, Row>> rows = new HashMap<>();
 
-    /** The number of leading keys whose rows are all in the result. */
+    /** The number of leading keys whose rows are all in the result; 0 until there is a result. */
     private int complete;
 
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Row(String key, long sequence, int pieces, boolean snapshot, int entries, byte[] payload) {}
 
-    private BatchStateRead(DatabaseConnection connection, List<String> keys) {
-        this.connection = connection;
+    BatchStateRead(List<String> keys, long maxBytes) {
         this.keys = keys;
+        this.maxBytes = maxBytes;
         sequences = new long[keys.size()];
-        complete = keys.size();
     }
 
     /** Returns the state of one key, whatever its size. */
     public static Stored one(DatabaseConnection connection, String key) throws SQLException {
-        return new BatchStateRead(connection, List.of(key))
-                .execute(Long.MAX_VALUE)
-                .getFirst();
+        return read(connection, List.of(key), Long.MAX_VALUE).getFirst();
     }
 
     /** Returns the states of the first keys, in their order: as many as fit into a batch, but at least one. */
     public static List<Stored> leading(DatabaseConnection connection, List<String> keys) throws SQLException {
-        var states = keys.size() == 1 ? List.<Stored>of() : new BatchStateRead(connection, keys).execute(MAX_BYTES);
+        var states = keys.size() == 1 ? List.<Stored>of() : read(connection, keys, MAX_BYTES);
         return states.isEmpty() ? List.of(one(connection, keys.getFirst())) : states;
     }
 
-    private List<Stored> execute(long maxBytes) throws SQLException {
-        connection.query(READ, this::collectRow, maxBytes, maxBytes, keys.toArray(String[]::new), maxBytes);
-        var states = new ArrayList<Stored>(complete);
-        for (int i = 0; i < complete; i++) {
-            states.add(new Stored(sequences[i], entries(i)));
+    private static List<Stored> read(DatabaseConnection connection, List<String> keys, long maxBytes)
+            throws SQLException {
+        var read = new BatchStateRead(keys, maxBytes);
+        connection.query(read);
+        var states = new ArrayList<Stored>(read.complete);
+        for (int i = 0; i < read.complete; i++) {
+            for (var row : read.rowsOf(i).entrySet()) {
+                row.setValue(withAllPieces(connection, row.getValue()));
+            }
+            states.add(read.state(i));
         }
         return states;
     }
 
-    private int collectRow(ResultSet found) throws SQLException {
-        int index = found.getInt(1) - 1;
-        sequences[index] = found.getLong(2);
-        long sequence = found.getLong(3);
-        int entries = found.getInt(6);
-        var payload = found.getBytes(7);
-        if (found.getBoolean(8)) {
-            complete = Math.min(complete, index);
-        } else if (entries > 0) {
-            var row = new Row(keys.get(index), sequence, found.getInt(4), found.getBoolean(5), entries, payload);
-            rows.computeIfAbsent(index, unused -> new TreeMap<>()).put(sequence, row);
-        }
-        return index;
+    @Override
+    public String sql() {
+        return READ;
     }
 
-    private List<Entry> entries(int index) throws SQLException {
+    @Override
+    public List<Object> parameters() {
+        return List.of(maxBytes, maxBytes, keys.toArray(String[]::new), maxBytes);
+    }
+
+    @Override
+    public void accept(ResultSet found) throws SQLException {
+        int firstCutOff = keys.size();
+        while (found.next()) {
+            int index = found.getInt(1) - 1;
+            sequences[index] = found.getLong(2);
+            if (found.getBoolean(8)) {
+                firstCutOff = Math.min(firstCutOff, index);
+            } else if (found.getInt(6) > 0) {
+                var row = row(keys.get(index), found);
+                rows.computeIfAbsent(index, unused -> new TreeMap<>()).put(row.sequence, row);
+            }
+        }
+        complete = firstCutOff;
+    }
+
+    private static Row row(String key, ResultSet found) throws SQLException {
+        return new Row(key, found.getLong(3), found.getInt(4), found.getBoolean(5), found.getInt(6), found.getBytes(7));
+    }
+
+    /** Returns the number of leading keys whose states are in the result. */
+    int completeStates() {
+        return complete;
+    }
+
+    /** Returns the state at an index. With a limit below the size of a piece, no further statement is needed first. */
+    Stored state(int index) {
+        return new Stored(sequences[index], entries(index));
+    }
+
+    private Map<Long, Row> rowsOf(int index) {
+        return rows.getOrDefault(index, new TreeMap<>());
+    }
+
+    private List<Entry> entries(int index) {
         var entries = new ArrayList<Entry>();
-        for (var row : rows.getOrDefault(index, new TreeMap<>()).values()) {
-            var payloads = Payloads.split(row.key, row.entries, fullPayload(row));
+        for (var row : rowsOf(index).values()) {
+            var payloads = Payloads.split(row.key, row.entries, row.payload);
             for (int i = 0; i < payloads.size(); i++) {
                 var kind = i == 0 && row.snapshot ? Entry.Kind.SNAPSHOT : Entry.Kind.CHANGE;
                 entries.add(new Entry(kind, payloads.get(i)));
@@ -113,20 +145,21 @@ public final class BatchStateRead {
         return entries;
     }
 
-    private byte[] fullPayload(Row row) throws SQLException {
+    private static Row withAllPieces(DatabaseConnection connection, Row row) throws SQLException {
         if (row.pieces == 1) {
-            return row.payload;
+            return row;
         }
         var all = new ByteArrayOutputStream(Math.multiplyExact(row.pieces, PayloadChunks.BYTES));
         all.writeBytes(row.payload);
         int next = 1;
         while (next < row.pieces) {
-            next += append(row, next, all);
+            next += append(connection, row, next, all);
         }
-        return all.toByteArray();
+        return new Row(row.key, row.sequence, 1, row.snapshot, row.entries, all.toByteArray());
     }
 
-    private int append(Row row, int from, ByteArrayOutputStream all) throws SQLException {
+    private static int append(DatabaseConnection connection, Row row, int from, ByteArrayOutputStream all)
+            throws SQLException {
         var pieces = connection.query(
                 READ_PIECES, found -> found.getBytes(1), row.key, row.sequence, from, from + PIECES - 1);
         pieces.forEach(all::writeBytes);
