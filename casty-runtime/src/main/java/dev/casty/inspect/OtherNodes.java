@@ -16,7 +16,7 @@ public interface OtherNodes {
      * earlier one.
      *
      * @param answers computes the response to a request. It may block, and may be called concurrently. If it throws, or
-     *     its response exceeds the cluster's maximum message size, the request times out
+     *     its response exceeds the cluster's maximum message size, the request fails
      */
     void answer(Function<String, String> answers);
 

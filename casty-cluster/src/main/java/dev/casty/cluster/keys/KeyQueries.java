@@ -2,20 +2,15 @@ package dev.casty.cluster.keys;
 
 import dev.casty.cluster.hosting.ActivationRequest.Outcome;
 import dev.casty.cluster.hosting.ReplicationStrategy;
-import dev.casty.cluster.link.Capability;
-import dev.casty.cluster.link.ItemKind;
-import dev.casty.cluster.link.PeerLink;
+import dev.casty.cluster.link.RequestKind;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.routing.TargetContext;
 import dev.casty.cluster.storage.PeerStorages;
-import dev.casty.cluster.wire.Primitives;
 import dev.casty.journal.JournalUnavailableException;
 import dev.casty.journal.KeyPage;
 import io.netty.buffer.ByteBuf;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -35,9 +30,6 @@ public final class KeyQueries {
     private final PeerStorages storages;
     private final Function<Shard, ReplicationStrategy> strategies;
 
-    private final Map<Long, Consumer<KeyResponse>> attempts = new HashMap<>();
-    private long lastAttempt;
-
     public KeyQueries(
             TargetContext context,
             PeerStorages storages,
@@ -50,6 +42,7 @@ public final class KeyQueries {
         this.context = context;
         this.storages = storages;
         this.strategies = strategies;
+        context.links().requests().serve(RequestKind.KEYS, this::onQuery);
     }
 
     /** Returns the longest time that a query takes to complete or fail. Thread-safe. */
@@ -65,9 +58,9 @@ public final class KeyQueries {
     }
 
     private void attempt(KeyQuery query, CompletableFuture<KeyPage> result, long deadline) {
-        long id = ++lastAttempt;
         var loop = context.loop();
-        attempts.put(id, response -> {
+        var attempt = new CompletableFuture<KeyResponse>();
+        var unused = attempt.thenAccept(response -> {
             if (response instanceof KeyResponse.Found(var page)) {
                 result.complete(page);
             } else if (loop.nanoTime() - deadline < 0) {
@@ -76,12 +69,14 @@ public final class KeyQueries {
                 result.completeExceptionally(unavailable(query, response));
             }
         });
-        loop.schedule(RESPONSE_TIMEOUT_NANOS, () -> retry(id, "its owner did not respond"));
+        loop.schedule(
+                RESPONSE_TIMEOUT_NANOS,
+                () -> attempt.complete(new KeyResponse.RetryLater("its owner did not respond")));
         answer(query, response -> {
             if (response instanceof KeyResponse.Redirect(long owner)) {
-                send(id, query, owner);
+                send(query, owner, attempt);
             } else {
-                complete(id, response);
+                attempt.complete(response);
             }
         });
     }
@@ -94,29 +89,19 @@ public final class KeyQueries {
                 null);
     }
 
-    private void send(long id, KeyQuery query, long owner) {
+    private void send(KeyQuery query, long owner, CompletableFuture<KeyResponse> attempt) {
         var peer = storages.livePeer(owner);
         if (peer == null || peer.equals(context.self())) {
-            retry(id, "its owner can't be reached");
-        } else if (!context.links().to(peer).supports(Capability.KEY_QUERIES)) {
-            retry(id, "its owner " + peer.address() + " runs a version of Casty without keyed actors");
-        } else {
-            context.links().to(peer).send(out -> {
-                Primitives.writeVarint(out.writeByte(ItemKind.KEYS), id);
-                query.write(out);
-            });
+            attempt.complete(new KeyResponse.RetryLater("its owner can't be reached"));
+            return;
         }
-    }
-
-    private void retry(long id, String reason) {
-        complete(id, new KeyResponse.RetryLater(reason));
-    }
-
-    private void complete(long id, KeyResponse response) {
-        var attempt = attempts.remove(id);
-        if (attempt != null) {
-            attempt.accept(response);
-        }
+        var request = context.links().requests().send(peer, RequestKind.KEYS, query::write, KeyResponse::read);
+        var unused = request.handle((response, failure) -> attempt.complete(
+                failure == null
+                        ? response
+                        : new KeyResponse.RetryLater(
+                                "its owner " + peer.address() + " has not answered: " + failure.getMessage())));
+        unused = attempt.thenApply(any -> request.cancel(false));
     }
 
     private void answer(KeyQuery query, Consumer<KeyResponse> respond) {
@@ -137,19 +122,9 @@ public final class KeyQueries {
         };
     }
 
-    /** Answers another node's query. */
-    public void onQuery(PeerLink from, ByteBuf item) {
-        long id = Primitives.readVarint(item);
-        answer(
-                KeyQuery.read(item),
-                response -> from.send(out -> {
-                    Primitives.writeVarint(out.writeByte(ItemKind.KEYS_REPLY), id);
-                    response.write(out);
-                }));
-    }
-
-    /** Handles another node's response. */
-    public void onResponse(ByteBuf item) {
-        complete(Primitives.readVarint(item), KeyResponse.read(item));
+    private CompletableFuture<Consumer<ByteBuf>> onQuery(ByteBuf request) {
+        var answered = new CompletableFuture<Consumer<ByteBuf>>();
+        answer(KeyQuery.read(request), response -> answered.complete(response::write));
+        return answered;
     }
 }

@@ -17,7 +17,10 @@ public enum Capability {
     KEY_QUERIES("key-queries"),
 
     /** Answers an operator's requests to list or repair effects, and to read states. */
-    ADMIN("admin");
+    ADMIN("admin"),
+
+    /** Answers a barrier for all actors of a shard. */
+    SHARD_ROUTES("shard-routes");
 
     private final String wireName;
 

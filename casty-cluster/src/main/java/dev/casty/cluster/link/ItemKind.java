@@ -66,30 +66,21 @@ public final class ItemKind {
     /** Asks whether a {@link #PAUSE} still applies. */
     public static final int RESUME_QUERY = 29;
 
-    /** Asks whether the receiver stores an actor of the same name in another scope. */
-    public static final int OTHER_SCOPE = 40;
-    /** The response to {@link #OTHER_SCOPE}: that actor's path, or an empty string. */
-    public static final int IN_OTHER_SCOPE = 41;
-
-    /** A request from an inspection tool. */
-    public static final int INSPECT = 42;
-    /** The response to {@link #INSPECT}. */
-    public static final int INSPECT_REPLY = 43;
-
-    /** Asks a shard's owner for the keys that have a state. */
-    public static final int KEYS = 50;
-
-    /** The response to {@link #KEYS}. */
-    public static final int KEYS_REPLY = 51;
-    /** An operator's request to list or repair effects, or to read states. */
-    public static final int ADMIN = 60;
-    /** The response to {@link #ADMIN}. */
-    public static final int ADMIN_REPLY = 61;
+    // The kinds from 40 to 63 are the requests and responses of Protocol1.
 
     // ---- protocol 2
 
     /** Announces the sender's {@link Capabilities}. */
     public static final int CAPABILITIES = 64;
+
+    /** A request of any {@link RequestKind}. */
+    public static final int REQUEST = 65;
+
+    /** The response to {@link #REQUEST}. */
+    public static final int RESPONSE = 66;
+
+    /** Like {@link #BARRIER}, for all actors of a shard. Needs {@link Capability#SHARD_ROUTES}. */
+    public static final int SHARD_BARRIER = 67;
 
     private ItemKind() {}
 

@@ -71,10 +71,6 @@ public final class PeerLink implements ReliableSession.Effects {
         return links.negotiation().supports(peer, feature);
     }
 
-    public Negotiation negotiation() {
-        return links.negotiation();
-    }
-
     public RemoteBackpressure backpressure() {
         return backpressure;
     }

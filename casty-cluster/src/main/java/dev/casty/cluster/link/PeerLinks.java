@@ -31,6 +31,7 @@ public final class PeerLinks {
     final int maxItemBytes;
     final Listener listener;
     private final Negotiation negotiation;
+    private final PeerRequests requests = new PeerRequests(this);
     private final AtomicLong lastSession = new AtomicLong();
     private final Map<Peer, PeerLink> links = new ConcurrentHashMap<>();
     private final Map<Peer, WeakReference<PeerLink>> former = new ConcurrentHashMap<>();
@@ -69,6 +70,10 @@ public final class PeerLinks {
 
     public Negotiation negotiation() {
         return negotiation;
+    }
+
+    public PeerRequests requests() {
+        return requests;
     }
 
     long nextSession() {
@@ -136,6 +141,7 @@ public final class PeerLinks {
     public void close() {
         closed = true;
         links.values().forEach(PeerLink::close);
+        requests.close();
     }
 
     /** Returns whether {@link #close} has been called. Thread-safe. */

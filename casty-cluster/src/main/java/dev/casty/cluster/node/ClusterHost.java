@@ -159,6 +159,6 @@ final class ClusterHost implements SystemHost {
 
     @Override
     public AdminChannel adminChannel() {
-        return wiring.items().admin();
+        return wiring.admin();
     }
 }

@@ -7,6 +7,7 @@ import dev.casty.cluster.directory.DirectoryServices;
 import dev.casty.cluster.link.ActorAddress;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
+import dev.casty.cluster.link.PeerLinks;
 import dev.casty.cluster.messaging.InboundMessages;
 import dev.casty.cluster.messaging.InboundReplies;
 import dev.casty.cluster.messaging.LocalActorLookup;
@@ -28,12 +29,11 @@ record ItemDispatcher(
         NamedTargets targets,
         DirectoryServices directory,
         ReplicationServices replication,
-        InspectionRequests inspection,
-        AdminRequests admin) {
+        PeerLinks links) {
     void received(PeerLink from, ByteBuf item) {
         int kind = readByte(item);
-        if (ItemKind.since(kind) > from.negotiation().ownVersion()) {
-            throw new MalformedException("unknown item kind " + kind);
+        if (ItemKind.since(kind) > links.negotiation().ownVersion()) {
+            throw unknown(kind);
         }
         switch (kind) {
             case ItemKind.TELL -> messages.tell(from, item);
@@ -51,14 +51,12 @@ record ItemDispatcher(
             case ItemKind.LOCATED -> directory.lookup().located(from, item);
             case ItemKind.REGISTERED -> directory.registrar().onRegistration(from, item);
             case ItemKind.NOT_HERE -> targets.onNotHere(from, item);
-            case ItemKind.CAPABILITIES -> from.negotiation().onCapabilities(from, item);
+            case ItemKind.CAPABILITIES -> links.negotiation().onCapabilities(from, item);
             case ItemKind.STORE -> replication.network().onAnnouncement(from, item);
             case ItemKind.REPLICATION -> replication.network().onQuorumMessage(from, item);
             case ItemKind.ACTIVATE -> replication.locator().activate(from, item);
             case ItemKind.ACTIVATED -> replication.locator().onActivationResponse(from, item);
             case ItemKind.VERSION -> replication.network().onVersionMessage(from, item);
-            case ItemKind.OTHER_SCOPE -> replication.scopeCheck().onRequest(from, item);
-            case ItemKind.IN_OTHER_SCOPE -> replication.scopeCheck().onResponse(from, item);
             case ItemKind.LEAVING -> replication.onPeerLeaving(from);
             case ItemKind.TAKE -> replication.network().onTakeRequest(item);
             case ItemKind.BARRIER ->
@@ -70,14 +68,16 @@ record ItemDispatcher(
             case ItemKind.RESUME_QUERY -> messages.onResumeQuery(from, ActorAddress.read(item));
             case ItemKind.COMPARE -> directory.compare(from, item);
             case ItemKind.COMPARED -> directory.antiEntropy().compared(from, item);
-            case ItemKind.INSPECT -> inspection.onRequest(from, item);
-            case ItemKind.INSPECT_REPLY -> inspection.onResponse(item);
-            case ItemKind.KEYS -> replication.keyQueries().onQuery(from, item);
-            case ItemKind.KEYS_REPLY -> replication.keyQueries().onResponse(item);
-            case ItemKind.ADMIN -> admin.onRequest(from, item);
-            case ItemKind.ADMIN_REPLY -> admin.onResponse(item);
-            default -> throw new MalformedException("unknown item kind " + kind);
+            default -> {
+                if (!links.requests().received(from, kind, item)) {
+                    throw unknown(kind);
+                }
+            }
         }
+    }
+
+    private static MalformedException unknown(int kind) {
+        return new MalformedException("unknown item kind " + kind);
     }
 
     private void watch(PeerLink from, long watchId, ActorAddress address) {

@@ -6,7 +6,6 @@ import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.directory.DirectoryServices;
 import dev.casty.cluster.failure.AskFailures;
-import dev.casty.cluster.link.Capability;
 import dev.casty.cluster.link.PeerLinks;
 import dev.casty.cluster.link.Relays;
 import dev.casty.cluster.membership.MembershipChange;
@@ -87,6 +86,7 @@ final class NodeComponents {
     private final ReplicationServices replication;
     private final PeerDiscovery discovery;
     private final InspectionRequests inspection;
+    private final AdminRequests admin;
     private final NodeShards shards;
     private final DistributedDeadlockDetector deadlocks;
     private final ItemDispatcher items;
@@ -211,12 +211,8 @@ final class NodeComponents {
         transport.identity().setJournalKind(mode.sharesJournal() ? JournalKind.SHARED : JournalKind.OWN);
 
         // Incoming messages.
-        inspection = new InspectionRequests(
-                view,
-                links,
-                platform.callbacks(),
-                limits,
-                peer -> links.negotiation().supports(peer, Capability.INSPECTION));
+        inspection = new InspectionRequests(view, links.requests(), platform.callbacks(), limits);
+        admin = new AdminRequests(view, links.requests(), local, limits);
         var actors = new LocalActorLookup(exports, directory.cells(), replication.actors(), handovers::queueFor);
         deadlocks = new DistributedDeadlockDetector(self, loop, links, pending, actors);
         items = new ItemDispatcher(
@@ -229,8 +225,7 @@ final class NodeComponents {
                 targets,
                 directory,
                 replication,
-                inspection,
-                new AdminRequests(view, links, local, limits));
+                links);
     }
 
     // ---- components
@@ -309,6 +304,10 @@ final class NodeComponents {
 
     InspectionRequests inspection() {
         return inspection;
+    }
+
+    AdminRequests admin() {
+        return admin;
     }
 
     NodeShards shards() {

@@ -152,6 +152,7 @@ final class PeerEventDispatcher implements Transport.Receiver, PeerLinks.Listene
         wiring.directory().lookup().failed(peer);
         wiring.directory().handoff().failed(peer);
         wiring.targets().invalidate(link);
+        wiring.links().requests().failed(peer);
         wiring.replication().network().onLinkLost(peer);
         wiring.replication().locator().failed(peer);
         wiring.replication().network().onPeerDead(peer);

@@ -2,9 +2,8 @@ package dev.casty.cluster.node;
 
 import dev.casty.AskException;
 import dev.casty.cluster.UnknownTypeException;
-import dev.casty.cluster.link.ItemKind;
-import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.link.PeerLinks;
+import dev.casty.cluster.link.RequestKind;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.quorum.ReplicationCodec;
 import dev.casty.cluster.routing.ActorPaths;
@@ -16,8 +15,10 @@ import dev.casty.cluster.wire.Primitives;
 import io.netty.buffer.ByteBuf;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +50,7 @@ public final class ScopeConflictCheck implements ScopeCheck {
         this.view = view;
         this.loop = loop;
         this.self = self;
+        links.requests().serve(RequestKind.OTHER_SCOPE, this::onRequest);
     }
 
     private record PendingQuery(Set<Peer> missing, Consumer<@Nullable Conflict> callback) {}
@@ -78,21 +80,31 @@ public final class ScopeConflictCheck implements ScopeCheck {
         var recipients = new HashSet<>(view.others());
         recipients.retainAll(capablePeers);
         recipients.removeAll(unresponsive);
-        for (var each : recipients) {
-            links.to(each).send(out -> {
-                Primitives.writeVarint(out.writeByte(ItemKind.OTHER_SCOPE), requestId);
-                Primitives.writeString(out, path);
-                Primitives.writeString(out, type);
-            });
-        }
+        var peers = List.copyOf(recipients);
         recipients.add(self);
         queries.put(requestId, new PendingQuery(recipients, callback));
+        peers.forEach(each -> send(requestId, each, path, type));
         var unused = localStates
                 .findInOtherScope(path, type)
                 .thenAccept(found -> loop.dispatch(() -> onResponse(requestId, self, found)));
         if (recipients.size() > 1) {
             loop.schedule(TIMEOUT_NANOS, () -> onTimeout(requestId));
         }
+    }
+
+    /** A peer whose request fails is skipped. */
+    private void send(long requestId, Peer to, String path, String type) {
+        var response = links.requests()
+                .send(
+                        to,
+                        RequestKind.OTHER_SCOPE,
+                        out -> {
+                            Primitives.writeString(out, path);
+                            Primitives.writeString(out, type);
+                        },
+                        in -> Primitives.readString(in, ReplicationCodec.MAX_KEY_BYTES));
+        var unused = response.whenComplete((found, failure) ->
+                loop.dispatch(() -> onResponse(requestId, to, failure != null || found.isEmpty() ? null : found)));
     }
 
     /** Stops waiting for other nodes. This node's own journal is always waited for. */
@@ -137,23 +149,11 @@ public final class ScopeConflictCheck implements ScopeCheck {
         Map.copyOf(queries).forEach((requestId, query) -> skipPeer(requestId, query, peer));
     }
 
-    /** Answers another node's query. */
-    public void onRequest(PeerLink from, ByteBuf item) {
-        long requestId = Primitives.readVarint(item);
-        var path = Primitives.readString(item, ReplicationCodec.MAX_KEY_BYTES);
-        var type = Primitives.readString(item, EncodedSpec.MAX_TYPE_BYTES);
-        var unused = localStates
+    private CompletionStage<Consumer<ByteBuf>> onRequest(ByteBuf request) {
+        var path = Primitives.readString(request, ReplicationCodec.MAX_KEY_BYTES);
+        var type = Primitives.readString(request, EncodedSpec.MAX_TYPE_BYTES);
+        return localStates
                 .findInOtherScope(path, type)
-                .thenAccept(found -> from.send(out -> {
-                    Primitives.writeVarint(out.writeByte(ItemKind.IN_OTHER_SCOPE), requestId);
-                    Primitives.writeString(out, found == null ? "" : found);
-                }));
-    }
-
-    /** Handles another node's response. */
-    public void onResponse(PeerLink from, ByteBuf item) {
-        long requestId = Primitives.readVarint(item);
-        var found = Primitives.readString(item, ReplicationCodec.MAX_KEY_BYTES);
-        onResponse(requestId, from.peer(), found.isEmpty() ? null : found);
+                .thenApply(found -> out -> Primitives.writeString(out, found == null ? "" : found));
     }
 }

@@ -200,6 +200,14 @@ public final class MembershipView implements SwimEffects {
         return members.stream().filter(each -> each.uid() == uid).findFirst().orElse(null);
     }
 
+    /** Returns the member with this {@linkplain #idOf id}, or null. Thread-safe. */
+    public @Nullable Peer memberWithId(String id) {
+        return members.stream()
+                .filter(each -> idOf(each).equals(id))
+                .findFirst()
+                .orElse(null);
+    }
+
     /** Returns the member at this address, or null. */
     @Nullable
     public Peer liveAt(NodeAddress address) {

@@ -27,12 +27,14 @@ class NegotiationTest {
         receiver.onItem((from, item) -> {
             kinds.add(Primitives.readByte(item));
             if (kinds.getLast() == ItemKind.CAPABILITIES) {
-                from.negotiation().onCapabilities(from, item);
+                receiver.links().negotiation().onCapabilities(from, item);
             } else {
                 for (int left = Primitives.readByte(item); left > 0; left--) {
                     classes.add(Primitives.readString(item, 10));
                 }
-                from.negotiation().onIntroduction(from, item, Protocol1.capabilities(true, true, Set.copyOf(classes)));
+                receiver.links()
+                        .negotiation()
+                        .onIntroduction(from, item, Protocol1.capabilities(true, true, Set.copyOf(classes)));
             }
         });
         sender.links().negotiation().introduce(sender.to(receiver), (out, pseudoClasses) -> {

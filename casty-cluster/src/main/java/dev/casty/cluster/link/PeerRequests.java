@@ -1,0 +1,180 @@
+package dev.casty.cluster.link;
+
+import dev.casty.cluster.membership.Peer;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends requests to the services of other nodes, and passes their requests to this node's services. A request is sent
+ * once and never retried. Thread-safe; items are received on the event loop.
+ */
+public final class PeerRequests {
+    private static final int MAX_REASON_CHARS = 1_000;
+
+    private final PeerLinks links;
+    private final Map<RequestKind, Service> services = new ConcurrentHashMap<>();
+    private final AtomicLong lastId = new AtomicLong();
+
+    /** Sorted, so that the requests to a dead peer fail in the order in which they were sent. */
+    private final Map<Long, Pending<?>> pending = new ConcurrentSkipListMap<>();
+
+    /** Answers the requests of one kind. */
+    public interface Service {
+        /**
+         * Returns the writer of the response, or a stage that fails with the reason. Runs on the event loop, and must
+         * not block.
+         *
+         * @param request untrusted input, valid only during the call
+         */
+        CompletionStage<Consumer<ByteBuf>> answer(ByteBuf request);
+    }
+
+    private record Pending<T>(Peer peer, Function<ByteBuf, T> reader, CompletableFuture<T> response) {
+        void complete(ByteBuf body) {
+            response.complete(reader.apply(body));
+        }
+
+        void fail(String reason) {
+            response.completeExceptionally(new IllegalStateException(reason));
+        }
+    }
+
+    PeerRequests(PeerLinks links) {
+        this.links = links;
+    }
+
+    /** Sets the service for a kind of request, replacing any earlier one. */
+    public void serve(RequestKind kind, Service service) {
+        services.put(kind, service);
+    }
+
+    /**
+     * Sends a request. The future fails with an {@link IllegalStateException} whose message calls the peer "it", if the
+     * peer lacks the service, reports a failure or is declared dead. There is no timeout: a caller that stops waiting
+     * completes the future itself.
+     *
+     * @param reader decodes the response, on the event loop
+     */
+    public <T> CompletableFuture<T> send(
+            Peer to, RequestKind kind, Consumer<ByteBuf> body, Function<ByteBuf, T> reader) {
+        var request = new Pending<>(to, reader, new CompletableFuture<T>());
+        var link = links.to(to);
+        if (!link.supports(kind.capability)) {
+            request.fail("it runs an earlier version of Casty, or is joining or leaving");
+            return request.response();
+        }
+        long id = lastId.incrementAndGet();
+        pending.put(id, request);
+        var unused = request.response().whenComplete((any, failure) -> pending.remove(id));
+        var format = links.negotiation().speaksProtocol2(to) ? RequestFormat.CURRENT : Protocol1.formatOf(kind);
+        if (!link.send(out -> {
+            format.writeRequest(out, id, kind);
+            body.accept(out);
+        })) {
+            request.fail("it can't be reached");
+        }
+        return request.response();
+    }
+
+    /** Handles an item that is a request or a response in any protocol. Returns false for other kinds of item. */
+    public boolean received(PeerLink from, int itemKind, ByteBuf item) {
+        var ofRequest = itemKind == ItemKind.REQUEST ? RequestFormat.CURRENT : Protocol1.formatOfRequest(itemKind);
+        var ofResponse = itemKind == ItemKind.RESPONSE ? RequestFormat.CURRENT : Protocol1.formatOfResponse(itemKind);
+        if (ofRequest != null) {
+            onRequest(from, ofRequest, item);
+        } else if (ofResponse != null) {
+            onResponse(from, ofResponse.readResponse(item), item);
+        }
+        return ofRequest != null || ofResponse != null;
+    }
+
+    private void onRequest(PeerLink from, RequestFormat format, ByteBuf item) {
+        var header = format.readRequest(item);
+        var service = header.kind() == null ? null : services.get(header.kind());
+        if (service == null) {
+            refuse(from, format, header.id(), "it does not answer such requests");
+            return;
+        }
+        var unused = service.answer(item)
+                .thenApply(body -> encode(format, header.id(), body))
+                .whenComplete((response, failure) -> {
+                    if (failure == null) {
+                        from.send(out -> out.writeBytes(response));
+                    } else {
+                        refuse(from, format, header.id(), reasonOf(failure));
+                    }
+                });
+    }
+
+    /** Checks the size, because the peer would close the connection on an item that is too large. */
+    private ByteBuf encode(RequestFormat format, long id, Consumer<ByteBuf> body) {
+        var item = Unpooled.buffer();
+        format.writeResponse(item, id, true);
+        body.accept(item);
+        if (item.readableBytes() > links.maxItemBytes) {
+            throw new IllegalStateException(
+                    "its response of " + item.readableBytes() + " bytes exceeds maxMessageBytes");
+        }
+        return item;
+    }
+
+    private static String reasonOf(Throwable failure) {
+        var cause = failure instanceof CompletionException
+                ? Objects.requireNonNullElse(failure.getCause(), failure)
+                : failure;
+        return Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getName());
+    }
+
+    private static void refuse(PeerLink from, RequestFormat format, long id, String reason) {
+        if (format.reportsFailures()) {
+            from.send(out -> {
+                format.writeResponse(out, id, false);
+                out.writeCharSequence(
+                        reason.substring(0, Math.min(reason.length(), MAX_REASON_CHARS)), StandardCharsets.UTF_8);
+            });
+        }
+    }
+
+    private void onResponse(PeerLink from, RequestFormat.ResponseHeader header, ByteBuf body) {
+        var request = pending.get(header.id());
+        if (request == null || !request.peer().equals(from.peer())) {
+            return;
+        }
+        if (header.hasSucceeded()) {
+            request.complete(body);
+        } else {
+            request.fail(body.toString(StandardCharsets.UTF_8));
+        }
+    }
+
+    /** Fails the requests to a peer that was declared dead. */
+    public void failed(Peer peer) {
+        failAll(peer, "it was declared dead before it responded, and may or may not have handled the request");
+    }
+
+    /** Fails all requests, because this node is stopping. */
+    void close() {
+        failAll(null, "this node was closed before the response arrived");
+    }
+
+    private void failAll(@Nullable Peer peer, String reason) {
+        for (var each : List.copyOf(pending.values())) {
+            if (peer == null || each.peer().equals(peer)) {
+                each.fail(reason);
+            }
+        }
+    }
+}

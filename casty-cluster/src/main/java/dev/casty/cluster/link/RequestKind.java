@@ -1,0 +1,29 @@
+package dev.casty.cluster.link;
+
+import org.jspecify.annotations.Nullable;
+
+/** The services that a node offers through {@link PeerRequests}. */
+public enum RequestKind {
+    INSPECTION(1, Capability.INSPECTION),
+    KEYS(2, Capability.KEY_QUERIES),
+    ADMIN(3, Capability.ADMIN),
+    OTHER_SCOPE(4, Capability.SCOPE_QUERIES);
+
+    final int code;
+    final Capability capability;
+
+    RequestKind(int code, Capability capability) {
+        this.code = code;
+        this.capability = capability;
+    }
+
+    /** Returns null for the code of a later version. */
+    static @Nullable RequestKind of(int code) {
+        for (var each : values()) {
+            if (each.code == code) {
+                return each;
+            }
+        }
+        return null;
+    }
+}
