@@ -236,6 +236,11 @@ public final class PostgresJournal implements SharedJournal {
     }
 
     @Override
+    public boolean supportsBothModes() {
+        return true;
+    }
+
+    @Override
     public OpenSharedJournal openShared() {
         var log = SharedLog.open(database, options());
         connectors = log::connector;

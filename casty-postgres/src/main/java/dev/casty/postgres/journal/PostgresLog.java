@@ -166,9 +166,10 @@ public final class PostgresLog implements OpenJournal {
         return true;
     }
 
+    /** A single process also wakes the actors that a cluster has written. */
     @Override
     public CompletableFuture<Due> due(long nowMillis, long againMillis, int max) {
-        return due(RangeFilter.NONE, nowMillis, againMillis, max);
+        return due(RangeFilter.ALL, nowMillis, againMillis, max);
     }
 
     CompletableFuture<Due> due(RangeFilter ranges, long nowMillis, long againMillis, int max) {

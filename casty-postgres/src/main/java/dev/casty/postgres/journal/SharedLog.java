@@ -131,7 +131,7 @@ public final class SharedLog implements OpenSharedJournal {
 
     @Override
     public CompletableFuture<Due> due(long nowMillis, long againMillis, int max) {
-        return log.due(nowMillis, againMillis, max);
+        return log.due(RangeFilter.NONE, nowMillis, againMillis, max);
     }
 
     @Override
