@@ -5,29 +5,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds a node's startup readiness and founder replacement, which exist only once the node takes part in shard
- * ownership, and supplies defaults until then. Confined to the event loop unless stated otherwise.
+ * Holds a node's founder replacement, which exists only once the founders are known, and supplies defaults until then.
+ * Confined to the event loop unless stated otherwise.
  */
 public final class CoordinationRole {
     private volatile @Nullable FounderReplacer replacer;
-    private volatile @Nullable StartupReadiness readiness;
 
     public CoordinationRole() {}
-
-    public void startReadinessCheck(StartupReadiness check) {
-        readiness = check;
-        check.start();
-    }
 
     public void startReplacer(FounderReplacer created) {
         replacer = created;
         created.start();
-    }
-
-    /** Returns whether this node has just started and is about to take part in shard ownership. Thread-safe. */
-    public boolean isStarting() {
-        var check = readiness;
-        return check != null && check.isPending();
     }
 
     /** Returns the founders as this node last saw them. Thread-safe. */
@@ -75,10 +63,6 @@ public final class CoordinationRole {
         var current = replacer;
         if (current != null) {
             current.stop();
-        }
-        var check = readiness;
-        if (check != null) {
-            check.stop();
         }
     }
 }

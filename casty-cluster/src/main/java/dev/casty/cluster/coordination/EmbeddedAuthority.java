@@ -18,7 +18,7 @@ import dev.casty.cluster.authority.paxos.VoterBootstrap;
 import dev.casty.cluster.authority.paxos.VoterConfig;
 import dev.casty.cluster.authority.paxos.VoterConfigStore;
 import dev.casty.cluster.membership.Peer;
-import dev.casty.cluster.ownership.OwnershipService;
+import dev.casty.cluster.ownership.ShardAssignment;
 import dev.casty.cluster.storage.PeerStorages;
 import dev.casty.cluster.storage.StaleJournalCheck;
 import dev.casty.cluster.storage.StorageAnnouncement;
@@ -116,8 +116,8 @@ public final class EmbeddedAuthority implements StaleJournalCheck.CoordinationSt
 
     /** Creates the proposer, which works as soon as the founders are known. Call it once, on any thread. */
     public Proposer startProposer(RandomGenerator random, long timeoutNanos) {
-        var created = new Proposer(
-                self.uid(), loop, random, timeoutNanos, OwnershipService::isShardRegister, this::sendRequest);
+        var created =
+                new Proposer(self.uid(), loop, random, timeoutNanos, ShardAssignment::isRegister, this::sendRequest);
         reconfiguration = new Reconfiguration(self.uid(), loop, created, timeoutNanos, this::sendRequest);
         proposer = created;
         loop.execute(() -> created.adopt(voterConfigs.newest()));
@@ -199,9 +199,8 @@ public final class EmbeddedAuthority implements StaleJournalCheck.CoordinationSt
         return hasJournal;
     }
 
-    public StorageAnnouncement announcement(boolean sharesJournal, boolean isNew, boolean isStale) {
-        return new StorageAnnouncement(
-                storageId, true, true, hasJournal, true, sharesJournal, isNew, isStale, voters());
+    public StorageAnnouncement announcement(boolean isNew, boolean isStale) {
+        return new StorageAnnouncement(storageId, true, true, hasJournal, true, false, isNew, isStale, voters());
     }
 
     /** Returns the component that reconfigures the voters, or null before {@link #startProposer}. */

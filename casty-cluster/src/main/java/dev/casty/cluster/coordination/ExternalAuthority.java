@@ -3,6 +3,7 @@ package dev.casty.cluster.coordination;
 import dev.casty.cluster.authority.Authority;
 import dev.casty.cluster.authority.Register;
 import dev.casty.cluster.authority.paxos.VoterConfigStore;
+import dev.casty.cluster.ownership.AuthorityReader;
 import dev.casty.cluster.storage.FailureReceipt;
 import dev.casty.cluster.storage.StaleJournalCheck;
 import dev.casty.cluster.transport.ClusterIdentity;
@@ -14,7 +15,6 @@ import io.netty.buffer.Unpooled;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -23,24 +23,19 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Connects a node to a coordination store outside the cluster, such as a database, and verifies that it is the right
- * one. The store holds a random ID in a register. Nodes with different IDs reject each other, so a shard never has two
- * owners. The node's journal records the ID too, because a different store would know nothing about the replicas in it,
- * and new owners would drop them. Confined to the event loop unless stated otherwise.
+ * one. The node's journal records the {@linkplain AuthorityReader store's ID}, because a different store would know
+ * nothing about the replicas in it, and new owners would drop them.
+ * Confined to the event loop unless stated otherwise.
  */
 public final class ExternalAuthority implements StaleJournalCheck.CoordinationStore {
     private static final Logger LOG = LoggerFactory.getLogger(ExternalAuthority.class);
-    private static final String REGISTER = "origin";
     private static final String KEY = "founding:/authority";
-    private static final long RETRY_NANOS = 250_000_000;
-
-    private final Authority authority;
+    private final AuthorityReader reader;
     private final OpenJournal journal;
     private final Loop loop;
     private final ClusterIdentity identity;
-    private final RandomGenerator random;
     private final String node;
     private final long recordedId;
-    private boolean stopped;
     private volatile @Nullable String mismatch;
 
     /**
@@ -61,22 +56,20 @@ public final class ExternalAuthority implements StaleJournalCheck.CoordinationSt
                     + " configured authority knows nothing about: leave authority(...) out, or give the node an empty"
                     + " journal");
         }
-        this.authority = authority;
+        reader = new AuthorityReader(authority, loop, random);
         this.journal = journal;
         this.loop = loop;
         this.identity = identity;
-        this.random = random;
+
         this.node = node;
         recordedId = readRecordedId(journal);
     }
 
     private static long readRecordedId(OpenJournal journal) {
         var stored = journal.read(KEY).entries();
-        return stored.isEmpty() ? 0 : decodeId(stored.getLast().payload());
-    }
-
-    private static long decodeId(byte[] bytes) {
-        return Unpooled.wrappedBuffer(bytes).readLong();
+        return stored.isEmpty()
+                ? 0
+                : Unpooled.wrappedBuffer(stored.getLast().payload()).readLong();
     }
 
     /** Fails if the journal belongs to a cluster with an external coordination store. Blocks. */
@@ -90,35 +83,11 @@ public final class ExternalAuthority implements StaleJournalCheck.CoordinationSt
 
     /** Reads or creates the store's ID, and runs the callback once it matches the journal. */
     public void verify(Runnable onVerified) {
-        whenComplete(
-                authority.read(REGISTER),
-                register -> {
-                    if (register.version() > 0) {
-                        check(decodeId(register.value()), onVerified);
-                    } else if (recordedId != 0) {
-                        reportMismatch(onVerified);
-                    } else {
-                        var id = Unpooled.buffer().writeLong(random.nextLong(1, Long.MAX_VALUE));
-                        whenComplete(
-                                authority.change(REGISTER, 0, ByteBufUtil.getBytes(id)),
-                                written -> check(decodeId(written.value()), onVerified),
-                                () -> verify(onVerified));
-                    }
-                },
-                () -> verify(onVerified));
-    }
-
-    private void whenComplete(CompletableFuture<Register> result, Consumer<Register> onSuccess, Runnable retry) {
-        var unused = result.whenComplete((register, failure) -> loop.execute(() -> {
-            if (stopped) {
-                return;
-            }
-            if (register == null) {
-                loop.schedule(RETRY_NANOS, retry);
-            } else {
-                onSuccess.accept(register);
-            }
-        }));
+        if (recordedId == 0) {
+            reader.readOrCreateId(id -> check(id, onVerified));
+        } else {
+            reader.readId(id -> check(id, onVerified));
+        }
     }
 
     private void check(long id, Runnable onVerified) {
@@ -144,7 +113,7 @@ public final class ExternalAuthority implements StaleJournalCheck.CoordinationSt
             LOG.error("{}", text);
             mismatch = text;
         }
-        loop.schedule(RETRY_NANOS, () -> verify(onVerified));
+        loop.schedule(AuthorityReader.RETRY_NANOS, () -> verify(onVerified));
     }
 
     private void recordId(long id) {
@@ -165,7 +134,7 @@ public final class ExternalAuthority implements StaleJournalCheck.CoordinationSt
 
     @Override
     public void stop() {
-        stopped = true;
+        reader.stop();
     }
 
     @Override
@@ -175,9 +144,6 @@ public final class ExternalAuthority implements StaleJournalCheck.CoordinationSt
 
     @Override
     public void readRegister(String name, Consumer<Collection<Register>> callback) {
-        whenComplete(
-                authority.read(name),
-                register -> callback.accept(List.of(register)),
-                () -> readRegister(name, callback));
+        reader.read(name, register -> callback.accept(List.of(register)));
     }
 }

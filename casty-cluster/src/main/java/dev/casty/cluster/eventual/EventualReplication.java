@@ -10,6 +10,7 @@ import dev.casty.cluster.hosting.ReplicatedEntry;
 import dev.casty.cluster.hosting.ReplicatedJournal;
 import dev.casty.cluster.hosting.ReplicationStrategy;
 import dev.casty.cluster.hosting.ShardAccess;
+import dev.casty.cluster.hosting.StateReplication;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.messaging.MessageLimits;
@@ -44,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * When the partition heals, a newer version replaces an older one, and concurrent versions are
  * {@linkplain VersionMerger merged} by the node that runs the actor from then on.
  */
-public final class EventualReplication implements ReplicationStrategy, VersionMessages.Receiver {
+public final class EventualReplication implements ReplicationStrategy, StateReplication, VersionMessages.Receiver {
     /** How long membership changes are batched before rebalancing. */
     private static final long REBALANCE_NANOS = 50_000_000;
 

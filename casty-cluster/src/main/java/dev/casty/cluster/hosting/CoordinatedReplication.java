@@ -6,32 +6,23 @@ import dev.casty.cluster.UnknownTypeException;
 import dev.casty.cluster.hosting.ActivationRequest.Outcome;
 import dev.casty.cluster.ownership.OwnershipService;
 import dev.casty.cluster.ownership.ShardOwner;
-import dev.casty.cluster.quorum.ReplicaState;
-import dev.casty.cluster.quorum.ReplicaStore;
 import dev.casty.cluster.quorum.ReplicatedName;
 import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.quorum.ShardPrimary;
 import dev.casty.journal.Entry;
-import dev.casty.journal.JournalException;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.host.HostedSystem;
-import java.util.List;
-import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replication strategy for {@code QUORUM}, {@code ALL} and shared journals, in which the nodes agree on one owner
- * for each shard. The owner sends each change to the other replicas, or writes it to the shared journal. No actor can
- * be activated before {@link #start}.
+ * Runs each actor on the node that holds the lease on its shard. No actor can be activated before {@link #start}.
  */
 public final class CoordinatedReplication implements ReplicationStrategy {
     private final NodeAddress self;
-    private final ReplicaStore replicaStore;
     private final ReplicaActivator activator;
     private final OwnerHints hints;
     private final HostedSystem events;
@@ -40,12 +31,11 @@ public final class CoordinatedReplication implements ReplicationStrategy {
 
     public CoordinatedReplication(
             NodeAddress self,
-            ReplicaStore replicaStore,
             ReplicaActivator activator,
             OwnerHints hints,
             HostedSystem events,
             Supplier<String> unavailableReason) {
-        this.replicaStore = replicaStore;
+
         this.unavailableReason = unavailableReason;
         this.self = self;
         this.activator = activator;
@@ -83,7 +73,7 @@ public final class CoordinatedReplication implements ReplicationStrategy {
                             unavailableReason.get().isEmpty() ? reason : unavailableReason.get()));
                 case ShardOwner.Local(var here) -> {
                     hints.remove(shard);
-                    reader.accept(new OwnerAccess(here, replicaStore));
+                    reader.accept(new OwnerAccess(here));
                 }
             }
         });
@@ -91,17 +81,17 @@ public final class CoordinatedReplication implements ReplicationStrategy {
 
     /** Activates an actor that has a state, unless it is running. No caller waits, so a failure is a dead letter. */
     public void activate(ShardPrimary owner, String key) {
-        activator.activate(new OwnerAccess(owner, replicaStore), ActivationRequest.existing(key, null), outcome -> {
+        activator.activate(new OwnerAccess(owner), ActivationRequest.existing(key, null), outcome -> {
             if (outcome instanceof Outcome.Refused(var reason) && reason.get() instanceof UnknownTypeException e) {
                 events.publish(new SystemEvent.DeadLetter(key, "its activation", String.valueOf(e.getMessage())));
             }
         });
     }
 
-    private record OwnerAccess(ShardPrimary owner, ReplicaStore store) implements ShardAccess {
+    private record OwnerAccess(ShardPrimary owner) implements ShardAccess {
         @Override
         public Stream<String> keysFrom(String first) {
-            return store.keysFrom(owner.shard(), first);
+            return owner.keysFrom(first);
         }
 
         @Override
@@ -114,10 +104,7 @@ public final class CoordinatedReplication implements ReplicationStrategy {
             var ownership = owner.ownershipToken();
             owner.read(
                     key,
-                    replica -> reader.accept(
-                            ownership == null || owner.ownershipToken() != ownership
-                                    ? null
-                                    : new Stored(replica.head().sequence(), replica.entries())));
+                    stored -> reader.accept(ownership == null || owner.ownershipToken() != ownership ? null : stored));
         }
 
         @Override
@@ -133,61 +120,30 @@ public final class CoordinatedReplication implements ReplicationStrategy {
 
     @Override
     public boolean isKnownAbsent(ReplicatedName name) {
-        var owner = owner(name);
+        var owner = primary(name.shard());
         return owner != null && owner.isUnknown(name.key());
     }
 
     @Override
     public boolean isLocal(Shard shard) {
-        return epoch(shard).orElse(0) > 0;
+        return epoch(shard) > 0;
+    }
+
+    /** Returns the epoch in which this node owns a shard, or 0 if it doesn't. Thread-safe. */
+    public long epoch(Shard shard) {
+        var current = owners;
+        return current == null ? 0 : current.epoch(shard);
+    }
+
+    /** Returns the primary that serves a shard's reads and writes, or null if this node doesn't own it. Thread-safe. */
+    public @Nullable ShardPrimary primary(Shard shard) {
+        var current = owners;
+        return current == null ? null : current.primary(shard);
     }
 
     @Override
     public @Nullable Object ownership(String key, Shard shard) {
         var current = owners;
         return current == null ? null : current.ownershipToken(shard);
-    }
-
-    @Override
-    public OptionalLong epoch(Shard shard) {
-        var current = owners;
-        return OptionalLong.of(current == null ? 0 : current.epoch(shard));
-    }
-
-    @Override
-    public void read(String key, ReplicatedName name, ReadCallback reader) {
-        var owner = owner(name);
-        var ownership = owner == null ? null : owner.ownershipToken();
-        if (owner == null || ownership == null) {
-            reader.onOwnershipLost();
-        } else {
-            reader.onOwned(ownership);
-            owner.read(key, replica -> reader.onState(new Stored(replica.head().sequence(), replica.entries())));
-        }
-    }
-
-    @Override
-    public CompletableFuture<List<Entry>> peek(ReplicatedName name) {
-        return replicaStore.find(name).thenApply(ReplicaState::entries);
-    }
-
-    private @Nullable ShardPrimary owner(ReplicatedName name) {
-        var current = owners;
-        return current == null ? null : current.primary(name.shard());
-    }
-
-    @Override
-    public void append(StateChange change) {
-        var owner = owner(change.name());
-        if (owner == null || owner.ownershipToken() != change.ownership()) {
-            change.receipt().failed(superseded(change.key()));
-        } else {
-            owner.append(change.key(), change.sequence(), change.entry(), change.receipt());
-        }
-    }
-
-    @Override
-    public JournalException superseded(String key) {
-        return ReplicatedJournal.unavailable(key, "this node no longer owns its shard, and nothing was written");
     }
 }

@@ -21,11 +21,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The journal that replicated actors write to. It passes their entries to the {@link ReplicationStrategy}, and an entry is
+ * The journal that replicated actors write to. It passes their entries to the {@link StateReplication}, and an entry is
  * committed once as many replicas have it as the actor's consistency level requires.
  */
 public final class ReplicatedJournal implements StateJournal {
-    private final Function<ReplicatedName, ReplicationStrategy> strategies;
+    private final Function<ReplicatedName, StateReplication> strategies;
     private final Function<String, @Nullable EncodedSpec> specs;
     private final Loop loop;
     private final MessageLimits limits;
@@ -36,7 +36,7 @@ public final class ReplicatedJournal implements StateJournal {
     private final Map<String, Ownership> ownerships = new ConcurrentHashMap<>();
 
     /** The ownership token under which a state was read. Under any other token the state is outdated. */
-    private record Ownership(ReplicationStrategy strategy, Shard shard, Object token) {}
+    private record Ownership(StateReplication strategy, Shard shard, Object token) {}
 
     /**
      * Creates the journal of one node.
@@ -46,7 +46,7 @@ public final class ReplicatedJournal implements StateJournal {
      * @param retire called with the key of an actor whose creation could not be recorded
      */
     public ReplicatedJournal(
-            Function<ReplicatedName, ReplicationStrategy> strategies,
+            Function<ReplicatedName, StateReplication> strategies,
             Function<String, @Nullable EncodedSpec> specs,
             Loop loop,
             MessageLimits limits,
@@ -90,7 +90,7 @@ public final class ReplicatedJournal implements StateJournal {
 
     private void appendCreation(String key, long sequence, Entry creation, Receipt receipt) {
         var name = ReplicatedName.parse(key);
-        var change = new ReplicationStrategy.StateChange(key, name, sequence, creation, tokenOf(key), null, receipt);
+        var change = new StateReplication.StateChange(key, name, sequence, creation, tokenOf(key), null, receipt);
         loop.execute(() -> strategies.apply(name).append(change));
     }
 
@@ -102,7 +102,7 @@ public final class ReplicatedJournal implements StateJournal {
     private CompletableFuture<Stored> readStored(String key) {
         var name = ReplicatedName.parse(key);
         var read = new CompletableFuture<Stored>();
-        loop.execute(() -> strategies.apply(name).read(key, name, new ReplicationStrategy.ReadCallback() {
+        loop.execute(() -> strategies.apply(name).read(key, name, new StateReplication.ReadCallback() {
             @Override
             public void onOwned(Object ownership) {
                 recordOwnership(key, name, ownership);
@@ -152,7 +152,7 @@ public final class ReplicatedJournal implements StateJournal {
             } else {
                 var entry = ReplicatedEntry.wrap(kind, payload, spec);
                 strategy.append(
-                        new ReplicationStrategy.StateChange(key, name, sequence, entry, tokenOf(key), merged, receipt));
+                        new StateReplication.StateChange(key, name, sequence, entry, tokenOf(key), merged, receipt));
             }
         });
     }

@@ -3,20 +3,12 @@ package dev.casty.cluster.hosting;
 import dev.casty.cluster.hosting.ActivationRequest.Outcome;
 import dev.casty.cluster.quorum.ReplicatedName;
 import dev.casty.cluster.quorum.Shard;
-import dev.casty.cluster.versions.VersionedState;
-import dev.casty.journal.Entry;
-import dev.casty.journal.JournalException;
-import dev.casty.journal.Receipt;
-import dev.casty.journal.Stored;
-import java.util.List;
-import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way an actor's state is replicated, which depends on its consistency level: with an agreed owner for
- * {@code QUORUM} and {@code ALL}, or without one for {@code ONE}. Confined to the event loop unless stated otherwise.
+ * Decides which node runs the actors of a shard, and activates them there. Usually that is the shard's agreed owner,
+ * but the level {@code ONE} needs none. Confined to the event loop unless stated otherwise.
  */
 public interface ReplicationStrategy {
     /** Activates an actor if this node is responsible for it, and otherwise reports which node is. */
@@ -45,51 +37,5 @@ public interface ReplicationStrategy {
     /** Like {@link #ownership}, but also null once the actor is to run on another node. Thread-safe. */
     default @Nullable Object residence(String key, ReplicatedName name) {
         return ownership(key, name.shard());
-    }
-
-    /** Returns the ownership epoch: 0 if the shard is not owned, empty if the strategy has no epochs. Thread-safe. */
-    OptionalLong epoch(Shard shard);
-
-    /** Reads the state of an actor that is being activated. */
-    void read(String key, ReplicatedName name, ReadCallback callback);
-
-    /** Reads the entries of this node's replica, if it has one, without owning the actor. */
-    CompletableFuture<List<Entry>> peek(ReplicatedName name);
-
-    /** Returns the concurrent version that the actor is merging now, or null. Called on the actor's thread. */
-    default @Nullable VersionedState merging(String key) {
-        return null;
-    }
-
-    /** Writes a change of an actor that runs on this node. */
-    void append(StateChange change);
-
-    /** Returns the failure for a change that was rejected because it is based on an outdated state. */
-    JournalException superseded(String key);
-
-    /**
-     * A change to an actor's state.
-     *
-     * @param ownership the token under which the actor read its state, or null if it has not read it
-     * @param merged the concurrent version that this change merges, or null
-     */
-    record StateChange(
-            String key,
-            ReplicatedName name,
-            long sequence,
-            Entry entry,
-            @Nullable Object ownership,
-            @Nullable VersionedState merged,
-            Receipt receipt) {}
-
-    /** A callback for reading a state. */
-    interface ReadCallback {
-        /** Receives the ownership token, before the state. */
-        void onOwned(Object ownership);
-
-        void onState(Stored state);
-
-        /** Reports that this node no longer owns the state. */
-        void onOwnershipLost();
     }
 }

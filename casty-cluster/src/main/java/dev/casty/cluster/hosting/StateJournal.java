@@ -1,15 +1,11 @@
 package dev.casty.cluster.hosting;
 
 import dev.casty.cluster.quorum.ReplicatedName;
-import dev.casty.cluster.quorum.Shard;
-import dev.casty.cluster.quorum.SharedStateStore;
 import dev.casty.journal.Entry;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Stored;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** The journal of actors that can move between nodes, which is backed either by replicas or by a shared journal. */
 public interface StateJournal extends OpenJournal {
@@ -29,12 +25,4 @@ public interface StateJournal extends OpenJournal {
 
     /** Reads the entries that this node has of an actor, without owning it. Call it on the event loop. */
     CompletableFuture<List<Entry>> peek(ReplicatedName name);
-
-    /** Reports on the event loop each shard that has singletons in the shared journal. */
-    default void findSharedSingletons(Consumer<Shard> found) {}
-
-    /** Returns the states in the shared journal, or null if this journal is backed by replicas. */
-    default @Nullable SharedStateStore sharedStates() {
-        return null;
-    }
 }

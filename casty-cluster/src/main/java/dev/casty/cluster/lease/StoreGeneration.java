@@ -7,6 +7,9 @@ import java.util.function.LongConsumer;
  * journal restored from a backup can be detected. Runs on the loop.
  */
 public interface StoreGeneration {
+    /** The generation of a node that has no journal of its own. */
+    StoreGeneration NONE = callback -> callback.accept(0);
+
     /**
      * Passes a durable generation to the callback, possibly asynchronously. It is greater than the previous one if
      * anything was written in between.

@@ -1,10 +1,13 @@
 package dev.casty.cluster.node;
 
 import dev.casty.cluster.link.PeerLink;
+import dev.casty.cluster.replicated.ReplicatedStorage;
+import dev.casty.cluster.replicated.ownership.QuorumOwnership;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.Measure;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** Collects a node's cluster metrics. Thread-safe. */
@@ -52,12 +55,14 @@ final class ClusterMetrics {
         figures.add(SENT.of(counters.bytesOut()));
         var owners = wiring.replication().owners();
         if (owners != null) {
-            if (wiring.mode().hasFounders()) {
-                figures.add(FOUNDERS.of(wiring.replication().role().founders().liveCount()));
-            }
+            var replicas = ReplicatedStorage.of(wiring.replication());
+            replicas.filter(ReplicatedStorage::hasFounders)
+                    .ifPresent(each ->
+                            figures.add(FOUNDERS.of(each.role().founders().liveCount())));
             figures.add(OWNED.of(owners.ownedShardCount()));
-            figures.add(MISSING.of(owners.missingReplicas()));
-            owners.replicationProgress().forEach((node, progress) -> {
+            var quorums = replicas.flatMap(ReplicatedStorage::ownership);
+            figures.add(MISSING.of(quorums.map(QuorumOwnership::missingReplicas).orElse(0.0)));
+            quorums.map(QuorumOwnership::progress).orElse(Map.of()).forEach((node, progress) -> {
                 figures.add(CHANGES.of("replica", node, progress.writes()));
                 figures.add(LAG.of("replica", node, progress.lag()));
             });

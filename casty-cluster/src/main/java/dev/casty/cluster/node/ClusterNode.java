@@ -3,7 +3,10 @@ package dev.casty.cluster.node;
 import dev.casty.ActorRef;
 import dev.casty.ActorSpec;
 import dev.casty.cluster.NodeAddress;
+import dev.casty.cluster.coordination.CoordinationRole;
+import dev.casty.cluster.coordination.FounderStatus;
 import dev.casty.cluster.membership.Peer;
+import dev.casty.cluster.replicated.ReplicatedStorage;
 import dev.casty.cluster.routing.NamedTarget;
 import dev.casty.cluster.routing.RemoteTarget;
 import dev.casty.cluster.transport.Loop;
@@ -37,12 +40,16 @@ public final class ClusterNode {
     private final Loop loop;
     private final HostedSystem local;
     private final GracefulLeave leave;
+    private final CoordinationRole role;
 
     ClusterNode(NodeComponents wiring) {
         this.wiring = wiring;
         loop = wiring.loop();
         local = wiring.local();
         leave = new GracefulLeave(wiring);
+        role = ReplicatedStorage.of(wiring.replication())
+                .map(ReplicatedStorage::role)
+                .orElseGet(CoordinationRole::new);
     }
 
     GracefulLeave leave() {
@@ -125,7 +132,7 @@ public final class ClusterNode {
 
     /** Returns why this node must not host replicas, if so. */
     Optional<String> journalProblem() {
-        return wiring.discovery().foreignJournal().or(wiring.replication()::journalProblem);
+        return wiring.discovery().foreignJournal().or(wiring.replication().storage()::journalProblem);
     }
 
     /** Records the cluster ID in a shared journal that has none. Blocks briefly, then continues in the background. */
@@ -149,8 +156,7 @@ public final class ClusterNode {
 
     /** Returns whether this node has just started and is about to take part in shard ownership. */
     boolean isStarting() {
-        return !wiring.replication().hold().isHeld()
-                && wiring.replication().role().isStarting();
+        return wiring.replication().isStarting();
     }
 
     /** Lets this node take its share of the shards, and starts reminders and redelivery. */
@@ -159,14 +165,24 @@ public final class ClusterNode {
         local.startBackgroundWork();
     }
 
+    /** Returns the founders as this node last saw them. */
+    FounderStatus founders() {
+        return role.founders();
+    }
+
+    /** Returns the storage of a node whose mode has founders. */
+    ReplicatedStorage replicas() {
+        return ReplicatedStorage.of(wiring.replication()).orElseThrow();
+    }
+
     /** Replaces the founders that are down. Blocks until all founders are alive, or the replacement has failed. */
     boolean replaceFounders() {
-        return replace(wiring.replication().role()::replaceFounders);
+        return replace(role::replaceFounders);
     }
 
     /** Like {@link #replaceFounders()}, and also changes the number of founders. */
     boolean replaceFounders(int number) {
-        return replace(done -> wiring.replication().role().replaceFounders(number, done));
+        return replace(done -> role.replaceFounders(number, done));
     }
 
     private boolean replace(Consumer<Consumer<Boolean>> replacement) {
@@ -252,6 +268,6 @@ public final class ClusterNode {
 
     /** Returns how many founders this node considers alive. */
     public int liveFounders() {
-        return wiring.replication().role().founders().liveCount();
+        return founders().liveCount();
     }
 }

@@ -160,12 +160,12 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
     }
 
     private void startAndJoin(NodeSecurity security) {
-        var replication = node.wiring().replication();
+
         if (node.mode().hasFounders()) {
-            replication.embeddedAuthority().whenFoundersAreNeeded(defaultFounders::bootstrap);
+            node.replicas().whenFoundersAreNeeded(defaultFounders::bootstrap);
             node.start(config.seeds());
             if (!config.founders().isEmpty()) {
-                replication.bootstrap(config.founders());
+                node.replicas().bootstrap(config.founders());
             }
         } else {
             var seeds = Stream.concat(config.seeds().stream(), node.findNodes().stream());

@@ -52,7 +52,7 @@ final class DefaultFounders {
             return false;
         }
         if (started.compareAndSet(false, true)) {
-            blockingExecutor.execute(() -> node.wiring().replication().bootstrap(addresses));
+            blockingExecutor.execute(() -> node.replicas().bootstrap(addresses));
         }
         return true;
     }

@@ -1,6 +1,7 @@
 package dev.casty.cluster.node;
 
 import dev.casty.cluster.IncompleteHandoverException;
+import dev.casty.cluster.sharding.Handover;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.runtime.host.HostedSystem;
 import java.util.List;
@@ -109,10 +110,15 @@ final class GracefulLeave {
         if (isLast && !wiring.mode().hasFounders()) {
             resign();
         }
-        if (!await(STEP_TIMEOUT_NANOS, wiring.replication()::handOverVersions) && !isAlone()) {
+        if (!await(STEP_TIMEOUT_NANOS, this::handOverUnownedStates) && !isAlone()) {
             onRisks.accept(new Risks(List.of("other nodes may lack the latest changes of its ONE actors"), false));
         }
         await(STEP_TIMEOUT_NANOS, this::flushLinks);
+    }
+
+    private void handOverUnownedStates(Runnable onDone) {
+        wiring.replication().announceLeaving();
+        wiring.replication().storage().handover().handOverUnownedStates(onDone);
     }
 
     private Optional<Handover> handover() {

@@ -15,6 +15,7 @@ import dev.casty.cluster.messaging.RemoteBarriers;
 import dev.casty.cluster.routing.DistributedDeadlockDetector;
 import dev.casty.cluster.routing.NamedTargets;
 import dev.casty.cluster.routing.RemoteWatches;
+import dev.casty.cluster.sharding.ShardServices;
 import dev.casty.cluster.wire.MalformedException;
 import io.netty.buffer.ByteBuf;
 
@@ -28,7 +29,7 @@ record ItemDispatcher(
         DistributedDeadlockDetector deadlocks,
         NamedTargets targets,
         DirectoryServices directory,
-        ReplicationServices replication,
+        ShardServices replication,
         PeerLinks links) {
     void received(PeerLink from, ByteBuf item) {
         int kind = readByte(item);
@@ -53,10 +54,10 @@ record ItemDispatcher(
             case ItemKind.NOT_HERE -> targets.onNotHere(from, item);
             case ItemKind.CAPABILITIES -> links.negotiation().onCapabilities(from, item);
             case ItemKind.STORE -> replication.network().onAnnouncement(from, item);
-            case ItemKind.REPLICATION -> replication.network().onQuorumMessage(from, item);
+            case ItemKind.REPLICATION, ItemKind.VERSION ->
+                replication.storage().peers().onItem(kind, from, item);
             case ItemKind.ACTIVATE -> replication.locator().activate(from, item);
             case ItemKind.ACTIVATED -> replication.locator().onActivationResponse(from, item);
-            case ItemKind.VERSION -> replication.network().onVersionMessage(from, item);
             case ItemKind.LEAVING -> replication.onPeerLeaving(from);
             case ItemKind.TAKE -> replication.network().onTakeRequest(item);
             case ItemKind.BARRIER ->

@@ -4,7 +4,7 @@ import dev.casty.Cancellable;
 import dev.casty.cluster.Member;
 import dev.casty.cluster.MemberEvent;
 import dev.casty.cluster.membership.MembershipChange;
-import dev.casty.cluster.ownership.OwnershipReport.Move;
+import dev.casty.cluster.ownership.LoggedChange;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -32,7 +32,7 @@ final class MemberEventPublisher {
     private final Executor callbacks;
     private final LongSupplier clock;
     /** The most recent events, for inspection. Confined to the event loop. */
-    private final Deque<Move> recent = new ArrayDeque<>();
+    private final Deque<LoggedChange> recent = new ArrayDeque<>();
 
     MemberEventPublisher(Executor callbacks, LongSupplier clock) {
         this.callbacks = callbacks;
@@ -40,7 +40,7 @@ final class MemberEventPublisher {
     }
 
     /** Returns the most recent events, oldest first. Runs on the event loop. */
-    List<Move> recent() {
+    List<LoggedChange> recent() {
         return List.copyOf(recent);
     }
 
@@ -60,7 +60,7 @@ final class MemberEventPublisher {
                 },
                 new Member(change.peer().address().toString(), change.peer().address()));
         LOG.info("{} {}", event.member(), event.kind());
-        recent.addLast(new Move(
+        recent.addLast(new LoggedChange(
                 clock.getAsLong(),
                 event.member() + " has " + event.kind().name().toLowerCase(Locale.ROOT)));
         if (recent.size() > MAX_RECENT) {

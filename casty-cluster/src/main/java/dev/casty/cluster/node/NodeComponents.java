@@ -34,6 +34,8 @@ import dev.casty.cluster.routing.RecentTargets;
 import dev.casty.cluster.routing.RefCodec;
 import dev.casty.cluster.routing.RemoteWatches;
 import dev.casty.cluster.routing.TargetContext;
+import dev.casty.cluster.sharding.ShardContext;
+import dev.casty.cluster.sharding.ShardServices;
 import dev.casty.cluster.transport.JournalKind;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.transport.Transport;
@@ -83,7 +85,7 @@ final class NodeComponents {
     private final LostMessages lost;
     private final NamedTargets targets;
     private final DirectoryServices directory;
-    private final ReplicationServices replication;
+    private final ShardServices replication;
     private final PeerDiscovery discovery;
     private final InspectionRequests inspection;
     private final AdminRequests admin;
@@ -187,9 +189,8 @@ final class NodeComponents {
             directory.registrar().recover(journal);
         }
 
-        // Replicated actors.
-        replication = new ReplicationServices(
-                mode,
+        // Sharded actors.
+        var shardContext = new ShardContext(
                 context,
                 transport,
                 view,
@@ -202,7 +203,8 @@ final class NodeComponents {
                 settings,
                 this::isClosing,
                 new StartupHold(localConfig.holdsBackgroundWork()));
-        shards = new NodeShards(replication, mode, loop);
+        replication = mode.createStorage(shardContext).services();
+        shards = new NodeShards(replication, loop);
         discovery = switch (mode) {
             case StorageMode.WithFounders founders -> PeerDiscovery.SEEDS_ONLY;
             case StorageMode.WithAuthority external -> new AddressBookDiscovery(this, external.authority());
@@ -298,7 +300,7 @@ final class NodeComponents {
         return directory;
     }
 
-    ReplicationServices replication() {
+    ShardServices replication() {
         return replication;
     }
 

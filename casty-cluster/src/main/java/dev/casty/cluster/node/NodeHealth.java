@@ -138,7 +138,7 @@ final class NodeHealth {
     }
 
     private String describeMissingMajority() {
-        var current = node.wiring().replication().role().founders().all();
+        var current = node.founders().all();
         var absent = absentFounders();
         return "no majority of the founders " + (current.isEmpty() ? configuredFounders : current)
                 + " answers this node. Until one does, asks to actors with QUORUM or ALL fail on this node"
@@ -150,7 +150,7 @@ final class NodeHealth {
 
     /** The configuration names only the initial founders, so it applies until they have met. */
     private List<String> absentFounders() {
-        var current = node.wiring().replication().role().founders();
+        var current = node.founders();
         if (!current.all().isEmpty()) {
             return current.absent();
         }

@@ -1,7 +1,10 @@
 package dev.casty.cluster.node;
 
 import dev.casty.cluster.membership.Peer;
-import dev.casty.cluster.ownership.OwnershipReport;
+import dev.casty.cluster.ownership.LoggedChange;
+import dev.casty.cluster.replicated.ReplicatedStorage;
+import dev.casty.cluster.replicated.ownership.QuorumOwnership;
+import dev.casty.cluster.replicated.ownership.ReplicationReport;
 import dev.casty.inspect.ActorPage;
 import dev.casty.inspect.ActorQuery;
 import dev.casty.inspect.ActorReport;
@@ -96,7 +99,10 @@ record NodeInspector(NodeComponents wiring, Inspector local, MemberEventPublishe
 
     private ClusterReport report() {
         var owners = wiring.replication().owners();
-        var owned = owners == null ? new OwnershipReport(0, 0, Map.of(), List.of()) : owners.report();
+        var owned = replicas()
+                .flatMap(ReplicatedStorage::ownership)
+                .map(QuorumOwnership::report)
+                .orElse(ReplicationReport.NONE);
         return new ClusterReport(
                 wiring.self().address().toString(),
                 members(),
@@ -106,15 +112,17 @@ record NodeInspector(NodeComponents wiring, Inspector local, MemberEventPublishe
                 owned.missing().entrySet().stream()
                         .map(each -> new Missing(each.getKey(), each.getValue()))
                         .toList(),
-                owners == null
-                        ? List.of()
-                        : owners.replicationProgress().entrySet().stream()
-                                .map(each -> new Replica(
-                                        each.getKey(),
-                                        each.getValue().writes(),
-                                        each.getValue().lag()))
-                                .toList(),
-                changes(owned));
+                owned.progress().entrySet().stream()
+                        .map(each -> new Replica(
+                                each.getKey(),
+                                each.getValue().writes(),
+                                each.getValue().lag()))
+                        .toList(),
+                changes(owners == null ? List.of() : owners.moves()));
+    }
+
+    private Optional<ReplicatedStorage> replicas() {
+        return ReplicatedStorage.of(wiring.replication());
     }
 
     private List<Member> members() {
@@ -122,7 +130,7 @@ record NodeInspector(NodeComponents wiring, Inspector local, MemberEventPublishe
                 .map(Peer::address)
                 .map(Object::toString)
                 .toList();
-        var founders = wiring.replication().founders();
+        var founders = replicas().map(ReplicatedStorage::founders).orElse(List.of());
         var shares = shares();
         var all = new TreeSet<>(alive);
         all.addAll(founders);
@@ -146,12 +154,12 @@ record NodeInspector(NodeComponents wiring, Inspector local, MemberEventPublishe
         return shares;
     }
 
-    private List<Change> changes(OwnershipReport owned) {
+    private List<Change> changes(List<LoggedChange> moves) {
         var local = wiring.local();
         long wall = local.wallMillis();
         long now = local.nanoTime();
         var changes = new ArrayList<Change>();
-        Stream.concat(owned.moves().stream(), events.recent().stream())
+        Stream.concat(moves.stream(), events.recent().stream())
                 .forEach(each -> changes.add(
                         new Change(Instant.ofEpochMilli(wall).minusNanos(now - each.nanoTime()), each.text())));
         changes.sort(Comparator.comparing(Change::time).reversed());

@@ -1,15 +1,15 @@
 package dev.casty.cluster.node;
 
 import dev.casty.cluster.Consistency;
-import dev.casty.cluster.eventual.VersionStore;
 import dev.casty.cluster.hosting.PlainEntries;
 import dev.casty.cluster.hosting.ReplicatedEntry;
 import dev.casty.cluster.hosting.ReplicationStrategy;
 import dev.casty.cluster.hosting.ShardAccess;
-import dev.casty.cluster.quorum.OfflineReplica;
 import dev.casty.cluster.quorum.ReplicatedName;
 import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.routing.ActorPaths;
+import dev.casty.cluster.sharding.ShardServices;
+import dev.casty.cluster.sharding.ShardStorage;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.wire.MalformedException;
 import dev.casty.journal.Entry;
@@ -29,13 +29,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Implements {@link ShardedStates} on the event loop, for replicas and for a shared journal. */
+/** Implements {@link ShardedStates} on the event loop. */
 final class NodeShards implements ShardedStates {
     /** Other nodes may change a {@code ONE} actor during a partition, so the token of its shard expires. */
     private static final long UNCOORDINATED_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    private final ReplicationServices replication;
-    private final StorageMode mode;
+    private final ShardServices replication;
+    private final ShardStorage storage;
     private final Loop loop;
     /** The tokens of the last call of {@link #shards}. */
     private Map<Shard, Tenure> tenures = Map.of();
@@ -43,9 +43,9 @@ final class NodeShards implements ShardedStates {
     /** A shard may be closed and reopened under the same ownership, so the token also has a starting time. */
     private record Tenure(Object ownership, long sinceNanos) {}
 
-    NodeShards(ReplicationServices replication, StorageMode mode, Loop loop) {
+    NodeShards(ShardServices replication, Loop loop) {
         this.replication = replication;
-        this.mode = mode;
+        storage = replication.storage();
         this.loop = loop;
     }
 
@@ -56,7 +56,7 @@ final class NodeShards implements ShardedStates {
     @Override
     public CompletableFuture<Shards> shards() {
         return onLoop(() -> {
-            var stored = stored().toList();
+            var stored = storage.storedShards().toList();
             var current = new HashMap<Shard, Tenure>();
             var owned = new HashMap<String, Object>();
             Stream.concat(stored.stream(), isShared() ? Shard.allSharedForSingletons().stream() : Stream.empty())
@@ -71,15 +71,6 @@ final class NodeShards implements ShardedStates {
             return CompletableFuture.completedFuture(
                     new Shards(stored.stream().map(Shard::toString).collect(Collectors.toSet()), owned));
         });
-    }
-
-    private Stream<Shard> stored() {
-        var store = replication.replicaStore();
-        return isShared()
-                ? Shard.allShared().stream()
-                : Stream.concat(
-                        store.shards().stream().filter(each -> store.size(each) > 0),
-                        replication.versions().shards());
     }
 
     private @Nullable Tenure tenureOf(Shard shard) {
@@ -97,7 +88,7 @@ final class NodeShards implements ShardedStates {
     }
 
     private ReplicationStrategy strategyOf(Shard shard) {
-        return replication.strategyOf(new ReplicatedName(shard.consistency(), shard.replicas(), ""));
+        return storage.strategyOf(shard.consistency());
     }
 
     private CompletableFuture<ShardAccess> access(Shard shard) {
@@ -163,22 +154,18 @@ final class NodeShards implements ShardedStates {
 
     @Override
     public OpenJournal journal() {
-        return mode instanceof StorageMode.WithSharedJournal shared ? shared.view() : replication.journal();
+        return storage.journal();
     }
 
     @Override
     public boolean isShared() {
-        return mode.sharesJournal();
+        return storage.sharesJournal();
     }
 
     @Override
     public @Nullable String pathOfKey(String key) {
-        for (var prefix : List.of(OfflineReplica.PREFIX, VersionStore.PREFIX)) {
-            if (key.startsWith(prefix)) {
-                return key.substring(prefix.length());
-            }
-        }
-        return ActorPaths.isClusterPath(key) ? key : null;
+        var actor = storage.actorKeyOf(key);
+        return actor == null && ActorPaths.isClusterPath(key) ? key : actor;
     }
 
     @Override

@@ -3,7 +3,6 @@ package dev.casty.cluster.node;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.NodeUnreachableException;
 import dev.casty.cluster.QuorumUnavailableException;
-import dev.casty.cluster.coordination.EmbeddedAuthority;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.link.PeerLinks;
 import dev.casty.cluster.membership.MembershipChange;
@@ -43,16 +42,14 @@ final class PeerEventDispatcher implements Transport.Receiver, PeerLinks.Listene
             if (!wiring.discovery().admits(from, lane, frame)) {
                 return;
             }
-            if (lane == Lane.CONTROL && EmbeddedAuthority.handles(frame)) {
-                wiring.replication().embeddedAuthority().received(from, frame);
-            } else if (lane == Lane.CONTROL) {
-                wiring.view().received(from, frame);
-            } else {
+            if (lane != Lane.CONTROL) {
                 var origin = wiring.detours().unwrap(from, frame);
                 var link = origin == null ? null : linkOf(origin);
                 if (link != null) {
                     link.receive(frame);
                 }
+            } else if (!wiring.replication().storage().peers().onControlFrame(from, frame)) {
+                wiring.view().received(from, frame);
             }
         } catch (MalformedException e) {
             wiring.transport().reject(from, String.valueOf(e.getMessage()));

@@ -1,6 +1,10 @@
 package dev.casty.cluster.node;
 
 import dev.casty.cluster.authority.Authority;
+import dev.casty.cluster.replicated.ReplicatedStorage;
+import dev.casty.cluster.sharding.ShardContext;
+import dev.casty.cluster.sharding.ShardStorage;
+import dev.casty.cluster.sharedjournal.SharedJournalStorage;
 import dev.casty.cluster.sharedjournal.SharedJournalView;
 import dev.casty.journal.OpenJournal;
 import org.jspecify.annotations.Nullable;
@@ -14,19 +18,14 @@ public sealed interface StorageMode {
     record WithFounders(@Nullable OpenJournal privateJournal) implements StorageMode {}
 
     /** Each node has its own journal, and the coordination store is external. */
-    record WithAuthority(@Nullable OpenJournal privateJournal, Authority authority) implements External {}
+    record WithAuthority(@Nullable OpenJournal privateJournal, Authority authority) implements StorageMode {}
 
     /** All nodes share one journal, which is also the coordination store unless another one is configured. */
-    record WithSharedJournal(SharedJournalView view, Authority authority) implements External {
+    record WithSharedJournal(SharedJournalView view, Authority authority) implements StorageMode {
         @Override
         public @Nullable OpenJournal privateJournal() {
             return null;
         }
-    }
-
-    /** The modes whose coordination store is outside the cluster. */
-    sealed interface External extends StorageMode {
-        Authority authority();
     }
 
     /** Chooses the mode from a node's open journal and its configured authority, both of which are optional. */
@@ -40,6 +39,15 @@ public sealed interface StorageMode {
     /** Returns the journal that only this node uses, or null if it has none. */
     @Nullable
     OpenJournal privateJournal();
+
+    /** Creates the storage of this mode, and with it the services of sharded actors. Blocks on the journal. */
+    default ShardStorage createStorage(ShardContext context) {
+        return switch (this) {
+            case WithFounders(var journal) -> new ReplicatedStorage(context, journal, null);
+            case WithAuthority(var journal, var authority) -> new ReplicatedStorage(context, journal, authority);
+            case WithSharedJournal(var view, var authority) -> new SharedJournalStorage(context, view, authority);
+        };
+    }
 
     default boolean hasFounders() {
         return this instanceof WithFounders;

@@ -52,7 +52,8 @@ final class StaleReplicaDetector {
     Verdict judge(Shard shard, Map<Integer, ReplicaHead> heads) {
         var baseline = baseline(shard);
         if (heads.entrySet().stream()
-                .anyMatch(each -> baseline.accepts(storageIds.get(each.getKey()), each.getValue()))) {
+                .anyMatch(each -> baseline.accepts(
+                        storageIds.get(each.getKey()), each.getValue().epoch()))) {
             return Verdict.CURRENT;
         }
         // One node would be enough, unless it was restored from a backup. Dropping a live actor is the worse mistake.

@@ -4,8 +4,8 @@ import dev.casty.cluster.quorum.Shard;
 import java.util.LinkedHashSet;
 import java.util.List;
 
-/** Chooses the next owner of a shard, and that owner's replicas. */
-final class NextOwnerPolicy {
+/** Chooses the next owner of a shard. */
+public final class NextOwnerPolicy {
     private final long self;
     private final RosterTracker roster;
     private final StoreNetwork network;
@@ -17,12 +17,12 @@ final class NextOwnerPolicy {
     }
 
     /**
-     * Returns the live store that should own a shard, or 0 if there is none. Stores that hold its replicas come first,
+     * Returns the live store that should own a shard, or 0 if there is none. Stores that hold its states come first,
      * unless the journal is shared, and stores that have left the roster come last.
      *
      * @param includeSelf whether this node is a candidate
      */
-    long nextOwner(Shard shard, ShardAssignment assignment, boolean includeSelf) {
+    public long nextOwner(Shard shard, ShardAssignment assignment, boolean includeSelf) {
         var candidates = new LinkedHashSet<Long>();
         var placement = roster.placementOf(shard);
         var holders = shard.isShared() ? List.<Long>of() : assignment.authoritativeReplicas();
@@ -35,18 +35,5 @@ final class NextOwnerPolicy {
                 .filter(each -> each == self ? includeSelf : network.isLive(each))
                 .findFirst()
                 .orElse(0L);
-    }
-
-    /** Returns the replicas to use if this node takes the shard: the current ones if they include it and suffice. */
-    List<Long> nextReplicas(Shard shard, ShardAssignment assignment) {
-        var placement = roster.placementOf(shard);
-        if (assignment.replicas().contains(self) && assignment.replicas().size() >= placement.size()) {
-            return assignment.replicas();
-        }
-        var replicas = new LinkedHashSet<Long>();
-        replicas.add(self);
-        replicas.addAll(placement);
-        replicas.addAll(assignment.replicas());
-        return replicas.stream().limit(shard.replicas()).toList();
     }
 }

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The table of the shards that this node owns under its lease. Modified on the loop; readable from any thread. */
-final class OwnedShardTable {
+public final class OwnedShardTable {
     private final LocalLease lease;
     /** Sorted, so that shards are visited in a reproducible order. */
     private final Map<Shard, OwnedShard> all = new ConcurrentSkipListMap<>();
@@ -24,29 +24,27 @@ final class OwnedShardTable {
         this.lease = lease;
     }
 
-    Map<Shard, OwnedShard> all() {
+    public Map<Shard, OwnedShard> all() {
         return Collections.unmodifiableMap(all);
     }
 
-    @Nullable
-    OwnedShard get(Shard shard) {
+    public @Nullable OwnedShard get(Shard shard) {
         return byShard.get(shard);
     }
 
     /** Returns the entry of this primary, or null if the shard has a different primary by now, or none. */
-    @Nullable
-    OwnedShard get(ShardPrimary primary) {
+    public @Nullable OwnedShard get(ShardPrimary primary) {
         var shardEntry = byShard.get(primary.shard());
-        return shardEntry != null && shardEntry.primary == primary ? shardEntry : null;
+        return shardEntry != null && shardEntry.primary() == primary ? shardEntry : null;
     }
 
-    boolean contains(OwnedShard shardEntry) {
-        return byShard.get(shardEntry.primary.shard()) == shardEntry;
+    public boolean contains(OwnedShard shardEntry) {
+        return byShard.get(shardEntry.shard()) == shardEntry;
     }
 
     void put(OwnedShard shardEntry) {
-        all.put(shardEntry.primary.shard(), shardEntry);
-        byShard.put(shardEntry.primary.shard(), shardEntry);
+        all.put(shardEntry.shard(), shardEntry);
+        byShard.put(shardEntry.shard(), shardEntry);
     }
 
     void remove(Shard shard) {
@@ -54,9 +52,9 @@ final class OwnedShardTable {
         all.remove(shard);
     }
 
-    void closeAll(String reason) {
+    public void closeAll(String reason) {
         for (var each : List.copyOf(all.values())) {
-            each.primary.close(reason);
+            each.primary().close(reason);
         }
     }
 
@@ -66,31 +64,29 @@ final class OwnedShardTable {
      * Returns a token that stays the same object during this node's uninterrupted ownership of a shard, or null if the
      * node must not serve the shard now.
      */
-    @Nullable
-    Object ownershipToken(Shard shard) {
+    public @Nullable Object ownershipToken(Shard shard) {
         var shardEntry = byShard.get(shard);
-        return shardEntry != null && lease.isHeld() ? shardEntry.primary.ownershipToken() : null;
+        return shardEntry != null && lease.isHeld() ? shardEntry.primary().ownershipToken() : null;
     }
 
     /** Returns the epoch in which this node owns a shard, or 0 if it doesn't. */
-    long epoch(Shard shard) {
+    public long epoch(Shard shard) {
         var shardEntry = byShard.get(shard);
-        return shardEntry == null ? 0 : shardEntry.primary.epoch();
+        return shardEntry == null ? 0 : shardEntry.primary().epoch();
     }
 
     /** Returns the primary that serves a shard's reads and writes, or null if this node doesn't own it. */
-    @Nullable
-    ShardPrimary primary(Shard shard) {
+    public @Nullable ShardPrimary primary(Shard shard) {
         var shardEntry = byShard.get(shard);
-        return shardEntry == null || shardEntry.primary.ownershipToken() == null ? null : shardEntry.primary;
+        return shardEntry == null || shardEntry.primary().ownershipToken() == null ? null : shardEntry.primary();
     }
 
     /** Returns the ranges of the shared journal that this node currently owns. */
-    Set<Integer> ranges() {
+    public Set<Integer> ranges() {
         return lease.isHeld()
                 ? all.values().stream()
-                        .map(each -> each.primary)
-                        .filter(each -> each.isOpen() && each.shard().isShared())
+                        .map(OwnedShard::primary)
+                        .filter(ShardPrimary::isOpen)
                         .map(each -> each.shard().range())
                         .collect(Collectors.toUnmodifiableSet())
                 : Set.of();

@@ -1,7 +1,5 @@
 package dev.casty.cluster.ownership;
 
-import dev.casty.cluster.ownership.OwnershipReport.Move;
-import dev.casty.cluster.quorum.ReplicaStore;
 import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.transport.Loop;
 import java.util.ArrayDeque;
@@ -9,36 +7,41 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Logs which replicated actors move to and from this node. Moves that happen together are combined into one line with a
- * few sample names. Runs on the loop.
+ * Logs which actors move to and from this node. Moves that happen together are combined into one line. Runs on the loop.
  */
-final class OwnershipLog {
+public final class OwnershipLog {
     private static final long BATCH_NANOS = 1_000_000_000;
-    private static final int MAX_NAMES = 5;
     /** More distinct lines than are expected within one batch. */
     private static final int MAX_LINES = 20;
 
     private static final int MAX_MOVES = 100;
 
-    private final ReplicaStore store;
+    private final Format format;
     private final StoreNetwork network;
     private final Loop loop;
     private final Consumer<String> log;
     /** The shards of the current batch, grouped by log line. */
     private final Map<Line, List<Shard>> batch = new LinkedHashMap<>();
     /** The most recent lines, kept for inspection. */
-    private final Deque<Move> moves = new ArrayDeque<>();
+    private final Deque<LoggedChange> moves = new ArrayDeque<>();
 
     /** The text before and after the number of actors. */
     private record Line(String before, String after) {}
 
-    OwnershipLog(ReplicaStore store, StoreNetwork network, Loop loop, Consumer<String> log) {
-        this.store = store;
+    /** Describes the actors of shards that have moved together. */
+    @FunctionalInterface
+    public interface Format {
+        /** Returns the actors followed by the circumstances of the move, or nothing if the shards have no actors. */
+        Optional<String> describe(List<Shard> shards, String circumstances);
+    }
+
+    OwnershipLog(Format format, StoreNetwork network, Loop loop, Consumer<String> log) {
+        this.format = format;
         this.network = network;
         this.loop = loop;
         this.log = log;
@@ -73,51 +76,20 @@ final class OwnershipLog {
     private void flush() {
         var lines = Map.copyOf(batch);
         batch.clear();
-        lines.forEach((line, shards) -> {
-            long count = shards.stream().mapToLong(store::size).sum();
-            var shared = shards.stream().filter(Shard::isShared).toList();
-            if (!shared.isEmpty()) {
-                write(String.format(
-                        Locale.ROOT,
-                        "%s %s the actors of %d shards %s (the cluster has %d)",
-                        network.ownName(),
-                        line.before(),
-                        shared.size(),
-                        line.after(),
-                        Shard.allShared().size()));
-            } else if (count > 0) {
-                write(String.format(
-                        Locale.ROOT,
-                        "%s %s %,d %s %s: %s",
-                        network.ownName(),
-                        line.before(),
-                        count,
-                        count == 1 ? "replicated actor" : "replicated actors",
-                        line.after(),
-                        names(shards, count)));
-            }
-        });
+        lines.forEach((line, shards) -> format.describe(shards, line.after())
+                .ifPresent(actors -> write(network.ownName() + " " + line.before() + " " + actors)));
     }
 
     private void write(String text) {
         log.accept(text);
-        moves.addLast(new Move(loop.nanoTime(), text));
+        moves.addLast(new LoggedChange(loop.nanoTime(), text));
         if (moves.size() > MAX_MOVES) {
             moves.removeFirst();
         }
     }
 
     /** Returns the most recent moves, oldest first. */
-    List<Move> moves() {
+    List<LoggedChange> moves() {
         return List.copyOf(moves);
-    }
-
-    private String names(List<Shard> shards, long count) {
-        var names = shards.stream()
-                .flatMap(each -> store.keys(each).limit(MAX_NAMES))
-                .limit(MAX_NAMES)
-                .toList();
-        return String.join(", ", names)
-                + (count > names.size() ? String.format(Locale.ROOT, ", and %,d more", count - names.size()) : "");
     }
 }

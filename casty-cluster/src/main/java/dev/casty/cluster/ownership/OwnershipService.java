@@ -1,21 +1,11 @@
 package dev.casty.cluster.ownership;
 
-import dev.casty.cluster.authority.Authority;
-import dev.casty.cluster.lease.GenerationMonitor;
 import dev.casty.cluster.lease.LeaseMonitor;
 import dev.casty.cluster.lease.LocalLease;
-import dev.casty.cluster.lease.RegisterClient;
-import dev.casty.cluster.lease.StoreGeneration;
-import dev.casty.cluster.quorum.BackupReplica;
-import dev.casty.cluster.quorum.ReplicaStore;
-import dev.casty.cluster.quorum.ReplicationMessage;
 import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.quorum.ShardPrimary;
-import dev.casty.cluster.quorum.SharedStateStore;
 import dev.casty.cluster.transport.Loop;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,115 +13,58 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The entry point to shard ownership on one node. It wires the parts of this package together, runs their periodic
- * checks, and starts and stops them. {@link ShardOwnerResolver} looks up and claims shards, and {@link ShardLifecycle} manages
- * the claimed ones.
+ * The entry point to shard ownership on one node. It runs the periodic checks of this package, and starts and stops them.
+ * {@link ShardOwnerResolver} looks up and claims shards, {@link ShardLifecycle} manages the claimed ones, and the
+ * {@link OwnershipProtocol} performs the steps that depend on the kind of storage.
  *
  * <p>Runs on the loop unless noted otherwise.
  */
-public final class OwnershipService implements LocalLease.Listener {
+public final class OwnershipService {
     /** The interval at which retries and timeouts are checked. */
     private static final long TICK_NANOS = 100_000_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(OwnershipService.class);
     private static final int CHECKS_PER_LEASE = 8;
 
+    private final OwnershipProtocol protocol;
+    private final ShardLifecycle owned;
     private final Loop loop;
-    private final ReplicaStore store;
-    private final BackupReplica backup;
     private final OwnershipSettings settings;
     private final StoreNetwork network;
-    private final LocalLease lease;
-    private final LeaseMonitor monitor;
-    private final GenerationMonitor generations;
-    private final Runnable commitsLost;
     private final StartupHold hold;
+    private final LocalLease lease;
     private final RosterTracker roster;
-    private final ShardLifecycle owned;
+    private final LeaseMonitor monitor;
     private final ShardOwnerResolver resolver;
     private final Rebalancer rebalancer;
     private final ShardDrain drain;
-    private final IdleShardRepair idle;
-    /** Null unless the cluster uses a shared journal. */
-    private final @Nullable SharedShardClaimer sharedShards;
-
-    private final UnavailableShards unavailable;
     private final UnreachableOwners unreachable;
-    private final OwnershipLog log;
-    private final UnderReplicationMonitor missing;
-    private final ReplicationLagTracker progress;
+
     /** Whether this node is leaving, and therefore takes no shards. */
     private boolean leaving;
 
-    private boolean started;
-    private volatile boolean storesUnavailableShards;
-
-    /**
-     * Creates the service for the node with the storage ID {@code self}.
-     *
-     * @param shared the states in the shared journal, or null if each node has its own journal
-     * @param commitsLost called on the loop when the shared journal may have lost commits
-     */
-    public OwnershipService(
-            long self,
-            Authority authority,
-            Loop loop,
-            ReplicaStore store,
-            StoreGeneration storeGeneration,
-            OwnershipSettings settings,
-            StoreNetwork network,
-            ShardActors actors,
-            @Nullable SharedStateStore shared,
-            Runnable commitsLost,
-            StartupHold hold) {
-        this.hold = hold;
-        this.commitsLost = commitsLost;
-        this.loop = loop;
-        this.store = store;
-        this.settings = settings;
-        this.network = network;
-        backup = new BackupReplica(store);
-        generations = shared == null
-                ? GenerationMonitor.constant(loop)
-                : new GenerationMonitor(shared::generation, loop, settings.leaseNanos());
-        var registers = new RegisterClient(authority, loop, generations);
-        lease = new LocalLease(self, registers, loop, settings.leaseNanos(), storeGeneration, this);
-        monitor = new LeaseMonitor(registers, loop, settings.leaseNanos());
-        roster = new RosterTracker(self, registers, loop, settings, network, hold);
-        log = new OwnershipLog(store, network, loop, LOG::info);
-        missing = new UnderReplicationMonitor(store, network, LOG::warn);
-        progress = new ReplicationLagTracker(network);
-        var policy = new NextOwnerPolicy(self, roster, network);
-        unavailable = new UnavailableShards(loop, settings);
-        var lookups = new PendingOwnerLookups(unavailable::onLookup);
-        owned = new ShardLifecycle(
-                self, registers, loop, store, settings, network, actors, lease, roster, shared, lookups, log, progress);
-        resolver =
-                new ShardOwnerResolver(self, registers, lease, monitor, generations, policy, network, owned, lookups);
-        rebalancer = new Rebalancer(self, owned, roster, network, actors);
-        var table = owned.table();
-        drain = new ShardDrain(
-                loop,
-                roster,
-                rebalancer,
-                new ReplicaDrain(self, registers, roster, policy, network, table.all()::containsKey));
-        unreachable = new UnreachableOwners(
-                self, registers, loop, roster, network, table, shared != null, settings.leaseNanos());
-        idle = new IdleShardRepair(resolver, roster, store);
-        sharedShards = shared == null ? null : new SharedShardClaimer(resolver, table, self, roster, policy, network);
-    }
-
-    /** Returns whether a register holds the assignment of a shard. */
-    public static boolean isShardRegister(String register) {
-        return register.startsWith(ShardAssignment.REGISTER_PREFIX);
+    public OwnershipService(OwnershipProtocol protocol) {
+        this.protocol = protocol;
+        owned = protocol.shards();
+        var context = owned.context();
+        loop = context.loop();
+        settings = context.settings();
+        network = context.network();
+        hold = context.hold();
+        lease = owned.lease();
+        roster = owned.roster();
+        monitor = new LeaseMonitor(context.registers(), loop, settings.leaseNanos());
+        resolver = new ShardOwnerResolver(protocol, monitor);
+        rebalancer = new Rebalancer(protocol);
+        drain = new ShardDrain(loop, roster, rebalancer, protocol.drain());
+        unreachable = new UnreachableOwners(owned, protocol.sharesJournal());
     }
 
     // ---- lifecycle
 
     /** Acquires the lease and starts the periodic checks. Call once, after the journal is known not to be stale. */
     public void start() {
-        started = true;
-        lease.acquire();
+        owned.start();
         tick();
         check();
     }
@@ -148,36 +81,10 @@ public final class OwnershipService implements LocalLease.Listener {
         }
     }
 
-    /** Uses the initial founders as the first roster. */
-    public void bootstrapped(List<Long> stores) {
-        roster.bootstrapped(stores);
-    }
-
     private void tick() {
         if (!owned.isStopped()) {
-            if (generations.advance()) {
-                recoverFromLostCommits();
-            }
-            owned.tick();
+            protocol.tick();
             loop.schedule(TICK_NANOS, this::tick);
-        }
-    }
-
-    /** Stops the actors, which are already unable to write or reply, and acquires a new lease. */
-    private void recoverFromLostCommits() {
-        LOG.warn(
-                "{}: the shared journal may have lost commits, as after a failover to a lagging standby or a restore."
-                        + " This node's actors discard their state and recover from the journal (generation {})."
-                        + " Reconcile the lost changes with external systems",
-                network.ownName(),
-                generations.generation());
-        owned.table().closeAll("the shared journal may have lost commits");
-        commitsLost.run();
-        lease.acquire();
-        if (sharedShards != null) {
-            // By then every node can take shards again, including those that notice the loss one renewal later.
-            long delay = LeaseMonitor.expiryNanos(settings.leaseNanos()) + settings.leaseNanos() / 2;
-            loop.schedule(delay, sharedShards::checkAllSoon);
         }
     }
 
@@ -186,34 +93,24 @@ public final class OwnershipService implements LocalLease.Listener {
             roster.check();
             rebalancer.check();
             if (!hold.isHeld()) {
-                idle.check();
-                unavailable.check(shard -> resolver.find(shard, owner -> {}));
-                if (sharedShards != null) {
-                    sharedShards.check();
-                }
+                protocol.claimIdleShards(resolver::find);
+                owned.unavailable().check(shard -> resolver.find(shard, owner -> {}));
             }
             if (!network.hasFounders()) {
                 unreachable.check(); // A node that reaches the founders reaches every other such node through them.
             }
-            missing.check(owned.table().all());
-            storesUnavailableShards = unavailable.shards().stream().anyMatch(each -> store.size(each) > 0);
-            progress.update(owned.table().all());
+            protocol.updateStatus(owned.unavailable().shards());
             loop.schedule(settings.leaseNanos() / CHECKS_PER_LEASE, this::check);
         }
     }
 
-    @Override
-    public void leaseAcquired() {
-        roster.check();
-    }
-
-    @Override
-    public void leaseLost() {
-        owned.table().closeAll("its lease has expired");
+    /** Returns the shards that this node owns, and their lease. */
+    public ShardLifecycle shards() {
+        return owned;
     }
 
     /**
-     * Hands over all shards and replicas, gives up the lease and stops. Call once.
+     * Hands over all shards and states, gives up the lease and stops. Call once.
      *
      * @param onDelisted runs as soon as this node has left the roster
      */
@@ -221,7 +118,6 @@ public final class OwnershipService implements LocalLease.Listener {
         leaving = true;
         resolver.leave();
         drain.start(
-                store,
                 onDelisted,
                 () -> lease.release(() -> {
                     stop();
@@ -262,22 +158,18 @@ public final class OwnershipService implements LocalLease.Listener {
 
     /** Returns why some actors don't answer on this node, although it may hold its lease. Thread-safe. */
     public List<ServiceGap> serviceGaps() {
-        return Stream.concat(unreachable.gap().stream(), unavailable.gap().stream())
+        return Stream.concat(unreachable.gap().stream(), owned.unavailable().gap().stream())
                 .toList();
     }
 
     /** Returns whether this node knows which of the nodes on the roster it can reach. */
-    public boolean hasSurveyedPeers() {
+    boolean hasSurveyedPeers() {
         return unreachable.isDecided();
     }
 
-    public OwnershipReport report() {
-        var table = owned.table().all();
-        return new OwnershipReport(
-                table.keySet().stream().mapToLong(store::size).sum(),
-                store.shards().stream().mapToLong(store::size).sum(),
-                missing.report(table),
-                log.moves());
+    /** Returns the most recent moves of shards to and from this node, oldest first. */
+    public List<LoggedChange> moves() {
+        return owned.log().moves();
     }
 
     /** Returns whether a store is on the roster. A store that is leaving is not. */
@@ -297,28 +189,6 @@ public final class OwnershipService implements LocalLease.Listener {
 
     public int rosterSize() {
         return roster.roster().stores().size();
-    }
-
-    // ---- messages between nodes
-
-    /** Dispatches a replication request to the backup, or a response to the shard's primary. */
-    public void received(long from, ReplicationMessage message) {
-        switch (message) {
-            // The owner has underestimated the states, or is of a version that requests all at once. It will retry.
-            case ReplicationMessage.Fetch any when network.isCongested(from, store.bytesBeingRead()) -> {}
-            case ReplicationMessage.Request request -> {
-                boolean isNewToDrain = leaving && request.epoch() > store.epoch(request.shard());
-                if (started && (!isNewToDrain || drain.admitNewEpoch(request.shard()))) {
-                    backup.received(request, response -> network.send(from, response));
-                }
-            }
-            case ReplicationMessage.Response response -> owned.received(from, response);
-        }
-    }
-
-    /** Called when a store's node becomes reachable. */
-    public void reachable(long other) {
-        owned.reachable(other);
     }
 
     // ---- owner lookup
@@ -350,7 +220,7 @@ public final class OwnershipService implements LocalLease.Listener {
     }
 
     /**
-     * Handles another node's request to take a shard, or to re-replicate it because that node is leaving. Reports the
+     * Handles another node's request to take a shard, or to move its states because that node is leaving. Reports the
      * resulting owner.
      */
     public void takeAndRebalance(Shard shard, Consumer<ShardOwner> callback) {
@@ -386,28 +256,8 @@ public final class OwnershipService implements LocalLease.Listener {
         return owned.table().primary(shard);
     }
 
-    /** Returns the ranges of the shared journal that this node currently owns. */
-    public Set<Integer> ownedRanges() {
-        return owned.table().ranges();
-    }
-
     public int ownedShardCount() {
         return owned.table().all().size();
-    }
-
-    /**
-     * Returns the number of replicas that this node's actors lacked at the last check. If that is zero, but the node
-     * has no lease or stores shards that are unavailable, the number is unknown and this returns NaN.
-     */
-    public double missingReplicas() {
-        long known = missing.count();
-        boolean isUnknown = sharedShards == null && (!lease.isHeld() || storesUnavailableShards);
-        return known == 0 && isUnknown ? Double.NaN : known;
-    }
-
-    /** Returns the replication progress at the last check, by node name. */
-    public Map<String, ReplicationLagTracker.Progress> replicationProgress() {
-        return progress.snapshot();
     }
 
     /** Returns the time until the lease expires unless it is renewed. */

@@ -1,35 +1,27 @@
 package dev.casty.cluster.ownership;
 
 import dev.casty.cluster.quorum.Shard;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
 /**
- * Moves this node's shards toward their placement on the roster, by changing their replicas or handing them over. Only
- * a few shards move at a time, so that few requests are delayed.
+ * Moves this node's shards toward their placement on the roster, by moving their states or handing them over. Only a
+ * few shards move at a time, so that few requests are delayed.
  */
 final class Rebalancer {
     private static final int MAX_CONCURRENT_MOVES = 16;
-    /** A shard's writes wait while its replicas change, so a change should not queue behind hundreds of others. */
-    private static final int MAX_CONCURRENT_RECONFIGURATIONS = 32;
-
-    private final long self;
+    private final OwnershipProtocol protocol;
+    private final OwnershipContext context;
     private final ShardLifecycle owned;
     private final RosterTracker roster;
-    private final StoreNetwork network;
-    private final ShardActors actors;
     private final Set<Shard> moving = new HashSet<>();
-    private final Set<Shard> reconfiguring = new HashSet<>();
 
-    Rebalancer(long self, ShardLifecycle owned, RosterTracker roster, StoreNetwork network, ShardActors actors) {
-        this.self = self;
-        this.owned = owned;
-        this.roster = roster;
-        this.network = network;
-        this.actors = actors;
+    Rebalancer(OwnershipProtocol protocol) {
+        this.protocol = protocol;
+        owned = protocol.shards();
+        context = owned.context();
+        roster = owned.roster();
     }
 
     /** Called periodically to start the next moves. */
@@ -45,7 +37,7 @@ final class Rebalancer {
         }
     }
 
-    /** Starts a reconfiguration or handover if an owned shard needs one, and returns whether it does. */
+    /** Starts to move an owned shard or its states if they are misplaced, and returns whether they are. */
     boolean rebalance(Shard shard) {
         var entry = owned.table().get(shard);
         if (entry == null || !canMove(entry)) {
@@ -55,11 +47,11 @@ final class Rebalancer {
         if (placement.isEmpty()) {
             return false;
         }
-        if (replaceReplicas(shard, placement, entry)) {
+        if (protocol.moveStates(entry, placement)) {
             return true;
         }
         long preferred = shard.isShared()
-                ? placement.stream().filter(this::isAlive).findFirst().orElse(placement.getFirst())
+                ? placement.stream().filter(context::isAlive).findFirst().orElse(placement.getFirst())
                 : placement.getFirst();
         // A singleton moves only when its node leaves or fails.
         if (!shard.isForSingletons() && canTakeOver(preferred, entry)) {
@@ -70,81 +62,23 @@ final class Rebalancer {
     }
 
     private boolean canMove(OwnedShard entry) {
-        return entry.primary.isOpen() && !entry.reconfiguring && !moving.contains(entry.primary.shard());
+        return entry.isSettled() && !moving.contains(entry.shard());
     }
 
-    /** Returns whether a store's node is alive and in sync, so that it can take over immediately. */
     private boolean canTakeOver(long store, OwnedShard entry) {
-        return store != entry.primary.replicaSet().self()
-                && (entry.primary.shard().isShared()
-                        || entry.assignment.replicas().contains(store))
-                && network.isLive(store)
-                && entry.primary.isSynced(store);
-    }
-
-    /**
-     * Returns whether the shard's replicas should move to their placement, which must be possible without interrupting
-     * its actors. Starts the move, unless too many are in progress.
-     */
-    private boolean replaceReplicas(Shard shard, List<Long> placement, OwnedShard entry) {
-        if (shard.isShared()) {
-            return false;
-        }
-        var target = targetReplicas(shard, placement, entry);
-        if (new HashSet<>(target).equals(new HashSet<>(entry.assignment.replicas()))
-                || target.stream().filter(this::isAlive).count() < shard.quorum()) {
-            return false;
-        }
-        reconfiguring.removeIf(each -> !isChanging(each));
-        if (reconfiguring.size() < MAX_CONCURRENT_RECONFIGURATIONS) {
-            reconfiguring.add(shard);
-            owned.reconfigure(shard, target);
-        }
-        return true;
-    }
-
-    private boolean isChanging(Shard shard) {
-        var entry = owned.table().get(shard);
-        return entry != null && entry.isChanging();
-    }
-
-    private boolean isAlive(long store) {
-        return store == self || network.isLive(store);
-    }
-
-    /**
-     * Returns the replicas that a shard should have. If the placement is smaller than a quorum, some current replicas
-     * stay, because the epoch could not open otherwise. Apart from that, a store that has left is dropped even without
-     * a replacement, so that the next owner doesn't have to wait for it.
-     */
-    private List<Long> targetReplicas(Shard shard, List<Long> placement, OwnedShard entry) {
-        var target = new LinkedHashSet<>(placement);
-        if (!target.contains(self)) {
-            // The owner must remain a replica until it has handed the shard over.
-            if (target.size() == shard.replicas()) {
-                target.remove(placement.getLast());
-            }
-            target.add(self);
-        }
-        var current = new ArrayList<>(entry.assignment.replicas());
-        current.sort((one, other) -> Boolean.compare(isAlive(other), isAlive(one)));
-        for (long each : current) {
-            if (target.size() < shard.quorum()) {
-                target.add(each);
-            }
-        }
-        return List.copyOf(target);
+        return store != context.self() && context.network().isLive(store) && protocol.hasCurrentStates(store, entry);
     }
 
     /** Stops the shard's actors, releases the shard, and asks the successor, unless that is 0, to take it. */
     private void handOver(Shard shard, long successor) {
         moving.add(shard);
-        actors.evict(
-                shard,
-                () -> owned.release(shard, successor, () -> {
-                    moving.remove(shard);
-                    actors.resume(shard);
-                }));
+        context.actors()
+                .evict(
+                        shard,
+                        () -> owned.release(shard, successor, () -> {
+                            moving.remove(shard);
+                            context.actors().resume(shard);
+                        }));
     }
 
     // ---- leaving
@@ -167,7 +101,7 @@ final class Rebalancer {
         var placement = roster.placementOf(shard);
         if (placement.isEmpty()) {
             handOver(shard, 0); // No node remains.
-        } else if (!replaceReplicas(shard, placement, entry)) {
+        } else if (!protocol.moveStates(entry, placement)) {
             placement.stream()
                     .filter(each -> canTakeOver(each, entry))
                     .findFirst()

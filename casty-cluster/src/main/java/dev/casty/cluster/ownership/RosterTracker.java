@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * unreachable for too long. A store whose node has returned with a different journal is removed immediately, because
  * its shards are under-replicated until then and another disk may fail.
  */
-final class RosterTracker {
+public final class RosterTracker {
     private static final int CHECKS_BETWEEN_READS = 8;
     /** The number of checks for which a new node waits to be added by another new node. */
     private static final int MAX_WAITS = 8;
@@ -78,14 +78,14 @@ final class RosterTracker {
     }
 
     /** Uses the founders as the initial roster, so that they don't have to compete to add themselves. */
-    void bootstrapped(List<Long> stores) {
+    public void bootstrapped(List<Long> stores) {
         initialRoster = new StorageRoster(new TreeSet<>(stores));
         if (roster.stores().isEmpty()) {
             adopt(initialRoster);
         }
     }
 
-    StorageRoster roster() {
+    public StorageRoster roster() {
         return roster;
     }
 
@@ -93,7 +93,7 @@ final class RosterTracker {
      * Returns the stores that should hold a shard, with the preferred owner first. For a shard in a shared journal,
      * returns all stores in order of preference.
      */
-    List<Long> placementOf(Shard shard) {
+    public List<Long> placementOf(Shard shard) {
         return placements.computeIfAbsent(shard, this::place);
     }
 

@@ -22,7 +22,7 @@ import java.util.List;
  * @param baseline that quorum, for the last epoch that was opened. It is stored last: earlier versions don't read it,
  *     and omit it from the assignments they write, so it never describes the wrong epoch
  */
-record ShardAssignment(
+public record ShardAssignment(
         long epoch,
         long owner,
         long leaseTerm,
@@ -30,36 +30,41 @@ record ShardAssignment(
         List<Long> previousReplicas,
         boolean opened,
         Baseline baseline) {
-    static final String REGISTER_PREFIX = "shard/";
+    private static final String REGISTER_PREFIX = "shard/";
 
-    static final ShardAssignment NONE = new ShardAssignment(0, 0, 0, List.of(), List.of(), true, Baseline.NONE);
+    public static final ShardAssignment NONE = new ShardAssignment(0, 0, 0, List.of(), List.of(), true, Baseline.NONE);
 
-    ShardAssignment {
+    public ShardAssignment {
         replicas = List.copyOf(replicas);
         previousReplicas = List.copyOf(previousReplicas);
     }
 
-    static String register(Shard shard) {
+    public static String register(Shard shard) {
         return REGISTER_PREFIX + shard;
     }
 
+    /** Returns whether a register holds the assignment of a shard. */
+    public static boolean isRegister(String register) {
+        return register.startsWith(REGISTER_PREFIX);
+    }
+
     /** Returns the stores that hold the acknowledged writes. */
-    List<Long> authoritativeReplicas() {
+    public List<Long> authoritativeReplicas() {
         return opened ? replicas : previousReplicas;
     }
 
     /** Returns the assignment for the next epoch, which its owner still has to open. */
-    ShardAssignment reassign(long newOwner, long newTerm, List<Long> newReplicas) {
+    public ShardAssignment reassign(long newOwner, long newTerm, List<Long> newReplicas) {
         return new ShardAssignment(epoch + 1, newOwner, newTerm, newReplicas, authoritativeReplicas(), false, baseline);
     }
 
     /** Returns the next assignment of a shard in a shared journal. Its epoch is at least the journal's generation. */
-    ShardAssignment reassignShared(long newOwner, long newTerm, long generation) {
+    public ShardAssignment reassignShared(long newOwner, long newTerm, long generation) {
         return shared(Math.max(epoch + 1, generation), newOwner, newTerm);
     }
 
     /** Returns an assignment to the same owner that supersedes an epoch which the register has no record of. */
-    ShardAssignment afterEpoch(long other) {
+    public ShardAssignment afterEpoch(long other) {
         return shared(other + 1, owner, leaseTerm);
     }
 
@@ -68,16 +73,16 @@ record ShardAssignment(
     }
 
     /** Returns the assignment that opens this epoch, once a quorum of its replicas is up to date. */
-    ShardAssignment open(Baseline upToDate) {
+    public ShardAssignment open(Baseline upToDate) {
         return new ShardAssignment(epoch, owner, leaseTerm, replicas, previousReplicas, true, upToDate);
     }
 
     /** Returns this assignment without an owner. */
-    ShardAssignment released() {
+    public ShardAssignment released() {
         return new ShardAssignment(epoch, 0, 0, replicas, previousReplicas, opened, baseline);
     }
 
-    byte[] toBytes() {
+    public byte[] toBytes() {
         var out = Unpooled.buffer();
         Primitives.writeVarint(out, epoch);
         out.writeLong(owner);
@@ -92,7 +97,7 @@ record ShardAssignment(
         return ByteBufUtil.getBytes(out);
     }
 
-    static ShardAssignment of(Register register) {
+    public static ShardAssignment of(Register register) {
         if (register.version() == 0) {
             return NONE;
         }

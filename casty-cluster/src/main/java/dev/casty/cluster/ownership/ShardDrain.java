@@ -1,6 +1,5 @@
 package dev.casty.cluster.ownership;
 
-import dev.casty.cluster.quorum.ReplicaStore;
 import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.transport.Loop;
 import java.util.ArrayList;
@@ -9,9 +8,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves all shards and replicas off a node that is leaving gracefully. The node is removed from the roster so that it
- * gets no new shards, hands each owned shard to a remaining node, and waits until its replicas are no longer needed.
- * The number of replicas therefore doesn't drop, even if other nodes leave or fail at the same time. Runs on the loop.
+ * Moves all shards and states off a node that is leaving gracefully. The node is removed from the roster so that it
+ * gets no new shards, hands each owned shard to a remaining node, and waits until its store is no longer needed.
+ * Runs on the loop.
  */
 final class ShardDrain {
     private static final long MIN_CHECK_NANOS = 20_000_000;
@@ -22,39 +21,27 @@ final class ShardDrain {
     private final Loop loop;
     private final RosterTracker roster;
     private final Rebalancer rebalancer;
-    private final ReplicaDrain replicas;
-    private boolean drained;
+    private final StoreDrain store;
     /** Runs once the node has left the roster; null afterwards. */
     private @Nullable Runnable onDelisted;
 
     private int fewestRemaining = Integer.MAX_VALUE;
     private volatile long progressAt;
 
-    ShardDrain(Loop loop, RosterTracker roster, Rebalancer rebalancer, ReplicaDrain replicas) {
+    ShardDrain(Loop loop, RosterTracker roster, Rebalancer rebalancer, StoreDrain store) {
         this.loop = loop;
         this.roster = roster;
         this.rebalancer = rebalancer;
-        this.replicas = replicas;
+        this.store = store;
         progressAt = loop.nanoTime();
     }
 
     /** Starts draining. Call once. */
-    void start(ReplicaStore store, Runnable whenDelisted, Runnable onDrained) {
+    void start(Runnable whenDelisted, Runnable onDrained) {
         onDelisted = whenDelisted;
         roster.leave();
-        replicas.start(store);
+        store.start();
         check(onDrained);
-    }
-
-    /**
-     * Returns whether this node may take part in a shard's new epoch. An owner whose roster is out of date may have
-     * made it a replica, so the drain must either wait for that shard too, or keep it from relying on this node.
-     */
-    boolean admitNewEpoch(Shard shard) {
-        if (!drained) {
-            replicas.add(shard);
-        }
-        return !drained;
     }
 
     /** Returns the loop time at which the number of shards that need this node last reached a new low. Thread-safe. */
@@ -69,15 +56,15 @@ final class ShardDrain {
             parts.add("it still owns " + owned.size() + " shards (such as "
                     + owned.iterator().next() + "), whose actors will fail over as after a crash");
         }
-        if (replicas.size() > 0) {
-            parts.add(replicas.size() + " shards may still need this node's copies, because too few other nodes have"
+        if (store.size() > 0) {
+            parts.add(store.size() + " shards may still need this node's copies, because too few other nodes have"
                     + " them");
         }
         return parts;
     }
 
     private void recordProgress() {
-        int remaining = replicas.size() + rebalancer.ownedCount();
+        int remaining = store.size() + rebalancer.ownedCount();
         if (remaining < fewestRemaining) {
             fewestRemaining = remaining;
             progressAt = loop.nanoTime();
@@ -89,14 +76,14 @@ final class ShardDrain {
         roster.check();
         recordProgress();
         boolean isReleased = roster.hasLeft() && rebalancer.releaseAll();
-        boolean isReplicated = roster.hasLeft() && replicas.check();
+        boolean isStoreDrained = roster.hasLeft() && store.check();
         var delisted = onDelisted;
         if (delisted != null && roster.hasLeft()) {
             onDelisted = null;
             delisted.run();
         }
-        if (isReleased && isReplicated) {
-            drained = true;
+        if (isReleased && isStoreDrained) {
+            store.finish();
             onDrained.run();
         } else {
             long delay = (loop.nanoTime() - progressAt) / CHECKS_PER_WAIT;

@@ -1,88 +1,98 @@
 package dev.casty.cluster.ownership;
 
+import dev.casty.cluster.authority.Register;
 import dev.casty.cluster.lease.LocalLease;
-import dev.casty.cluster.lease.RegisterClient;
-import dev.casty.cluster.quorum.FencedPrimary;
-import dev.casty.cluster.quorum.QuorumPrimary;
-import dev.casty.cluster.quorum.ReplicaStore;
-import dev.casty.cluster.quorum.ReplicaTraffic;
-import dev.casty.cluster.quorum.ReplicationMessage;
+import dev.casty.cluster.lease.StoreGeneration;
 import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.quorum.ShardPrimary;
-import dev.casty.cluster.quorum.SharedStateStore;
-import dev.casty.cluster.transport.Loop;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Opens, reconfigures and releases the shards that are assigned to this node. Each step takes effect for other nodes
- * only once it is recorded in the shard's register.
+ * Opens and releases the shards that are assigned to this node, and holds the lease under which it owns them. Each step
+ * takes effect for other nodes only once it is recorded in the shard's register.
  *
- * <p>A new owner uses the next epoch, and starts serving when a quorum of the replicas, or the shared journal, rejects
- * older epochs. Runs on the loop.
+ * <p>A new owner uses the next epoch, and starts serving when its {@link ShardPrimary} has made the storage reject older
+ * epochs. Runs on the loop.
  */
-final class ShardLifecycle implements QuorumPrimary.Effects, FencedPrimary.Effects {
-    private static final String OWNED_ELSEWHERE = "another node owns it";
+public final class ShardLifecycle implements LocalLease.Listener {
+    /** The reason for closing a shard whose register has changed. */
+    public static final String OWNED_ELSEWHERE = "another node owns it";
+
     private static final String HANDED_OVER = "its node has handed it over";
 
-    private final long self;
-    private final RegisterClient registers;
-    private final Loop loop;
-    private final ReplicaStore store;
-    private final OwnershipSettings settings;
-    private final StoreNetwork network;
-    private final ShardActors actors;
+    private static final Logger LOG = LoggerFactory.getLogger(OwnershipService.class);
+
+    private final OwnershipContext context;
     private final LocalLease lease;
     private final RosterTracker roster;
-    /** Null unless the cluster uses a shared journal. */
-    private final @Nullable SharedStateStore shared;
-
+    private final NextOwnerPolicy policy;
+    private final UnavailableShards unavailable;
     private final PendingOwnerLookups lookups;
     private final OwnershipLog log;
-    private final ReplicationLagTracker progress;
     private final OwnedShardTable table;
-    private final ReplicaTraffic traffic = new ReplicaTraffic();
+
     /** The previous owners of the shards that this node is opening. */
     private final Map<Shard, Long> previousOwners = new HashMap<>();
 
+    private boolean started;
     private boolean stopped;
 
-    ShardLifecycle(
-            long self,
-            RegisterClient registers,
-            Loop loop,
-            ReplicaStore store,
-            OwnershipSettings settings,
-            StoreNetwork network,
-            ShardActors actors,
-            LocalLease lease,
-            RosterTracker roster,
-            @Nullable SharedStateStore shared,
-            PendingOwnerLookups lookups,
-            OwnershipLog log,
-            ReplicationLagTracker progress) {
-        this.self = self;
-        this.registers = registers;
-        this.loop = loop;
-        this.store = store;
-        this.settings = settings;
-        this.network = network;
-        this.actors = actors;
-        this.lease = lease;
-        this.roster = roster;
-        this.shared = shared;
-        this.lookups = lookups;
-        this.log = log;
-        this.progress = progress;
+    public ShardLifecycle(OwnershipContext context, StoreGeneration generation, OwnershipLog.Format format) {
+        this.context = context;
+        var loop = context.loop();
+        var settings = context.settings();
+        var network = context.network();
+        lease = new LocalLease(context.self(), context.registers(), loop, settings.leaseNanos(), generation, this);
+        roster = new RosterTracker(context.self(), context.registers(), loop, settings, network, context.hold());
+        policy = new NextOwnerPolicy(context.self(), roster, network);
+        unavailable = new UnavailableShards(loop, settings);
+        lookups = new PendingOwnerLookups(unavailable::onLookup);
+        log = new OwnershipLog(format, network, loop, LOG::info);
         table = new OwnedShardTable(lease);
     }
 
-    OwnedShardTable table() {
+    public OwnershipContext context() {
+        return context;
+    }
+
+    public LocalLease lease() {
+        return lease;
+    }
+
+    public RosterTracker roster() {
+        return roster;
+    }
+
+    public NextOwnerPolicy policy() {
+        return policy;
+    }
+
+    public OwnedShardTable table() {
         return table;
+    }
+
+    UnavailableShards unavailable() {
+        return unavailable;
+    }
+
+    PendingOwnerLookups lookups() {
+        return lookups;
+    }
+
+    OwnershipLog log() {
+        return log;
+    }
+
+    // ---- the lease
+
+    void start() {
+        started = true;
+        lease.acquire();
     }
 
     /** Closes all shards and stops renewing the lease. */
@@ -92,172 +102,66 @@ final class ShardLifecycle implements QuorumPrimary.Effects, FencedPrimary.Effec
         table.closeAll("its node is shutting down");
     }
 
+    /** Returns whether this node has started to take part in ownership, even if it has stopped since. */
+    public boolean hasStarted() {
+        return started;
+    }
+
     boolean isStopped() {
         return stopped;
     }
 
+    @Override
+    public void leaseAcquired() {
+        roster.check();
+    }
+
+    @Override
+    public void leaseLost() {
+        table.closeAll("its lease has expired");
+    }
+
     // ---- opening
 
-    /** Starts opening a shard whose register now names this node as the owner. */
-    void take(Shard shard, ShardAssignment previous, ShardAssignment assignment, long version) {
-        actors.beforeTaking(shard);
+    /** Prepares to open a shard whose register now names this node as the owner. */
+    void beforeTaking(Shard shard, ShardAssignment previous) {
+        context.actors().beforeTaking(shard);
         if (!previous.equals(ShardAssignment.NONE)) {
             previousOwners.put(shard, previous.owner());
         }
-        startPrimary(shard, assignment, version, null);
     }
 
-    private void startPrimary(
-            Shard shard, ShardAssignment assignment, long version, @Nullable QuorumPrimary predecessor) {
-        var owner = shared != null && shard.isShared()
-                ? new FencedPrimary(shard, assignment.epoch(), self, shared, loop, this)
-                : newQuorumPrimary(shard, assignment, predecessor);
-        table.put(new OwnedShard(owner, assignment, version, loop.nanoTime()));
-        owner.start();
+    /** Starts the primary of an epoch, which replaces that of an earlier epoch. */
+    public void startEpoch(ShardPrimary primary, ShardAssignment assignment, long version) {
+        table.put(new OwnedShard(primary, assignment, version, context.loop().nanoTime()));
+        primary.start();
     }
 
-    private QuorumPrimary newQuorumPrimary(
-            Shard shard, ShardAssignment assignment, @Nullable QuorumPrimary predecessor) {
-        var replicaSet = new QuorumPrimary.ReplicaSet(
-                self, assignment.replicas(), assignment.previousReplicas(), assignment.baseline());
-        var primary = new QuorumPrimary(shard, assignment.epoch(), replicaSet, store, traffic, this);
-        if (predecessor != null) {
-            primary.takeOverFrom(predecessor);
+    /** Starts serving a shard whose storage rejects older epochs, and completes the lookups that wait for it. */
+    public void open(ShardPrimary primary) {
+        primary.open();
+        var before = previousOwners.remove(primary.shard());
+        if (before != null && before != context.self()) {
+            log.acquired(primary.shard(), before);
         }
-        return primary;
+        lookups.complete(primary.shard(), new ShardOwner.Local(primary));
     }
 
-    @Override
-    public void synced(QuorumPrimary primary) {
-        var owned = table.get(primary);
-        if (owned == null) {
-            return;
+    /** Fails the pending lookups of a shard that is slow to open, and returns whether it is. The primary keeps trying. */
+    public boolean checkOpenTimeout(OwnedShard owned) {
+        if (!table.contains(owned)
+                || !owned.expireWait(
+                        context.loop().nanoTime(), context.settings().writeTimeoutNanos())) {
+            return false;
         }
-        var next = owned.assignment.open(primary.baseline());
-        registers.change(ShardAssignment.register(primary.shard()), owned.version, next.toBytes(), register -> {
-            if (!table.contains(owned) || primary.isClosed()) {
-                return;
-            }
-            if (register == null) {
-                synced(primary);
-            } else if (register.holds(next.toBytes())) {
-                owned.assignment = next;
-                owned.version = register.version();
-                opened(primary);
-            } else {
-                primary.close(OWNED_ELSEWHERE);
-            }
-        });
+        lookups.complete(
+                owned.shard(), new ShardOwner.Unavailable(owned.primary().whyNotOpen()));
+        return true;
     }
 
-    private void opened(ShardPrimary owner) {
-        owner.open();
-        var before = previousOwners.remove(owner.shard());
-        if (before != null && before != self) {
-            log.acquired(owner.shard(), before);
-        }
-        lookups.complete(owner.shard(), new ShardOwner.Local(owner));
-    }
-
-    /** The assignment is already marked as opened, because a shared journal has no replicas to catch up. */
-    @Override
-    public void fenced(FencedPrimary owner) {
-        if (table.get(owner) != null) {
-            opened(owner);
-        }
-    }
-
-    /**
-     * If the register still names this node, no other node has taken the shard, and the journal's epoch predates the
-     * registers (they may have been lost). The owner then continues above that epoch.
-     */
-    @Override
-    public void superseded(FencedPrimary owner, long newestEpoch) {
-        var owned = table.get(owner);
-        if (owned == null) {
-            return;
-        }
-        var shard = owner.shard();
-        var next = owned.assignment.afterEpoch(newestEpoch);
-        registers.change(ShardAssignment.register(shard), owned.version, next.toBytes(), register -> {
-            if (!table.contains(owned) || owner.isClosed()) {
-                return;
-            }
-            if (register != null && register.holds(next.toBytes()) && lease.isHeld()) {
-                startPrimary(shard, next, register.version(), null);
-            } else {
-                owner.close(OWNED_ELSEWHERE);
-            }
-        });
-    }
-
-    /** Called periodically to drive the retries and timeouts of busy primaries. */
-    void tick() {
-        for (var each : List.copyOf(table.all().values())) {
-            if (each.primary.isBusy()) {
-                each.primary.tick(settings.writeTimeoutNanos());
-                checkOpenTimeout(each);
-            }
-        }
-    }
-
-    /** Fails the pending lookups of a shard that is slow to open. The primary keeps trying. */
-    private void checkOpenTimeout(OwnedShard owned) {
-        long now = loop.nanoTime();
-        if (table.contains(owned)
-                && !owned.primary.isOpen()
-                && now - owned.waitingSince > settings.writeTimeoutNanos()) {
-            owned.waitingSince = now;
-            owned.timedOut = true;
-            lookups.complete(owned.primary.shard(), new ShardOwner.Unavailable(owned.primary.whyNotOpen()));
-            if (owned.primary instanceof QuorumPrimary replicated) {
-                replaceUnresponsive(owned, replicated);
-            }
-        }
-    }
-
-    // ---- reconfiguration
-
-    /**
-     * Replaces new replicas that disappeared before a quorum of them caught up, for example because one left and
-     * another died. This is safe because the previous replicas are still authoritative.
-     */
-    private void replaceUnresponsive(OwnedShard owned, QuorumPrimary replicated) {
-        var shard = owned.primary.shard();
-        var replicas = Stream.concat(Stream.of(self), roster.placementOf(shard).stream())
-                .distinct()
-                .limit(shard.replicas())
-                .toList();
-        if (!lease.isHeld() || Set.copyOf(replicas).equals(Set.copyOf(owned.assignment.replicas()))) {
-            return;
-        }
-        var next = owned.assignment.reassign(self, lease.term(), replicas);
-        registers.change(ShardAssignment.register(shard), owned.version, next.toBytes(), register -> {
-            boolean isStillOpening = table.contains(owned) && !owned.primary.isOpen();
-            if (isStillOpening && register != null && register.holds(next.toBytes())) {
-                startPrimary(shard, next, register.version(), replicated);
-            }
-        });
-    }
-
-    /** Changes a shard's replicas without interrupting its actors. */
-    void reconfigure(Shard shard, List<Long> replicas) {
-        var owned = table.get(shard);
-        if (owned != null && owned.primary instanceof QuorumPrimary primary && primary.isOpen() && lease.isHeld()) {
-            var next = owned.assignment.reassign(self, lease.term(), replicas);
-            owned.reconfiguring = true;
-            registers.change(ShardAssignment.register(shard), owned.version, next.toBytes(), register -> {
-                owned.reconfiguring = false;
-                if (!table.contains(owned) || !owned.primary.isOpen()) {
-                    return;
-                }
-                if (register != null && register.holds(next.toBytes())) {
-                    startPrimary(shard, next, register.version(), primary);
-                } else if (register != null && register.version() != owned.version) {
-                    owned.primary.close(OWNED_ELSEWHERE);
-                }
-            });
-        }
+    /** Replaces a shard's assignment in its register, and reports the register, or null if the outcome is unknown. */
+    public void record(OwnedShard owned, ShardAssignment next, Consumer<@Nullable Register> callback) {
+        context.registers().change(ShardAssignment.register(owned.shard()), owned.version(), next.toBytes(), callback);
     }
 
     // ---- releasing
@@ -269,75 +173,26 @@ final class ShardLifecycle implements QuorumPrimary.Effects, FencedPrimary.Effec
             released.run();
             return;
         }
-        var next = owned.assignment.released();
         log.handedOver(shard, successor);
-        owned.primary.close(HANDED_OVER);
-        registers.change(ShardAssignment.register(shard), owned.version, next.toBytes(), register -> {
+        owned.primary().close(HANDED_OVER);
+        record(owned, owned.assignment().released(), register -> {
             if (register != null && successor != 0) {
-                network.askToTake(successor, shard);
+                context.network().askToTake(successor, shard);
             }
             released.run();
         });
     }
 
-    @Override
-    public void closed(FencedPrimary owner, String reason) {
-        onClosed(owner, reason);
-    }
-
-    @Override
-    public void closed(QuorumPrimary primary, String reason) {
-        onClosed(primary, reason);
-    }
-
-    private void onClosed(ShardPrimary primary, String reason) {
+    /** Gives up the shard of a primary that has closed, unless a later epoch has replaced it. */
+    public void onClosed(ShardPrimary primary, String reason) {
         var shard = primary.shard();
         if (table.get(primary) != null) {
             table.remove(shard);
-            actors.lost(shard);
+            context.actors().lost(shard);
             if (!reason.equals(HANDED_OVER) && !stopped) {
                 log.lost(shard, reason);
             }
             lookups.complete(shard, new ShardOwner.Unavailable(reason));
         }
-    }
-
-    // ---- messages between nodes
-
-    void received(long from, ReplicationMessage.Response response) {
-        var owned = table.get(response.shard());
-        if (owned != null) {
-            owned.primary.received(from, response);
-        }
-    }
-
-    /** Called when a store's node becomes reachable. */
-    void reachable(long other) {
-        for (var each : List.copyOf(table.all().values())) {
-            each.primary.reachable(other);
-        }
-    }
-
-    @Override
-    public void send(long to, ReplicationMessage message) {
-        if (message instanceof ReplicationMessage.Write) {
-            progress.recordSent(to);
-        }
-        network.send(to, message);
-    }
-
-    @Override
-    public String nameOf(long other) {
-        return network.nameOf(other);
-    }
-
-    @Override
-    public long nanoTime() {
-        return loop.nanoTime();
-    }
-
-    @Override
-    public void tombstonePurged(String key) {
-        actors.tombstonePurged(key);
     }
 }

@@ -1,7 +1,6 @@
 package dev.casty.cluster.ownership;
 
 import dev.casty.cluster.authority.Register;
-import dev.casty.cluster.lease.GenerationMonitor;
 import dev.casty.cluster.lease.LeaseMonitor;
 import dev.casty.cluster.lease.LocalLease;
 import dev.casty.cluster.lease.RegisterClient;
@@ -20,7 +19,7 @@ final class ShardOwnerResolver {
     private final RegisterClient registers;
     private final LocalLease lease;
     private final LeaseMonitor monitor;
-    private final GenerationMonitor generations;
+    private final OwnershipProtocol protocol;
     private final NextOwnerPolicy policy;
     private final StoreNetwork network;
     private final ShardLifecycle owned;
@@ -28,25 +27,16 @@ final class ShardOwnerResolver {
     /** Whether this node is leaving, and therefore claims no shards. */
     private boolean leaving;
 
-    ShardOwnerResolver(
-            long self,
-            RegisterClient registers,
-            LocalLease lease,
-            LeaseMonitor monitor,
-            GenerationMonitor generations,
-            NextOwnerPolicy policy,
-            StoreNetwork network,
-            ShardLifecycle owned,
-            PendingOwnerLookups lookups) {
-        this.self = self;
-        this.registers = registers;
-        this.lease = lease;
+    ShardOwnerResolver(OwnershipProtocol protocol, LeaseMonitor monitor) {
+        this.protocol = protocol;
         this.monitor = monitor;
-        this.generations = generations;
-        this.policy = policy;
-        this.network = network;
-        this.owned = owned;
-        this.lookups = lookups;
+        owned = protocol.shards();
+        self = owned.context().self();
+        registers = owned.context().registers();
+        network = owned.context().network();
+        lease = owned.lease();
+        policy = owned.policy();
+        lookups = owned.lookups();
     }
 
     /** Stops claiming shards. */
@@ -57,11 +47,14 @@ final class ShardOwnerResolver {
     /** Reports a shard's owner, synchronously if this node has the shard open. */
     void find(Shard shard, Consumer<ShardOwner> callback) {
         var entry = owned.table().get(shard);
-        if (entry != null && entry.primary.isOpen()) {
-            callback.accept(new ShardOwner.Local(entry.primary));
-        } else if (entry != null && entry.timedOut) {
+        if (entry != null && entry.primary().isOpen()) {
+            callback.accept(new ShardOwner.Local(entry.primary()));
+        } else if (entry != null && entry.hasTimedOut()) {
             // A remote caller would give up before the next timeout here, and would not learn the reason.
-            callback.accept(new ShardOwner.Unavailable(entry.primary.whyNotOpen()));
+            callback.accept(new ShardOwner.Unavailable(entry.primary().whyNotOpen()));
+        } else if (shard.isShared() != protocol.sharesJournal()) {
+            callback.accept(new ShardOwner.Unavailable(
+                    "shard " + shard + " belongs to a cluster with another kind of journal"));
         } else if (lookups.add(shard, callback) && entry == null) {
             readAssignment(shard, 0);
         }
@@ -129,13 +122,12 @@ final class ShardOwnerResolver {
             fail(shard, describeAuthorityOutage());
             return;
         }
-        if (shard.isShared() && generations.mayHaveLostOwner(assignment.epoch())) {
-            fail(shard, "the shared journal may have lost commits, and earlier leases have not expired yet");
+        var obstacle = protocol.claimObstacle(assignment);
+        if (obstacle.isPresent()) {
+            fail(shard, obstacle.get());
             return;
         }
-        var next = shard.isShared()
-                ? assignment.reassignShared(self, lease.term(), generations.generation())
-                : assignment.reassign(self, lease.term(), policy.nextReplicas(shard, assignment));
+        var next = protocol.nextAssignment(shard, assignment);
         registers.change(ShardAssignment.register(shard), version, next.toBytes(), register -> {
             if (register == null) {
                 fail(shard, describeAuthorityOutage());
@@ -144,7 +136,8 @@ final class ShardOwnerResolver {
             } else if (next.leaseTerm() != lease.term() || !lease.isHeld() || owned.isStopped()) {
                 fail(shard, "this node's lease has expired");
             } else {
-                owned.take(shard, assignment, next, register.version());
+                owned.beforeTaking(shard, assignment);
+                owned.startEpoch(protocol.newPrimary(shard, next), next, register.version());
             }
         });
     }

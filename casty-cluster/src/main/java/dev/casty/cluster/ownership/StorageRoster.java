@@ -9,7 +9,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** The storage IDs across which the cluster distributes its shards, as recorded in a register. */
-record StorageRoster(SortedSet<Long> stores) {
+public record StorageRoster(SortedSet<Long> stores) {
     static final String REGISTER = "stores";
 
     static StorageRoster of(Register register) {

@@ -1,6 +1,5 @@
 package dev.casty.cluster.ownership;
 
-import dev.casty.cluster.quorum.ReplicationMessage;
 import dev.casty.cluster.quorum.Shard;
 import java.util.Set;
 
@@ -28,14 +27,6 @@ public interface StoreNetwork {
 
     /** Returns the name of this node, for log messages. */
     String ownName();
-
-    /** Sends a message to a store's node. It may be lost. */
-    void send(long store, ReplicationMessage message);
-
-    /** Returns whether the link to a store's node could not take this many more bytes of bulk data. */
-    default boolean isCongested(long store, long bytes) {
-        return false;
-    }
 
     /** Asks a store's node to take or rebalance a shard. The request may be lost. */
     void askToTake(long store, Shard shard);

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * shards, so their actors don't answer here. A node that has died stops renewing, and is not reported.
  *
  * <p>With a shared journal, a sample of the shards shows which side of such a partition can serve most actors. All nodes
- * use the same sample, so that of two sides at most one is unready. With replicas, a node is unready if it reaches no
+ * use the same sample, so that of two sides at most one is unready. Otherwise a node is unready if it reaches no
  * peer and owns no shard. Runs on the loop.
  */
 final class UnreachableOwners {
@@ -47,23 +47,16 @@ final class UnreachableOwners {
     private boolean decided;
     private volatile @Nullable ServiceGap gap;
 
-    UnreachableOwners(
-            long self,
-            RegisterClient registers,
-            Loop loop,
-            RosterTracker roster,
-            StoreNetwork network,
-            OwnedShardTable owned,
-            boolean sharesJournal,
-            long leaseNanos) {
-        this.self = self;
-        this.registers = registers;
-        this.loop = loop;
-        this.roster = roster;
-        this.network = network;
-        this.owned = owned;
+    UnreachableOwners(ShardLifecycle shards, boolean sharesJournal) {
+        var context = shards.context();
+        self = context.self();
+        registers = context.registers();
+        loop = context.loop();
+        network = context.network();
+        roster = shards.roster();
+        owned = shards.table();
         this.sharesJournal = sharesJournal;
-        intervalNanos = leaseNanos / 2;
+        intervalNanos = context.settings().leaseNanos() / 2;
     }
 
     /** Called periodically. Reads nothing while every store on the roster is a member. */

@@ -24,7 +24,7 @@ public record Baseline(long epoch, List<Long> stores) {
      * Returns whether a store's copy may be taken as current. A copy that was written in the epoch itself always may,
      * because the epoch's owner keeps a tombstone until every replica has it.
      */
-    public boolean accepts(long store, ReplicaHead head) {
-        return head.epoch() >= epoch || stores.contains(store);
+    public boolean accepts(long store, long writtenInEpoch) {
+        return writtenInEpoch >= epoch || stores.contains(store);
     }
 }

@@ -8,15 +8,16 @@ import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalUnavailableException;
 import dev.casty.journal.QueryableState;
 import dev.casty.journal.Receipt;
+import dev.casty.journal.Stored;
 import dev.casty.journal.SupersededException;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The primary of a shard in a shared journal. Nothing needs to be replicated, so taking over consists of fencing off
- * earlier owners in the journal:
+ * The primary of a shard in a shared journal. Taking over consists of fencing off earlier owners in the journal:
  *
  * <pre>
  *  FENCING  asks the journal to reject writes with an older token
@@ -32,7 +33,6 @@ public final class FencedPrimary implements ShardPrimary {
 
     private final Shard shard;
     private final long epoch;
-    private final QuorumPrimary.ReplicaSet replicaSet;
     private final Claim claim;
     private final SharedStateStore states;
     private final Loop loop;
@@ -58,10 +58,10 @@ public final class FencedPrimary implements ShardPrimary {
         void closed(FencedPrimary primary, String reason);
     }
 
-    public FencedPrimary(Shard shard, long epoch, long self, SharedStateStore states, Loop loop, Effects effects) {
+    public FencedPrimary(Shard shard, long epoch, SharedStateStore states, Loop loop, Effects effects) {
         this.shard = shard;
         this.epoch = epoch;
-        replicaSet = new QuorumPrimary.ReplicaSet(self, List.of(self), List.of(), Baseline.NONE);
+
         claim = new Claim(shard.range(), epoch);
         this.states = states;
         this.loop = loop;
@@ -76,11 +76,6 @@ public final class FencedPrimary implements ShardPrimary {
     @Override
     public long epoch() {
         return epoch;
-    }
-
-    @Override
-    public QuorumPrimary.ReplicaSet replicaSet() {
-        return replicaSet;
     }
 
     // ---- lifecycle
@@ -132,15 +127,6 @@ public final class FencedPrimary implements ShardPrimary {
     }
 
     @Override
-    public boolean isBusy() {
-        return phase != Phase.OPEN;
-    }
-
-    /** Does nothing, because retries are scheduled on the loop. */
-    @Override
-    public void tick(long timeoutNanos) {}
-
-    @Override
     public String whyNotOpen() {
         return "the shared journal is not responding";
     }
@@ -151,24 +137,18 @@ public final class FencedPrimary implements ShardPrimary {
         return phase == Phase.OPEN && epoch >= states.generation() ? this : null;
     }
 
-    /** Always true, because all nodes share the journal. */
-    @Override
-    public boolean isSynced(long store) {
-        return true;
-    }
-
     // ---- states
 
     /** Retries until the journal responds or the shard is closed. */
     @Override
-    public void read(String key, Consumer<ReplicaState> reader) {
+    public void read(String key, Consumer<Stored> reader) {
         states.read(key, stored -> {
             if (stored != null) {
-                reader.accept(new ReplicaState(new ReplicaHead(epoch, stored.sequence()), stored.entries()));
+                reader.accept(stored);
             } else if (phase == Phase.OPEN) {
                 loop.schedule(RETRY_NANOS, () -> read(key, reader));
             } else {
-                reader.accept(ReplicaState.EMPTY);
+                reader.accept(new Stored(0, List.of()));
             }
         });
     }
@@ -240,6 +220,12 @@ public final class FencedPrimary implements ShardPrimary {
     @Override
     public void findKeys(Consumer<Collection<String>> found) {
         states.findKeys(List.of(shard), found::accept);
+    }
+
+    /** Returns none, because only the journal stores them. */
+    @Override
+    public Stream<String> keysFrom(String first) {
+        return Stream.empty();
     }
 
     @Override

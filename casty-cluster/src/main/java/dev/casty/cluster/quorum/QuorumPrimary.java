@@ -8,12 +8,14 @@ import dev.casty.cluster.quorum.ReplicationMessage.RoundFailed;
 import dev.casty.cluster.quorum.ReplicationMessage.StaleEpoch;
 import dev.casty.journal.Entry;
 import dev.casty.journal.Receipt;
+import dev.casty.journal.Stored;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -135,7 +137,6 @@ public final class QuorumPrimary implements ShardPrimary {
         return epoch;
     }
 
-    @Override
     public ReplicaSet replicaSet() {
         return replicaSet;
     }
@@ -156,17 +157,17 @@ public final class QuorumPrimary implements ShardPrimary {
         return phase == Phase.CLOSED;
     }
 
-    @Override
+    /** Returns whether {@link #tick} needs to be called. */
     public boolean isBusy() {
         return phase != Phase.OPEN || !pending.isEmpty() || !streams.areSynced();
     }
 
-    @Override
+    /** Returns whether a store has been sent all writes, so that its node could take over. */
     public boolean isSynced(long replica) {
         return streams.isSynced(replica);
     }
 
-    @Override
+    /** Returns the number of unacknowledged writes for each other replica. */
     public Map<Long, Long> lag() {
         return streams.lag(position);
     }
@@ -213,7 +214,7 @@ public final class QuorumPrimary implements ShardPrimary {
         predecessor.stop();
     }
 
-    @Override
+    /** Handles a backup's response. */
     public void received(long from, Response response) {
         if (phase == Phase.CLOSED || response.epoch() != epoch) {
             return;
@@ -313,14 +314,14 @@ public final class QuorumPrimary implements ShardPrimary {
         }
     }
 
-    @Override
+    /** Called when a store's node becomes reachable. Earlier messages to it may have been lost. */
     public void reachable(long replica) {
         if (phase != Phase.CLOSED && streams.others().contains(replica)) {
             streams.to(replica).startRound(effects.nanoTime());
         }
     }
 
-    @Override
+    /** Drives retries, and times out writes that have waited longer than the given time. */
     public void tick(long timeoutNanos) {
         long now = effects.nanoTime();
         if (phase == Phase.CLOSED) {
@@ -373,13 +374,16 @@ public final class QuorumPrimary implements ShardPrimary {
     }
 
     @Override
-    public void read(String key, Consumer<ReplicaState> reader) {
-        store.read(
-                key,
-                state -> reader.accept(
-                        state.head().equals(ReplicaHead.NONE)
-                                ? new ReplicaState(tombstones.head(), state.entries())
-                                : state));
+    public void read(String key, Consumer<Stored> reader) {
+        store.read(key, state -> {
+            var head = state.head().equals(ReplicaHead.NONE) ? tombstones.head() : state.head();
+            reader.accept(new Stored(head.sequence(), state.entries()));
+        });
+    }
+
+    @Override
+    public Stream<String> keysFrom(String first) {
+        return store.keysFrom(shard, first);
     }
 
     /** Includes keys that have only a tombstone. */

@@ -105,7 +105,7 @@ final class StateFetcher {
     private static Map<String, ReplicaHead> current(Map<Long, Map<String, ReplicaHead>> reported, Baseline baseline) {
         var current = new TreeMap<String, ReplicaHead>();
         reported.forEach((source, heads) -> heads.forEach((key, head) -> {
-            if (baseline.accepts(source, head)) {
+            if (baseline.accepts(source, head.epoch())) {
                 current.merge(key, head, BinaryOperator.maxBy(Comparator.naturalOrder()));
             }
         }));

@@ -273,22 +273,6 @@ public final class SharedStateJournal implements StateJournal {
     }
 
     @Override
-    public void findSharedSingletons(Consumer<Shard> found) {
-        states.findKeys(
-                Shard.allSharedForSingletons(),
-                keys -> keys.stream()
-                        .map(each -> ReplicatedName.parse(each).shard())
-                        .distinct()
-                        .sorted()
-                        .forEach(found));
-    }
-
-    @Override
-    public SharedStateStore sharedStates() {
-        return states;
-    }
-
-    @Override
     public void forget(String key) {
         stamps.remove(key);
         creations.remove(key);

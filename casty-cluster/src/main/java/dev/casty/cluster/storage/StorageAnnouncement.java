@@ -36,6 +36,11 @@ public record StorageAnnouncement(
     private static final int IS_NEW = 64;
     private static final int IS_STALE = 128;
 
+    /** Returns the announcement of a node that uses a shared journal. */
+    public static StorageAnnouncement ofSharedJournal(long storageId, boolean isNew) {
+        return new StorageAnnouncement(storageId, true, true, false, true, true, isNew, false, VoterConfig.NONE);
+    }
+
     public void write(ByteBuf out) {
         boolean hasVoters = voters.number() >= 0;
         out.writeLong(storageId)

@@ -1,27 +1,40 @@
 package dev.casty.cluster.wakeup;
 
-import dev.casty.cluster.eventual.VersionStore;
-import dev.casty.cluster.quorum.OfflineReplica;
 import dev.casty.cluster.quorum.ReplicatedName;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.host.HostedSystem;
 import dev.casty.runtime.host.WakeUpPoller;
 import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Wakes replicated actors whose reminders or deliveries are due. Every node with a replica learns the time from its own
- * journal; with a shared journal, only the owner polls for it. The journal reports an actor repeatedly until its state
+ * Wakes sharded actors whose reminders or deliveries are due. Every node that stores an actor's state learns the time
+ * from its own journal; with a shared journal, only the owner polls for it.
+ * The journal reports an actor repeatedly until its state
  * changes, and {@link PendingWakeUps} retries in between.
  */
 public final class ReplicaWaker {
     private final PendingWakeUps wakeUps;
     private final Loop loop;
+    private final Function<String, @Nullable String> actorKeys;
     private final WakeUpPoller waker;
 
-    public ReplicaWaker(HostedSystem local, OpenJournal journal, PendingWakeUps wakeUps, Loop loop) {
+    /**
+     * Creates a waker that has not started.
+     *
+     * @param actorKeys returns the actor that the storage keeps under a journal key of its own, or null
+     */
+    public ReplicaWaker(
+            HostedSystem local,
+            OpenJournal journal,
+            Function<String, @Nullable String> actorKeys,
+            PendingWakeUps wakeUps,
+            Loop loop) {
         this.wakeUps = wakeUps;
         this.loop = loop;
+        this.actorKeys = actorKeys;
         wakeUps.onRefused(local::wakeUpRefused);
         waker = local.ownJournal() == null
                 ? local.newWakeUpPoller(journal, this::wake)
@@ -47,18 +60,11 @@ public final class ReplicaWaker {
         waker.stop();
     }
 
-    /** Wakes the actor whose replica is stored under this journal key. Thread-safe. */
+    /** Wakes the actor whose state is stored under this journal key. Thread-safe. */
     public void wake(String key) {
-        if (ReplicatedName.isKey(key)) {
-            wakeActor(key);
-        } else if (key.startsWith(OfflineReplica.PREFIX)) {
-            wakeActor(key.substring(OfflineReplica.PREFIX.length()));
-        } else if (key.startsWith(VersionStore.PREFIX)) {
-            wakeActor(key.substring(VersionStore.PREFIX.length()));
+        var actor = ReplicatedName.isKey(key) ? key : actorKeys.apply(key);
+        if (actor != null) {
+            loop.execute(() -> wakeUps.add(actor));
         }
-    }
-
-    private void wakeActor(String key) {
-        loop.execute(() -> wakeUps.add(key));
     }
 }

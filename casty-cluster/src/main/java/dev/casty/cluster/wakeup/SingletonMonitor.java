@@ -1,39 +1,39 @@
 package dev.casty.cluster.wakeup;
 
 import dev.casty.cluster.hosting.CoordinatedReplication;
-import dev.casty.cluster.hosting.StateJournal;
 import dev.casty.cluster.ownership.ShardOwner;
-import dev.casty.cluster.quorum.ReplicaStore;
 import dev.casty.cluster.quorum.ReplicatedName;
 import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.transport.Loop;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
- * Keeps cluster singletons running even if they receive no messages. Each node with a replica of a singleton, or every
- * node with a shared journal, periodically checks that the singleton's shard has an owner, and takes the shard if it is
- * next in line. The owner activates the singletons that are not running. Confined to the event loop.
+ * Keeps cluster singletons running even if they receive no messages. Each node that has access to a singleton's state
+ * periodically checks that the singleton's shard has an owner, and takes the shard if it is next in line.
+ * The owner activates the singletons that are not running. Confined to the event loop.
  */
 public final class SingletonMonitor {
     private final Loop loop;
-    private final ReplicaStore replicaStore;
     private final CoordinatedReplication coordinated;
     private final BooleanSupplier closing;
-    private final StateJournal journal;
+    private final Consumer<Consumer<Shard>> findShards;
 
+    /**
+     * Creates a monitor that has not started.
+     *
+     * @param findShards reports on the loop each shard that has singletons
+     */
     public SingletonMonitor(
             Loop loop,
-            ReplicaStore replicaStore,
             CoordinatedReplication coordinated,
-            StateJournal journal,
+            Consumer<Consumer<Shard>> findShards,
             BooleanSupplier closing) {
-        this.journal = journal;
         this.loop = loop;
-        this.replicaStore = replicaStore;
         this.coordinated = coordinated;
+        this.findShards = findShards;
         this.closing = closing;
     }
-
     /** Starts the periodic check. */
     public void start(long periodNanos) {
         if (!closing.getAsBoolean()) {
@@ -43,12 +43,7 @@ public final class SingletonMonitor {
     }
 
     public void checkAll() {
-        replicaStore.shards().stream()
-                .filter(Shard::isForSingletons)
-                .sorted()
-                .toList()
-                .forEach(this::check);
-        journal.findSharedSingletons(this::check);
+        findShards.accept(this::check);
     }
 
     /** Finds the shard's owner, and activates its singletons if that is this node. */

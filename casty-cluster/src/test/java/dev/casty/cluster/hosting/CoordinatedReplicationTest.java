@@ -5,9 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.hosting.ActivationRequest.Outcome;
 import dev.casty.cluster.quorum.ReplicatedName;
-import dev.casty.journal.Entry;
-import dev.casty.journal.JournalException;
-import dev.casty.journal.Receipt;
 import java.util.ArrayList;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +14,7 @@ class CoordinatedReplicationTest {
     private static final ReplicatedName NAME = ReplicatedName.parse(KEY);
 
     private final CoordinatedReplication replicas =
-            new CoordinatedReplication(new NodeAddress("node", 1), null, null, new OwnerHints(), null, () -> "");
+            new CoordinatedReplication(new NodeAddress("node", 1), null, new OwnerHints(), null, () -> "");
 
     @Test
     void anActorCannotBeActivatedOnANodeWithoutFounders() {
@@ -30,30 +27,8 @@ class CoordinatedReplicationTest {
     @Test
     void aNodeWithoutFoundersOwnsNothing() {
         assertThat(replicas.ownership(KEY, NAME.shard())).isNull();
-        assertThat(replicas.epoch(NAME.shard())).hasValue(0);
+        assertThat(replicas.epoch(NAME.shard())).isZero();
         assertThat(replicas.isLocal(NAME.shard())).isFalse();
-    }
-
-    @Test
-    void aNodeWithoutFoundersRejectsChanges() {
-        var refusals = new ArrayList<JournalException>();
-        var entry = new Entry(Entry.Kind.CHANGE, new byte[1]);
-        var receipt = new Receipt() {
-            @Override
-            public void safe() {
-                throw new AssertionError();
-            }
-
-            @Override
-            public void failed(JournalException cause) {
-                refusals.add(cause);
-            }
-        };
-        replicas.append(new ReplicationStrategy.StateChange(KEY, NAME, 1, entry, new Object(), null, receipt));
-
-        assertThat(refusals)
-                .singleElement()
-                .satisfies(each -> assertThat(each).hasMessageContaining("nothing was written"));
     }
 
     @Test

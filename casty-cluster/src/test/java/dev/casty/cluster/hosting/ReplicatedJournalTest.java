@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 class ReplicatedJournalTest {
@@ -37,20 +36,9 @@ class ReplicatedJournalTest {
             key -> {});
 
     /** A strategy whose ownership token the test can replace. */
-    private static final class FakeStrategy implements ReplicationStrategy {
+    private static final class FakeStrategy implements StateReplication {
         private Object ownership = new Object();
         private final List<Entry> entries = new ArrayList<>();
-
-        @Override
-        public void activate(
-                ReplicatedName name, ActivationRequest request, Consumer<ActivationRequest.Outcome> asker) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public boolean isLocal(Shard shard) {
-            return true;
-        }
 
         @Override
         public Object ownership(String key, Shard shard) {

@@ -60,12 +60,4 @@ class NextOwnerPolicyTest {
         assertThat(policy.nextOwner(SHARD, ShardAssignment.NONE, true)).isOne();
         assertThat(policy.nextOwner(SHARD, ShardAssignment.NONE, false)).isZero();
     }
-
-    @Test
-    void aNewOwnerIsAmongItsReplicas() {
-        assertThat(policy.nextReplicas(SHARD, opened(2, List.of(2L, 3L, 4L))))
-                .hasSize(3)
-                .startsWith(1L);
-        assertThat(policy.nextReplicas(SHARD, opened(2, List.of(2L, 1L, 4L)))).containsExactly(2L, 1L, 4L);
-    }
 }

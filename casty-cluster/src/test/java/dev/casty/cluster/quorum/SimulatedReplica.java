@@ -159,7 +159,7 @@ final class SimulatedReplica implements QuorumPrimary.Effects {
             var mine = loop;
             world.checker.deletes(key, history);
             var entry = new Entry(Entry.Kind.DELETION, new byte[0]);
-            owner.append(key, copy.head().sequence() + 1, entry, new Receipt() {
+            owner.append(key, copy.sequence() + 1, entry, new Receipt() {
                 @Override
                 public void safe() {
                     if (mine == loop) {

@@ -1,5 +1,6 @@
 package dev.casty.cluster.quorum;
 
+import dev.casty.journal.Stored;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
@@ -13,7 +14,7 @@ record WriteHistory(List<Long> ids) {
         return ByteBufUtil.getBytes(out);
     }
 
-    static WriteHistory of(ReplicaState copy) {
+    static WriteHistory of(Stored copy) {
         var ids = new ArrayList<Long>();
         for (var entry : copy.entries()) {
             switch (entry.kind()) {

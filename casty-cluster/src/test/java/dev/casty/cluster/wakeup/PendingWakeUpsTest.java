@@ -10,12 +10,7 @@ import dev.casty.cluster.quorum.ReplicatedName;
 import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.simulated.SimulatedLoop;
 import dev.casty.cluster.simulated.VirtualScheduler;
-import dev.casty.journal.Entry;
-import dev.casty.journal.JournalException;
 import java.time.Duration;
-import java.util.List;
-import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -89,31 +84,6 @@ class PendingWakeUpsTest {
 
         @Override
         public Object ownership(String key, Shard shard) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public OptionalLong epoch(Shard shard) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public void read(String key, ReplicatedName name, ReadCallback reader) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public CompletableFuture<List<Entry>> peek(ReplicatedName name) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public void append(StateChange change) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public JournalException superseded(String key) {
             throw new UnsupportedOperationException();
         }
     }

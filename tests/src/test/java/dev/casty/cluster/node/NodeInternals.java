@@ -48,7 +48,9 @@ public final class NodeInternals {
             if (cell == null || !cell.hasPassivated()) {
                 return false;
             }
-            Objects.requireNonNull(node(system).wiring().replication().owners()).leaseLost();
+            Objects.requireNonNull(node(system).wiring().replication().owners())
+                    .shards()
+                    .leaseLost();
             return true;
         });
     }

@@ -66,7 +66,7 @@ class FencedPrimaryTest {
 
     private FencedPrimary begin(long epoch) {
         var states = new SharedStateStore(journal.openShared(), new DirectLoop(), any -> WakeTime.NEVER, any -> {});
-        var owner = new FencedPrimary(CART.shard(), epoch, epoch, states, new DirectLoop(), new RecordingEffects());
+        var owner = new FencedPrimary(CART.shard(), epoch, states, new DirectLoop(), new RecordingEffects());
         owner.start();
         return owner;
     }
@@ -94,7 +94,7 @@ class FencedPrimaryTest {
 
         assertThat(outcomes).containsExactly("safe", "closed", "lost");
         assertThat(next.isOpen()).isTrue();
-        next.read(CART.key(), copy -> assertThat(copy.head().sequence()).isOne());
+        next.read(CART.key(), copy -> assertThat(copy.sequence()).isOne());
     }
 
     @Test

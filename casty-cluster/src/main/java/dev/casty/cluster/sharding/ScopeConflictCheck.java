@@ -1,4 +1,4 @@
-package dev.casty.cluster.node;
+package dev.casty.cluster.sharding;
 
 import dev.casty.AskException;
 import dev.casty.cluster.UnknownTypeException;

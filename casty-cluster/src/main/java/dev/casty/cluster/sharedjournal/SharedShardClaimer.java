@@ -1,5 +1,13 @@
-package dev.casty.cluster.ownership;
+package dev.casty.cluster.sharedjournal;
 
+import dev.casty.cluster.ownership.NextOwnerPolicy;
+import dev.casty.cluster.ownership.OwnedShardTable;
+import dev.casty.cluster.ownership.RosterTracker;
+import dev.casty.cluster.ownership.ShardAssignment;
+import dev.casty.cluster.ownership.ShardFinder;
+import dev.casty.cluster.ownership.ShardLifecycle;
+import dev.casty.cluster.ownership.ShardOwner;
+import dev.casty.cluster.ownership.StoreNetwork;
 import dev.casty.cluster.quorum.Shard;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -28,7 +36,6 @@ final class SharedShardClaimer {
 
     private static final int CHECKS_BETWEEN_ROUNDS = 80;
 
-    private final ShardOwnerResolver resolver;
     private final OwnedShardTable owned;
     private final long self;
     private final RosterTracker roster;
@@ -46,23 +53,16 @@ final class SharedShardClaimer {
     /** Whether the nodes are unchanged since the last round, so that owners have had time to hand over shards. */
     private boolean isStable;
 
-    SharedShardClaimer(
-            ShardOwnerResolver resolver,
-            OwnedShardTable owned,
-            long self,
-            RosterTracker roster,
-            NextOwnerPolicy policy,
-            StoreNetwork network) {
-        this.resolver = resolver;
-        this.owned = owned;
-        this.self = self;
-        this.roster = roster;
-        this.policy = policy;
-        this.network = network;
+    SharedShardClaimer(ShardLifecycle shards) {
+        owned = shards.table();
+        self = shards.context().self();
+        roster = shards.roster();
+        policy = shards.policy();
+        network = shards.context().network();
     }
 
     /** Called periodically to start or continue a round. */
-    void check() {
+    void check(ShardFinder finder) {
         if (!roster.roster().stores().contains(self)) {
             return;
         }
@@ -80,7 +80,7 @@ final class SharedShardClaimer {
         }
         remaining.addAll(retries);
         retries.clear();
-        startLookups();
+        startLookups(finder);
     }
 
     /** Makes the next check start a new round. */
@@ -88,11 +88,14 @@ final class SharedShardClaimer {
         checks = CHECKS_BETWEEN_ROUNDS - 1;
     }
 
-    private void startLookups() {
+    private void startLookups(ShardFinder finder) {
         while (inFlight < MAX_CONCURRENT_LOOKUPS && !remaining.isEmpty()) {
             var shard = remaining.remove();
             inFlight++;
-            resolver.find(shard, owner -> onResolved(shard, owner));
+            finder.find(shard, owner -> {
+                onResolved(shard, owner);
+                startLookups(finder);
+            });
         }
     }
 
@@ -103,6 +106,5 @@ final class SharedShardClaimer {
         } else if (isStable && owner instanceof ShardOwner.Remote(long store)) {
             network.askToTake(store, shard);
         }
-        startLookups();
     }
 }

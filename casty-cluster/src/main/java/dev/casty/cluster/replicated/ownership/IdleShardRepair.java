@@ -1,5 +1,8 @@
-package dev.casty.cluster.ownership;
+package dev.casty.cluster.replicated.ownership;
 
+import dev.casty.cluster.ownership.RosterTracker;
+import dev.casty.cluster.ownership.ShardFinder;
+import dev.casty.cluster.ownership.ShardOwner;
 import dev.casty.cluster.quorum.ReplicaStore;
 import dev.casty.cluster.quorum.Shard;
 import java.util.ArrayDeque;
@@ -15,20 +18,19 @@ import java.util.TreeSet;
 final class IdleShardRepair {
     private static final int BATCH_SIZE = 16;
 
-    private final ShardOwnerResolver resolver;
     private final RosterTracker roster;
     private final ReplicaStore replicaStore;
     private final Deque<Shard> remaining = new ArrayDeque<>();
     private SortedSet<Long> stores = new TreeSet<>();
 
-    IdleShardRepair(ShardOwnerResolver resolver, RosterTracker roster, ReplicaStore replicaStore) {
-        this.resolver = resolver;
+    IdleShardRepair(RosterTracker roster, ReplicaStore replicaStore) {
+
         this.roster = roster;
         this.replicaStore = replicaStore;
     }
 
     /** Called periodically to resolve the next batch. */
-    void check() {
+    void check(ShardFinder finder) {
         if (!roster.roster().stores().equals(stores)) {
             stores = roster.roster().stores();
             remaining.clear();
@@ -39,7 +41,7 @@ final class IdleShardRepair {
         }
         for (int i = Math.min(BATCH_SIZE, remaining.size()); i > 0; i--) {
             var shard = remaining.remove();
-            resolver.find(shard, owner -> {
+            finder.find(shard, owner -> {
                 if (owner instanceof ShardOwner.Unavailable) {
                     remaining.add(shard);
                 }

@@ -1,6 +1,5 @@
-package dev.casty.cluster.coordination;
+package dev.casty.cluster.ownership;
 
-import dev.casty.cluster.ownership.OwnershipService;
 import dev.casty.cluster.transport.Loop;
 import java.util.function.BooleanSupplier;
 
@@ -30,21 +29,21 @@ public final class StartupReadiness {
      * @param isWaiting whether this node is about to become a founder, or has yet to learn which nodes it can reach
      * @param hasMajority whether enough founders are up to make decisions
      */
-    public StartupReadiness(
-            long storageId,
-            OwnershipService owners,
-            BooleanSupplier isWaiting,
-            BooleanSupplier hasMajority,
-            Loop loop) {
-        this.storageId = storageId;
+    public StartupReadiness(OwnershipService owners, BooleanSupplier isWaiting, BooleanSupplier hasMajority) {
+        storageId = owners.shards().context().self();
         this.owners = owners;
         this.isWaiting = isWaiting;
         this.hasMajority = hasMajority;
-        this.loop = loop;
+        loop = owners.shards().context().loop();
+    }
+
+    /** Returns the check of a node whose coordination store is external. */
+    public static StartupReadiness withoutFounders(OwnershipService owners) {
+        return new StartupReadiness(owners, () -> !owners.hasSurveyedPeers(), () -> true);
     }
 
     /** Polls until the node takes part. */
-    void start() {
+    public void start() {
         update();
         if (!ready && !stopped) {
             loop.schedule(POLL_NANOS, this::start);
@@ -56,13 +55,13 @@ public final class StartupReadiness {
         pending = !ready && !stopped && hasMajority.getAsBoolean();
     }
 
-    void stop() {
+    public void stop() {
         stopped = true;
         pending = false;
     }
 
     /** Returns whether the node is about to take part, but does not yet. Thread-safe. */
-    boolean isPending() {
+    public boolean isPending() {
         return pending;
     }
 }

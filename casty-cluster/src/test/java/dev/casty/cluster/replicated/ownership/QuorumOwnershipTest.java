@@ -1,12 +1,20 @@
-package dev.casty.cluster.ownership;
+package dev.casty.cluster.replicated.ownership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.authority.Authority;
 import dev.casty.cluster.authority.Register;
-import dev.casty.cluster.lease.LocalLease;
 import dev.casty.cluster.lease.RegisterClient;
+import dev.casty.cluster.lease.StoreGeneration;
+import dev.casty.cluster.ownership.FakeStoreNetwork;
+import dev.casty.cluster.ownership.OwnershipContext;
+import dev.casty.cluster.ownership.OwnershipSettings;
+import dev.casty.cluster.ownership.ShardActors;
+import dev.casty.cluster.ownership.ShardAssignment;
+import dev.casty.cluster.ownership.ShardLifecycle;
+import dev.casty.cluster.ownership.StartupHold;
 import dev.casty.cluster.quorum.BackupReplica;
+import dev.casty.cluster.quorum.Baseline;
 import dev.casty.cluster.quorum.ReplicaStore;
 import dev.casty.cluster.quorum.ReplicatedName;
 import dev.casty.cluster.quorum.ReplicationMessage;
@@ -28,7 +36,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests what an owner records for a shard whose replicas stop responding after its placement has changed. */
-class ShardLifecycleTest {
+class QuorumOwnershipTest {
     private static final String KEY = "quorum-3:/cart";
     private static final Shard SHARD = ReplicatedName.parse(KEY).shard();
     private static final long SECOND = 1_000_000_000;
@@ -43,6 +51,7 @@ class ShardLifecycleTest {
     private final Map<Long, BackupReplica> backups = new HashMap<>();
 
     private final List<String> outcomes = new ArrayList<>();
+    private QuorumOwnership protocol;
     private ShardLifecycle owned;
 
     private final class ImmediateAuthority implements Authority {
@@ -60,8 +69,8 @@ class ShardLifecycleTest {
         }
     }
 
-    /** Ignores all actor and lease callbacks. */
-    private static final class NoOpCallbacks implements ShardActors, LocalLease.Listener {
+    /** Ignores all callbacks. */
+    private static final class NoOpCallbacks implements ShardActors {
         @Override
         public void lost(Shard shard) {}
 
@@ -73,38 +82,19 @@ class ShardLifecycleTest {
 
         @Override
         public void tombstonePurged(String key) {}
-
-        @Override
-        public void leaseAcquired() {}
-
-        @Override
-        public void leaseLost() {}
     }
 
     @BeforeEach
     void begin() {
         var authority = new RegisterClient(new ImmediateAuthority(), loop);
         var settings = new OwnershipSettings(SECOND, SECOND, 60 * SECOND, SECOND);
-        var network = new FakeStoreNetwork(Set.copyOf(ROSTER), Set.of(), this::send);
-        var lease = new LocalLease(SELF, authority, loop, SECOND, then -> then.accept(0), new NoOpCallbacks());
-        var roster = new RosterTracker(SELF, authority, loop, settings, network, new StartupHold(false));
-        var store = newStore();
-        owned = new ShardLifecycle(
-                SELF,
-                authority,
-                loop,
-                store,
-                settings,
-                network,
-                new NoOpCallbacks(),
-                lease,
-                roster,
-                null,
-                new PendingOwnerLookups((shard, owner) -> {}),
-                new OwnershipLog(store, network, loop, any -> {}),
-                new ReplicationLagTracker(network));
-        roster.bootstrapped(ROSTER);
-        lease.acquire();
+        var network = new FakeStoreNetwork(Set.copyOf(ROSTER), Set.of());
+        var context = new OwnershipContext(
+                SELF, authority, loop, settings, network, new NoOpCallbacks(), new StartupHold(false));
+        protocol = new QuorumOwnership(context, newStore(), StoreGeneration.NONE, this::send);
+        owned = protocol.shards();
+        owned.roster().bootstrapped(ROSTER);
+        owned.lease().acquire();
         advance(1);
     }
 
@@ -114,8 +104,7 @@ class ShardLifecycleTest {
 
     private void send(long store, ReplicationMessage message) {
         if (backups.containsKey(store) && message instanceof ReplicationMessage.Request order) {
-            loop.execute(() -> backups.get(store)
-                    .received(order, answer -> owned.received(store, (ReplicationMessage.Response) answer)));
+            loop.execute(() -> backups.get(store).received(order, answer -> protocol.received(store, answer)));
         }
     }
 
@@ -125,7 +114,7 @@ class ShardLifecycleTest {
 
     private void advance(int seconds) {
         for (int tick = 0; tick < 10 * seconds; tick++) {
-            loop.execute(owned::tick);
+            loop.execute(protocol::tick);
             agenda.runUntil(agenda.now() + SECOND / 10);
         }
     }
@@ -133,7 +122,7 @@ class ShardLifecycleTest {
     private void take() {
         var first = ShardAssignment.NONE.reassign(SELF, 1, FIRST_REPLICAS);
         registers.put(ShardAssignment.register(SHARD), new Register(1, first.toBytes()));
-        loop.execute(() -> owned.take(SHARD, ShardAssignment.NONE, first, 1));
+        loop.execute(() -> owned.startEpoch(protocol.newPrimary(SHARD, first), first, 1));
     }
 
     private void change(long sequence) {
@@ -181,6 +170,17 @@ class ShardLifecycleTest {
 
         assertThat(owned.table().epoch(SHARD)).as("it has tried others").isEqualTo(2);
         assertThat(owned.table().ownershipToken(SHARD)).isNull();
+    }
+
+    @Test
+    void aNewOwnerIsAmongItsReplicas() {
+        assertThat(nextReplicasAfter(List.of(2L, 3L, 4L))).hasSize(3).startsWith(SELF);
+        assertThat(nextReplicasAfter(List.of(2L, SELF, 4L))).containsExactly(2L, SELF, 4L);
+    }
+
+    private List<Long> nextReplicasAfter(List<Long> replicas) {
+        var opened = ShardAssignment.NONE.reassign(2, 1, replicas).open(Baseline.NONE);
+        return protocol.nextAssignment(SHARD, opened).replicas();
     }
 
     @Test

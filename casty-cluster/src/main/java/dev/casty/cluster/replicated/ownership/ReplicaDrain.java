@@ -1,20 +1,27 @@
-package dev.casty.cluster.ownership;
+package dev.casty.cluster.replicated.ownership;
 
 import dev.casty.cluster.authority.Register;
 import dev.casty.cluster.lease.RegisterClient;
+import dev.casty.cluster.ownership.NextOwnerPolicy;
+import dev.casty.cluster.ownership.OwnedShardTable;
+import dev.casty.cluster.ownership.RosterTracker;
+import dev.casty.cluster.ownership.ShardAssignment;
+import dev.casty.cluster.ownership.ShardLifecycle;
+import dev.casty.cluster.ownership.StoreDrain;
+import dev.casty.cluster.ownership.StoreNetwork;
 import dev.casty.cluster.quorum.ReplicaStore;
 import dev.casty.cluster.quorum.Shard;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /**
  * Tracks the replicas on a leaving node that a quorum may still need, and asks their shards' owners to re-replicate
- * them to the remaining nodes. Runs on the loop.
+ * them to the remaining nodes. The number of replicas therefore doesn't drop, even if other nodes leave or fail at the
+ * same time. Runs on the loop.
  */
-final class ReplicaDrain {
+final class ReplicaDrain implements StoreDrain {
     /** The maximum number of concurrent register reads. */
     private static final int MAX_CONCURRENT_READS = 64;
 
@@ -23,40 +30,55 @@ final class ReplicaDrain {
     private final RosterTracker roster;
     private final NextOwnerPolicy policy;
     private final StoreNetwork network;
-    private final Predicate<Shard> isOwned;
+    private final OwnedShardTable owned;
+    private final ReplicaStore store;
     private final SequencedSet<Shard> needed = new LinkedHashSet<>();
     /** The shards whose release is being written to their register. */
     private final Set<Shard> releasing = new HashSet<>();
 
     private int reading;
+    private boolean started;
+    private boolean finished;
 
-    ReplicaDrain(
-            long self,
-            RegisterClient registers,
-            RosterTracker roster,
-            NextOwnerPolicy policy,
-            StoreNetwork network,
-            Predicate<Shard> isOwned) {
-        this.self = self;
-        this.registers = registers;
-        this.roster = roster;
-        this.policy = policy;
-        this.network = network;
-        this.isOwned = isOwned;
+    ReplicaDrain(ShardLifecycle shards, ReplicaStore store) {
+        self = shards.context().self();
+        registers = shards.context().registers();
+        network = shards.context().network();
+        roster = shards.roster();
+        policy = shards.policy();
+        owned = shards.table();
+        this.store = store;
     }
 
     /** Starts with all shards that the store knows. An empty shard needs a quorum of its replicas to be opened, too. */
-    void start(ReplicaStore store) {
+    @Override
+    public void start() {
+        started = true;
         store.shards().stream().sorted().forEach(needed::add);
     }
 
-    /** Checks a shard again, because its assignment has changed. */
-    void add(Shard shard) {
-        needed.add(shard);
+    /**
+     * Returns whether this node may take part in a shard's epoch. An owner whose roster is out of date may have made it
+     * a replica in a new one, so the drain must either wait for that shard too, or keep it from relying on this node.
+     */
+    boolean admits(Shard shard, long epoch) {
+        if (!started || epoch <= store.epoch(shard)) {
+            return true;
+        }
+        if (!finished) {
+            needed.add(shard);
+        }
+        return !finished;
+    }
+
+    @Override
+    public void finish() {
+        finished = true;
     }
 
     /** Rechecks the remaining shards, and returns whether none of them needs this node's replica. */
-    boolean check() {
+    @Override
+    public boolean check() {
         while (reading < MAX_CONCURRENT_READS && !needed.isEmpty()) {
             var shard = needed.removeFirst();
             reading++;
@@ -70,8 +92,8 @@ final class ReplicaDrain {
         return reading == 0 && needed.isEmpty();
     }
 
-    /** Returns the number of shards that may still need this node's replica. */
-    int size() {
+    @Override
+    public int size() {
         return needed.size() + reading;
     }
 
@@ -82,7 +104,7 @@ final class ReplicaDrain {
             return false;
         }
         if (assignment.owner() == self) {
-            if (!isOwned.test(shard) && releasing.add(shard)) {
+            if (owned.get(shard) == null && releasing.add(shard)) {
                 // This node owned the shard in an earlier term, and the shard has not been used since.
                 registers.change(
                         ShardAssignment.register(shard),

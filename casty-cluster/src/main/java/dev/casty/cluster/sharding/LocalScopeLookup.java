@@ -1,4 +1,4 @@
-package dev.casty.cluster.node;
+package dev.casty.cluster.sharding;
 
 import dev.casty.cluster.hosting.PlainEntries;
 import dev.casty.cluster.hosting.ReplicatedEntry;

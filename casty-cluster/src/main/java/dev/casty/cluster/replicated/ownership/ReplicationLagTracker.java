@@ -1,5 +1,7 @@
-package dev.casty.cluster.ownership;
+package dev.casty.cluster.replicated.ownership;
 
+import dev.casty.cluster.ownership.OwnedShard;
+import dev.casty.cluster.ownership.StoreNetwork;
 import dev.casty.cluster.quorum.Shard;
 import java.util.HashMap;
 import java.util.Map;
@@ -36,7 +38,7 @@ public final class ReplicationLagTracker {
     void update(Map<Shard, OwnedShard> shards) {
         var lag = new HashMap<Long, Long>();
         for (var each : shards.values()) {
-            each.primary.lag().forEach((store, writes) -> lag.merge(store, writes, Long::sum));
+            QuorumOwnership.primaryOf(each).lag().forEach((store, writes) -> lag.merge(store, writes, Long::sum));
         }
         sent.keySet().removeIf(each -> !lag.containsKey(each) && !network.isLive(each));
         lag.keySet().forEach(each -> sent.putIfAbsent(each, 0L));

@@ -1,5 +1,8 @@
-package dev.casty.cluster.ownership;
+package dev.casty.cluster.replicated.ownership;
 
+import dev.casty.cluster.ownership.OwnedShard;
+import dev.casty.cluster.ownership.StoreNetwork;
+import dev.casty.cluster.quorum.QuorumPrimary;
 import dev.casty.cluster.quorum.ReplicaStore;
 import dev.casty.cluster.quorum.Shard;
 import java.util.Locale;
@@ -45,9 +48,10 @@ final class UnderReplicationMonitor {
         shards.forEach((shard, owned) -> {
             long actors = store.size(shard);
             if (actors > 0) {
-                var replicas = owned.primary.replicaSet().replicas();
+                var primary = QuorumOwnership.primaryOf(owned);
+                var replicas = primary.replicaSet().replicas();
                 replicas.stream()
-                        .filter(each -> lacks(owned, each))
+                        .filter(each -> lacks(primary, each))
                         .forEach(each -> missing.merge(each, actors, Long::sum));
                 if (replicas.size() < shard.replicas()) {
                     missing.merge(NO_STORE, actors, Long::sum);
@@ -58,9 +62,8 @@ final class UnderReplicationMonitor {
     }
 
     /** A replica on a dead node is missing even if it was in sync. */
-    private boolean lacks(OwnedShard owned, long replica) {
-        return replica != owned.primary.replicaSet().self()
-                && !(network.isLive(replica) && owned.primary.isSynced(replica));
+    private boolean lacks(QuorumPrimary primary, long replica) {
+        return replica != primary.replicaSet().self() && !(network.isLive(replica) && primary.isSynced(replica));
     }
 
     /** Called periodically with the shards that this node owns. */

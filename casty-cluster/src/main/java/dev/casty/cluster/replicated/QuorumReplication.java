@@ -1,0 +1,60 @@
+package dev.casty.cluster.replicated;
+
+import dev.casty.cluster.hosting.CoordinatedReplication;
+import dev.casty.cluster.hosting.ReplicatedJournal;
+import dev.casty.cluster.hosting.StateReplication;
+import dev.casty.cluster.quorum.ReplicaState;
+import dev.casty.cluster.quorum.ReplicaStore;
+import dev.casty.cluster.quorum.ReplicatedName;
+import dev.casty.cluster.quorum.Shard;
+import dev.casty.journal.Entry;
+import dev.casty.journal.JournalException;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** The replication of {@code QUORUM} and {@code ALL} actors, whose shard's owner sends each change to the replicas. */
+record QuorumReplication(CoordinatedReplication shards, ReplicaStore store) implements StateReplication {
+    @Override
+    public @Nullable Object ownership(String key, Shard shard) {
+        return shards.ownership(key, shard);
+    }
+
+    @Override
+    public OptionalLong epoch(Shard shard) {
+        return OptionalLong.of(shards.epoch(shard));
+    }
+
+    @Override
+    public void read(String key, ReplicatedName name, ReadCallback reader) {
+        var primary = shards.primary(name.shard());
+        var ownership = primary == null ? null : primary.ownershipToken();
+        if (primary == null || ownership == null) {
+            reader.onOwnershipLost();
+        } else {
+            reader.onOwned(ownership);
+            primary.read(key, reader::onState);
+        }
+    }
+
+    @Override
+    public CompletableFuture<List<Entry>> peek(ReplicatedName name) {
+        return store.find(name).thenApply(ReplicaState::entries);
+    }
+
+    @Override
+    public void append(StateChange change) {
+        var primary = shards.primary(change.name().shard());
+        if (primary == null || primary.ownershipToken() != change.ownership()) {
+            change.receipt().failed(superseded(change.key()));
+        } else {
+            primary.append(change.key(), change.sequence(), change.entry(), change.receipt());
+        }
+    }
+
+    @Override
+    public JournalException superseded(String key) {
+        return ReplicatedJournal.unavailable(key, "this node no longer owns its shard, and nothing was written");
+    }
+}

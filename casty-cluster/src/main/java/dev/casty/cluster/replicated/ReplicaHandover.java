@@ -1,0 +1,43 @@
+package dev.casty.cluster.replicated;
+
+import dev.casty.cluster.coordination.CoordinationRole;
+import dev.casty.cluster.coordination.RemainingFounders;
+import dev.casty.cluster.eventual.EventualReplication;
+import dev.casty.cluster.quorum.ReplicaStore;
+import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.sharding.StorageHandover;
+import java.util.Comparator;
+import java.util.Optional;
+
+/** Passes on a leaving node's founder seat and its replicas of {@code ONE} actors. Confined to the event loop. */
+record ReplicaHandover(CoordinationRole role, ReplicaStore store, EventualReplication eventual)
+        implements StorageHandover {
+    @Override
+    public void handOverSeat(Runnable onDone) {
+        role.handOverSeat(onDone);
+    }
+
+    @Override
+    public void handOverUnownedStates(Runnable onDone) {
+        eventual.leave(onDone);
+    }
+
+    @Override
+    public Optional<String> neededVote() {
+        return role.remainingFounders().flatMap(RemainingFounders::neededVote);
+    }
+
+    @Override
+    public Optional<String> irreplaceableVote() {
+        return role.remainingFounders().filter(each -> !each.canFormMajority()).flatMap(RemainingFounders::neededVote);
+    }
+
+    @Override
+    public Optional<String> missingNodes(int remaining) {
+        return store.shards().stream()
+                .filter(each -> store.size(each) > 0 && each.requiredAcks() > remaining)
+                .max(Comparator.comparingInt(Shard::requiredAcks).thenComparing(Comparator.naturalOrder()))
+                .map(shard -> shard.consistency() + " actors with " + shard.replicas() + " replicas need "
+                        + shard.requiredAcks() + " nodes, but only " + remaining + " would remain");
+    }
+}

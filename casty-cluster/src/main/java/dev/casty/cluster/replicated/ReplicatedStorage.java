@@ -1,0 +1,305 @@
+package dev.casty.cluster.replicated;
+
+import dev.casty.cluster.Consistency;
+import dev.casty.cluster.NodeAddress;
+import dev.casty.cluster.authority.Authority;
+import dev.casty.cluster.authority.paxos.VoterConfig;
+import dev.casty.cluster.coordination.CoordinationRole;
+import dev.casty.cluster.coordination.EmbeddedAuthority;
+import dev.casty.cluster.coordination.ExternalAuthority;
+import dev.casty.cluster.coordination.FounderReplacer;
+import dev.casty.cluster.eventual.EventualReplication;
+import dev.casty.cluster.eventual.VersionStore;
+import dev.casty.cluster.hosting.ReplicatedEntry;
+import dev.casty.cluster.hosting.ReplicatedJournal;
+import dev.casty.cluster.hosting.ReplicationStrategy;
+import dev.casty.cluster.hosting.StateJournal;
+import dev.casty.cluster.lease.RegisterClient;
+import dev.casty.cluster.ownership.OwnershipService;
+import dev.casty.cluster.ownership.StartupReadiness;
+import dev.casty.cluster.quorum.OfflineReplica;
+import dev.casty.cluster.quorum.ReplicaStore;
+import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.replicated.ownership.QuorumOwnership;
+import dev.casty.cluster.routing.ScopeCheck;
+import dev.casty.cluster.sharding.ShardContext;
+import dev.casty.cluster.sharding.ShardServices;
+import dev.casty.cluster.sharding.ShardStorage;
+import dev.casty.cluster.sharding.StorageHandover;
+import dev.casty.cluster.sharding.StoragePeers;
+import dev.casty.cluster.storage.GenerationJournal;
+import dev.casty.cluster.storage.StaleJournalCheck;
+import dev.casty.cluster.storage.StorageId;
+import dev.casty.journal.MemoryJournal;
+import dev.casty.journal.OpenJournal;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores the states of sharded actors as replicas in the nodes' own journals. Actors with {@code ONE} are available
+ * immediately; the others once there is a coordination store, which with founders takes a call of {@link #bootstrap}.
+ * Confined to the event loop unless stated otherwise.
+ */
+public final class ReplicatedStorage implements ShardStorage {
+    private final ShardContext context;
+    private final GenerationJournal journal;
+    private final ShardServices services;
+    private final ReplicaStore replicaStore;
+    private final VersionStore versions;
+
+    /** Exists even with an external authority, because it also recognizes the peers of a cluster that has founders. */
+    private final EmbeddedAuthority embeddedAuthority;
+
+    private final StaleJournalCheck.CoordinationStore coordination;
+    private final StaleJournalCheck staleCheck;
+    private final CoordinationRole role = new CoordinationRole();
+    private final QuorumReplication quorums;
+    private final EventualReplication eventual;
+    private final ReplicaNetwork network;
+    private volatile @Nullable QuorumOwnership ownership;
+
+    /**
+     * Creates the components. Blocks while it recovers their state from the journal.
+     *
+     * @param privateJournal the node's journal, or null to keep the replicas in memory
+     * @param authority the external coordination store, or null if the founders run it
+     */
+    @SuppressWarnings("this-escape") // no actor starts before the node does
+    public ReplicatedStorage(
+            ShardContext context, @Nullable OpenJournal privateJournal, @Nullable Authority authority) {
+        this.context = context;
+        var loop = context.loop();
+        var transport = context.transport();
+        var name = context.self().address().toString();
+
+        // Local storage.
+        var storage = privateJournal == null ? new MemoryJournal().open() : privateJournal;
+        long storageId = StorageId.readOrCreate(storage, context.random());
+        journal = new GenerationJournal(storage, loop);
+        services = new ShardServices(
+                context,
+                this,
+                storageId,
+                privateJournal,
+                storage,
+                actors -> newActorJournal(actors, storage.wakesActors()));
+        var storages = services.storages();
+        replicaStore = ReplicaStore.open(journal, loop, ReplicatedEntry::wakeMillis, services.waker()::onStateChanged);
+
+        // Coordination.
+        embeddedAuthority =
+                new EmbeddedAuthority(context.self(), storageId, storages, transport, journal, privateJournal != null);
+        if (authority == null) {
+            ExternalAuthority.requireNone(journal, name);
+            coordination = embeddedAuthority;
+        } else {
+            coordination =
+                    new ExternalAuthority(authority, journal, loop, transport.identity(), context.random(), name);
+        }
+        staleCheck = new StaleJournalCheck(storageId, journal, loop, coordination, name);
+
+        // Replication.
+        versions = VersionStore.open(journal, loop, services.waker()::onStateChanged);
+        quorums = new QuorumReplication(services.coordinated(), replicaStore);
+        eventual = new EventualReplication(
+                storageId,
+                context.routing(),
+                context.view(),
+                storages,
+                versions,
+                context.limits(),
+                services.actors(),
+                services.activator());
+        network = new ReplicaNetwork(context.links(), storages, embeddedAuthority, eventual, () -> ownership);
+        if (authority != null) {
+            createOwners(authority);
+        }
+    }
+
+    /** Returns the replicas of a node, unless it uses a shared journal. */
+    public static Optional<ReplicatedStorage> of(ShardServices services) {
+        return services.storage() instanceof ReplicatedStorage replicas ? Optional.of(replicas) : Optional.empty();
+    }
+
+    private StateJournal newActorJournal(ShardServices actors, boolean wakesActors) {
+        return new ReplicatedJournal(
+                name -> name.consistency() == Consistency.ONE ? eventual : quorums,
+                actors::specOf,
+                context.loop(),
+                context.limits(),
+                wakesActors,
+                context.closing(),
+                actors::onDeletion,
+                actors::retire);
+    }
+
+    private OwnershipService createOwners(Authority authority) {
+        var registers = new RegisterClient(authority, context.loop());
+        var created = new QuorumOwnership(services.ownershipContext(registers), replicaStore, journal, network);
+        ownership = created;
+        return services.createOwners(created);
+    }
+
+    // ---- lifecycle
+
+    @Override
+    public void start(Consumer<Runnable> whenPermitted) {
+        staleCheck.start();
+        var owners = services.owners();
+        if (coordination instanceof ExternalAuthority external && owners != null) {
+            whenPermitted.accept(() -> external.verify(() -> startOwning(owners)));
+            services.startReadinessCheck(StartupReadiness.withoutFounders(owners));
+        }
+    }
+
+    private void startOwning(OwnershipService owners) {
+        staleCheck.whenDecided(isCurrent -> {
+            if (isCurrent) {
+                services.startOwning(owners);
+            } else {
+                owners.startWithoutOwning();
+                network.markStale();
+                context.view().others().forEach(services.network()::announce);
+            }
+        });
+    }
+
+    /** See {@link EmbeddedAuthority#whenFoundersAreNeeded}. */
+    public void whenFoundersAreNeeded(Runnable task) {
+        embeddedAuthority.whenFoundersAreNeeded(task);
+    }
+
+    /** Lets this node own shards once these founders have met. Blocks on the journal. Call it once, on any thread. */
+    public void bootstrap(List<NodeAddress> founders) {
+        var settings = context.settings();
+        var registers = embeddedAuthority.startProposer(context.random(), settings.leaseNanos());
+        var owners = createOwners(registers);
+        startOwning(owners);
+        embeddedAuthority.bootstrap(founders, agreed -> {
+            registers.adopt(VoterConfig.of(agreed));
+            owners.shards().roster().bootstrapped(agreed);
+        });
+        var replacer = new FounderReplacer(
+                services.storageId(),
+                founders,
+                embeddedAuthority,
+                services.storages(),
+                owners::isOnRoster,
+                owners::refreshRoster,
+                context.loop(),
+                settings.replaceAfterNanos());
+        var readiness = new StartupReadiness(owners, replacer::isNextCandidate, replacer::hasMajority);
+        context.loop().execute(() -> {
+            role.startReplacer(replacer);
+            embeddedAuthority.whenVotersLearned(readiness::update);
+            services.startReadinessCheck(readiness);
+        });
+    }
+
+    @Override
+    public void stop() {
+        coordination.stop();
+        role.stop();
+    }
+
+    // ---- states
+
+    @Override
+    public boolean sharesJournal() {
+        return false;
+    }
+
+    @Override
+    public ReplicationStrategy strategyOf(Consistency level) {
+        return level == Consistency.ONE ? eventual : services.coordinated();
+    }
+
+    @Override
+    public ScopeCheck creationCheck() {
+        return services.scopeCheck();
+    }
+
+    @Override
+    public OpenJournal journal() {
+        return journal;
+    }
+
+    @Override
+    public @Nullable String actorKeyOf(String journalKey) {
+        for (var prefix : List.of(OfflineReplica.PREFIX, VersionStore.PREFIX)) {
+            if (journalKey.startsWith(prefix)) {
+                return journalKey.substring(prefix.length());
+            }
+        }
+        return null;
+    }
+
+    @Override
+    public Stream<Shard> storedShards() {
+        return Stream.concat(
+                replicaStore.shards().stream().filter(each -> replicaStore.size(each) > 0), versions.shards());
+    }
+
+    @Override
+    public void findSingletonShards(Consumer<Shard> found) {
+        replicaStore.shards().stream()
+                .filter(Shard::isForSingletons)
+                .sorted()
+                .toList()
+                .forEach(found);
+    }
+
+    @Override
+    public Optional<String> journalProblem() {
+        return staleCheck.problem();
+    }
+
+    // ---- founders
+
+    @Override
+    public boolean hasFounders() {
+        return coordination == embeddedAuthority;
+    }
+
+    @Override
+    public String unavailableReason() {
+        return embeddedAuthority.unavailableReason();
+    }
+
+    /** Returns the current or last addresses of the founders, or an empty list before they have met. */
+    public List<String> founders() {
+        var storages = services.storages();
+        return embeddedAuthority.voters().voters().stream()
+                .map(each -> each == services.storageId() ? storages.ownName() : storages.nameOf(each))
+                .toList();
+    }
+
+    // ---- components: thread-safe to get
+
+    @Override
+    public ShardServices services() {
+        return services;
+    }
+
+    @Override
+    public StoragePeers peers() {
+        return network;
+    }
+
+    @Override
+    public StorageHandover handover() {
+        return new ReplicaHandover(role, replicaStore, eventual);
+    }
+
+    public CoordinationRole role() {
+        return role;
+    }
+
+    /** Returns the replicas' side of shard ownership, once there is a coordination store. */
+    public Optional<QuorumOwnership> ownership() {
+        return Optional.ofNullable(ownership);
+    }
+}

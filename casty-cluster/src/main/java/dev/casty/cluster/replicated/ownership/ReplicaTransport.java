@@ -1,0 +1,15 @@
+package dev.casty.cluster.replicated.ownership;
+
+import dev.casty.cluster.quorum.ReplicationMessage;
+
+/** Sends messages of the replication protocol to other nodes, addressed by storage ID. Called on the loop. */
+@FunctionalInterface
+public interface ReplicaTransport {
+    /** Sends a message to a store's node. It may be lost. */
+    void send(long store, ReplicationMessage message);
+
+    /** Returns whether the link to a store's node could not take this many more bytes of bulk data. */
+    default boolean isCongested(long store, long bytes) {
+        return false;
+    }
+}

@@ -1,0 +1,292 @@
+package dev.casty.cluster.sharding;
+
+import dev.casty.AskException;
+import dev.casty.cluster.hosting.CoordinatedReplication;
+import dev.casty.cluster.hosting.OwnerHints;
+import dev.casty.cluster.hosting.ReplicaActivator;
+import dev.casty.cluster.hosting.ReplicatedActorLocator;
+import dev.casty.cluster.hosting.ReplicatedActors;
+import dev.casty.cluster.hosting.ReplicatedEntry;
+import dev.casty.cluster.hosting.ReplicationStrategy;
+import dev.casty.cluster.hosting.StateJournal;
+import dev.casty.cluster.keys.KeyQueries;
+import dev.casty.cluster.lease.RegisterClient;
+import dev.casty.cluster.link.ItemKind;
+import dev.casty.cluster.link.PeerLink;
+import dev.casty.cluster.ownership.OwnershipContext;
+import dev.casty.cluster.ownership.OwnershipProtocol;
+import dev.casty.cluster.ownership.OwnershipService;
+import dev.casty.cluster.ownership.StartupHold;
+import dev.casty.cluster.ownership.StartupReadiness;
+import dev.casty.cluster.quorum.ReplicatedName;
+import dev.casty.cluster.routing.EncodedSpec;
+import dev.casty.cluster.routing.NamedTargets;
+import dev.casty.cluster.storage.PeerStorages;
+import dev.casty.cluster.wakeup.PendingWakeUps;
+import dev.casty.cluster.wakeup.ReplicaWaker;
+import dev.casty.cluster.wakeup.SingletonMonitor;
+import dev.casty.journal.OpenJournal;
+import dev.casty.journal.Stored;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Creates, starts and stops the components that run a node's sharded actors, whichever {@link ShardStorage} holds their
+ * states. Confined to the event loop unless stated otherwise.
+ */
+public final class ShardServices {
+    private final ShardContext context;
+    private final ShardStorage storage;
+    private final long storageId;
+    private final PeerStorages storages;
+    private final ReplicaWaker waker;
+    private final StateJournal actorJournal;
+    private final ReplicatedActors actors;
+    private final ScopeConflictCheck scopeCheck;
+    private final ReplicaActivator activator;
+    private final CoordinatedReplication coordinated;
+    private final SingletonMonitor singletons;
+    private final ShardNetwork network;
+    private final ReplicatedActorLocator locator;
+    private final KeyQueries keyQueries;
+    private volatile @Nullable StartupReadiness readiness;
+
+    /**
+     * Creates the components for a storage that is still being constructed, and therefore doesn't call it yet.
+     *
+     * @param privateJournal the journal that only this node uses, or null if it has none
+     * @param polled the journal to poll for due actors, if the local actor system has none
+     * @param actorJournal creates the journal that the actors write to
+     */
+    @SuppressWarnings("this-escape") // no actor starts before the node does
+    public ShardServices(
+            ShardContext context,
+            ShardStorage storage,
+            long storageId,
+            @Nullable OpenJournal privateJournal,
+            OpenJournal polled,
+            Function<ShardServices, StateJournal> actorJournal) {
+        this.context = context;
+        this.storage = storage;
+        this.storageId = storageId;
+        var routing = context.routing();
+        var self = context.self();
+        var loop = context.loop();
+        var local = routing.local();
+        var limits = context.limits();
+        storages = new PeerStorages(self, context.view());
+        var wakeUps = new PendingWakeUps(this::strategyOf, storages::isActive, local::isWakeUpPostponed, loop);
+        waker = new ReplicaWaker(local, polled, storage::actorKeyOf, wakeUps, loop);
+        this.actorJournal = actorJournal.apply(this);
+        actors = new ReplicatedActors(
+                routing,
+                context.factory(),
+                context.targets(),
+                context.handovers(),
+                this::strategyOf,
+                context.settings(),
+                this.actorJournal);
+        scopeCheck = new ScopeConflictCheck(
+                new LocalScopeLookup(this.actorJournal, privateJournal), context.links(), context.view(), loop, self);
+        activator = new ReplicaActivator(actors, this::checkCreation, loop, self.address(), limits.maxMessageBytes());
+        var hints = new OwnerHints();
+        coordinated = new CoordinatedReplication(self.address(), activator, hints, local, storage::unavailableReason);
+        singletons = new SingletonMonitor(loop, coordinated, storage::findSingletonShards, context.closing());
+        network = new ShardNetwork(context, storage, storages, coordinated, singletons, scopeCheck);
+        locator = new ReplicatedActorLocator(
+                storageId, routing, storages, hints, this::strategyOf, context.addresses(), limits);
+        keyQueries = new KeyQueries(routing, storages, shard -> storage.strategyOf(shard.consistency()));
+    }
+
+    // ---- ownership
+
+    /** Returns the context in which this node owns shards that are assigned in these registers. Thread-safe. */
+    public OwnershipContext ownershipContext(RegisterClient registers) {
+        return new OwnershipContext(
+                storageId, registers, context.loop(), context.settings(), network, actors, context.hold());
+    }
+
+    /** Enables activations, which find their shards' owners with this protocol. Call it once, on any thread. */
+    public OwnershipService createOwners(OwnershipProtocol protocol) {
+        var owners = new OwnershipService(protocol);
+        coordinated.start(owners);
+        return owners;
+    }
+
+    /** Acquires the lease, and starts to take shards and to run singletons. */
+    public void startOwning(OwnershipService owners) {
+        owners.start();
+        singletons.start(context.settings().leaseNanos());
+    }
+
+    /** Reports this node as starting until the check finds that it takes part in ownership. */
+    public void startReadinessCheck(StartupReadiness check) {
+        readiness = check;
+        check.start();
+    }
+
+    /** Returns whether this node has just started and is about to take part in shard ownership. Thread-safe. */
+    public boolean isStarting() {
+        var check = readiness;
+        return !context.hold().isHeld() && check != null && check.isPending();
+    }
+
+    /** Returns the shard owners, or null while there is no coordination store. Thread-safe. */
+    public @Nullable OwnershipService owners() {
+        return coordinated.owners();
+    }
+
+    // ---- actors
+
+    private ReplicationStrategy strategyOf(ReplicatedName name) {
+        return storage.strategyOf(name.consistency());
+    }
+
+    private void checkCreation(String path, EncodedSpec spec, Consumer<@Nullable Supplier<AskException>> done) {
+        storage.creationCheck().check(path, spec, done);
+    }
+
+    /** See {@link ReplicationStrategy#residence}. */
+    public @Nullable Object residence(String key) {
+        var name = ReplicatedName.parse(key);
+        return strategyOf(name).residence(key, name);
+    }
+
+    /** See {@link ReplicatedActors#spec}. */
+    public @Nullable EncodedSpec specOf(String key) {
+        return actors.spec(key);
+    }
+
+    /** See {@link ReplicatedActors#retire}. */
+    public void retire(String key) {
+        actors.retire(key);
+    }
+
+    /** Reads what this node has of an actor's state. The future completes on any thread. */
+    public CompletableFuture<Stored> peekState(String key) {
+        return actorJournal
+                .peek(ReplicatedName.parse(key))
+                .thenApply(entries -> new Stored(entries.size(), ReplicatedEntry.unwrap(entries)));
+    }
+
+    /** Runs before the deletion is written, and therefore before the handler's reply is sent. */
+    public void onDeletion(String key) {
+        if (!ReplicatedName.parse(key).isChild()) {
+            invalidateRoutes(key);
+        }
+    }
+
+    /**
+     * Makes the other nodes forget where a deleted actor was. A spawn sends no spec to an actor whose location is
+     * known, so it would not create the next actor of that name. Sends on the calling thread, because the deleting
+     * handler's reply could overtake a task on the loop. Thread-safe.
+     */
+    public void invalidateRoutes(String name) {
+        context.view()
+                .others()
+                .forEach(each -> NamedTargets.sendNotFound(context.links().to(each), name));
+    }
+
+    /** Lets spawns send their spec again, so that they recreate an actor whose creation was lost. */
+    public void forgetLocations() {
+        context.view()
+                .others()
+                .forEach(each -> context.targets().invalidate(context.links().to(each)));
+    }
+
+    // ---- lifecycle
+
+    /** See {@link ShardStorage#start}. */
+    public void start(Consumer<Runnable> whenPermitted) {
+        waker.start();
+        storage.start(whenPermitted);
+    }
+
+    /** Stops owning shards without a handover, and releases the lease so that no node has to wait for it to expire. */
+    public void resign(Runnable onDone) {
+        var owners = coordinated.owners();
+        if (owners == null) {
+            onDone.run();
+        } else {
+            owners.abandon(onDone);
+        }
+    }
+
+    /** Tells the peers to stop sending here. */
+    public void announceLeaving() {
+        context.view().others().forEach(each -> context.links().to(each).send(out -> out.writeByte(ItemKind.LEAVING)));
+    }
+
+    /** Handles a peer's announcement that it has handed over all its shards. */
+    public void onPeerLeaving(PeerLink from) {
+        locator.onPeerLeaving(from.peer());
+        storage.peers().onPeerLeaving(from.peer());
+        context.targets().invalidate(from);
+    }
+
+    public void stop() {
+        waker.stop();
+        var owners = coordinated.owners();
+        if (owners != null) {
+            owners.stop();
+        }
+        storage.stop();
+        var check = readiness;
+        if (check != null) {
+            check.stop();
+        }
+    }
+
+    // ---- components: thread-safe to get
+
+    public ShardStorage storage() {
+        return storage;
+    }
+
+    public long storageId() {
+        return storageId;
+    }
+
+    public PeerStorages storages() {
+        return storages;
+    }
+
+    public ReplicatedActors actors() {
+        return actors;
+    }
+
+    public ReplicaActivator activator() {
+        return activator;
+    }
+
+    public CoordinatedReplication coordinated() {
+        return coordinated;
+    }
+
+    public ReplicaWaker waker() {
+        return waker;
+    }
+
+    public ReplicatedActorLocator locator() {
+        return locator;
+    }
+
+    public ScopeConflictCheck scopeCheck() {
+        return scopeCheck;
+    }
+
+    public ShardNetwork network() {
+        return network;
+    }
+
+    public KeyQueries keyQueries() {
+        return keyQueries;
+    }
+
+    public StartupHold hold() {
+        return context.hold();
+    }
+}

@@ -1,0 +1,143 @@
+package dev.casty.cluster.sharedjournal;
+
+import dev.casty.cluster.authority.Authority;
+import dev.casty.cluster.hosting.ReplicatedEntry;
+import dev.casty.cluster.hosting.StateJournal;
+import dev.casty.cluster.lease.GenerationMonitor;
+import dev.casty.cluster.lease.RegisterClient;
+import dev.casty.cluster.membership.Peer;
+import dev.casty.cluster.ownership.AuthorityReader;
+import dev.casty.cluster.ownership.OwnershipService;
+import dev.casty.cluster.ownership.StartupReadiness;
+import dev.casty.cluster.quorum.ReplicatedName;
+import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.quorum.SharedStateStore;
+import dev.casty.cluster.routing.ScopeCheck;
+import dev.casty.cluster.sharding.ShardContext;
+import dev.casty.cluster.sharding.ShardServices;
+import dev.casty.cluster.sharding.ShardStorage;
+import dev.casty.cluster.sharding.StoragePeers;
+import dev.casty.cluster.storage.StorageAnnouncement;
+import dev.casty.cluster.transport.ConnectFailure;
+import dev.casty.journal.OpenJournal;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Stores the states of sharded actors in a journal that all nodes share. A node keeps nothing of its own, so each run
+ * has a new storage ID. That ID is the process's uid, which lets other nodes identify a process from its listing.
+ * Confined to the event loop unless stated otherwise.
+ */
+public final class SharedJournalStorage implements ShardStorage, StoragePeers {
+    private final ShardContext context;
+    private final SharedJournalView view;
+    private final SharedStateStore states;
+    private final ShardServices services;
+    private final OwnershipService owners;
+    private final AuthorityReader authority;
+
+    @SuppressWarnings("this-escape") // no actor starts before the node does
+    public SharedJournalStorage(ShardContext context, SharedJournalView view, Authority authority) {
+        this.context = context;
+        this.view = view;
+        var loop = context.loop();
+        this.authority = new AuthorityReader(authority, loop, context.random());
+        states = new SharedStateStore(
+                view.journal(),
+                loop,
+                ReplicatedEntry::wakeMillis,
+                millis -> services().waker().expect(millis));
+        services = new ShardServices(context, this, context.self().uid(), null, view, this::newActorJournal);
+        var generations = new GenerationMonitor(
+                states::generation, loop, context.settings().leaseNanos());
+        var ownership = services.ownershipContext(new RegisterClient(authority, loop, generations));
+        owners = services.createOwners(new FencedOwnership(ownership, states, generations, services::forgetLocations));
+        view.setOwnedRanges(owners.shards().table()::ranges);
+    }
+
+    private StateJournal newActorJournal(ShardServices actors) {
+        return new SharedStateJournal(
+                states,
+                shard -> owners.ownershipToken(shard),
+                actors::specOf,
+                context.closing(),
+                actors::onDeletion,
+                actors::retire);
+    }
+
+    @Override
+    public ShardServices services() {
+        return services;
+    }
+
+    @Override
+    public boolean sharesJournal() {
+        return true;
+    }
+
+    @Override
+    public void start(Consumer<Runnable> whenPermitted) {
+        whenPermitted.accept(() -> authority.readOrCreateId(id -> {
+            context.transport().identity().setBootstrapId(id);
+            services.startOwning(owners);
+        }));
+        services.startReadinessCheck(StartupReadiness.withoutFounders(owners));
+    }
+
+    @Override
+    public void stop() {
+        authority.stop();
+    }
+
+    // ---- states
+
+    @Override
+    public ScopeCheck creationCheck() {
+        return new StandaloneStateCheck(view.journal(), context.loop());
+    }
+
+    @Override
+    public OpenJournal journal() {
+        return view;
+    }
+
+    @Override
+    public Stream<Shard> storedShards() {
+        return Shard.allShared().stream();
+    }
+
+    @Override
+    public void findSingletonShards(Consumer<Shard> found) {
+        states.findKeys(
+                Shard.allSharedForSingletons(),
+                keys -> keys.stream()
+                        .map(each -> ReplicatedName.parse(each).shard())
+                        .distinct()
+                        .sorted()
+                        .forEach(found));
+    }
+
+    // ---- peers
+
+    @Override
+    public StoragePeers peers() {
+        return this;
+    }
+
+    @Override
+    public StorageAnnouncement announcement(boolean isNew) {
+        return StorageAnnouncement.ofSharedJournal(services.storageId(), isNew);
+    }
+
+    /** Rejects the nodes of a cluster that has founders. */
+    @Override
+    public boolean admit(Peer from, StorageAnnouncement announcement) {
+        boolean isCompatible = context.transport()
+                .identity()
+                .isCompatibleWith(announcement.voters().bootstrapId());
+        if (!isCompatible) {
+            context.transport().reject(from, ConnectFailure.FOUNDED_APART.text());
+        }
+        return isCompatible;
+    }
+}
