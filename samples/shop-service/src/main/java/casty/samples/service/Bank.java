@@ -3,10 +3,10 @@ package casty.samples.service;
 /** Charges cards. */
 interface Bank {
     /**
-     * Charges an order and returns the receipt.
+     * Charges a customer and returns the receipt.
      *
-     * @param order the idempotency key. Each order is charged only once, because a cart may retry after a crash
+     * @param key the idempotency key. The bank charges each key only once, so a charge can be retried
      * @throws RefusedException if the charge is declined
      */
-    String charge(String order, int cents);
+    String charge(String key, String customer, int cents);
 }

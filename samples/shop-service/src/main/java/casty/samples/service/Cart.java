@@ -1,11 +1,12 @@
 package casty.samples.service;
 
 import dev.casty.ReplyTo;
+import dev.casty.Result;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
-import dev.casty.annotation.Provided;
+import dev.casty.annotation.OnResult;
 import dev.casty.annotation.Queryable;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,13 +35,14 @@ final class Cart {
     record Item(String article, int cents) {}
 
     private final String customer;
-    private final Bank bank;
     List<Item> items = new ArrayList<>();
-    int orders;
 
-    Cart(String customer, @Provided Bank bank) {
+    // The payment in progress, if any.
+    ReplyTo<String> payer;
+    List<Item> ordered = List.of();
+
+    Cart(String customer) {
         this.customer = customer;
-        this.bank = bank;
     }
 
     @On
@@ -65,20 +67,32 @@ final class Cart {
     }
 
     @On
-    void pay(Pay order, ReplyTo<String> receipt) {
-        if (items.isEmpty()) {
-            receipt.fail(new RefusedException("the cart is empty"));
+    void pay(Pay order, ReplyTo<String> receipt, CartContext ctx) {
+        if (payer != null || items.isEmpty()) {
+            receipt.fail(new RefusedException(payer != null ? "a payment is in progress" : "the cart is empty"));
             return;
         }
-        try {
-            receipt.send(bank.charge(
-                    customer + "-" + orders,
-                    items.stream().mapToInt(Item::cents).sum()));
-            orders++;
-            items.clear();
-        } catch (RefusedException refused) {
-            receipt.fail(refused);
+        payer = receipt;
+        ordered = List.copyOf(items);
+        items.clear();
+        int cents = ordered.stream().mapToInt(Item::cents).sum();
+        ctx.call(TillRef.of(ctx, customer), new Till.Charge(cents));
+    }
+
+    @OnResult(Till.class)
+    void charged(Till.Charge charge, Result<String> result, CartContext ctx) {
+        switch (result) {
+            case Result.Done<String>(var receipt) -> payer.send(receipt);
+            case Result.Refused<String>(var reason) -> {
+                items.addAll(0, ordered);
+                ctx.remind("expiry", EXPIRY, new Expire());
+                payer.fail(new RefusedException(reason));
+            }
+            case Result.Unknown<String> dropped ->
+                payer.fail(new RefusedException("an operator has ended the payment"));
         }
+        payer = null;
+        ordered = List.of();
     }
 
     @On

@@ -3,11 +3,14 @@ package casty.samples.service;
 import casty.samples.service.Cart.Item;
 import dev.casty.ActorSystem;
 import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ResponseStatusException;
 
@@ -48,8 +51,8 @@ class CartController {
     }
 
     @PostMapping("/carts/{customer}/payment")
-    String pay(@PathVariable("customer") String customer) {
-        return cart(customer).ask(new Cart.Pay());
+    String pay(@PathVariable("customer") String customer, @RequestHeader("Idempotency-Key") Optional<String> key) {
+        return cart(customer).once(key.orElse(UUID.randomUUID().toString())).ask(new Cart.Pay());
     }
 
     private CartRef cart(String customer) {

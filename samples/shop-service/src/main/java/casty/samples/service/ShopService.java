@@ -17,11 +17,11 @@ class ShopService {
     @Bean
     Bank bank() {
         Map<String, String> receipts = new ConcurrentHashMap<>();
-        return (order, cents) -> {
+        return (key, customer, cents) -> {
             if (cents > 10_000) {
                 throw new RefusedException("the bank refuses more than 100 euros");
             }
-            return receipts.computeIfAbsent(order, any -> "receipt for order " + order + ", " + cents + " cents");
+            return receipts.computeIfAbsent(key, any -> "receipt for " + customer + ", " + cents + " cents");
         };
     }
 }

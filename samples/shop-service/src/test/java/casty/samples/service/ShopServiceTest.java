@@ -32,14 +32,17 @@ class ShopServiceTest {
     }
 
     @Test
-    void aCustomerPaysForACart() {
+    void aRepeatedPaymentGetsTheSameReceipt() {
         add("ada", "teapot");
         add("ada", "kettle");
         assertThat(shop.get().uri("/carts/ada"))
                 .bodyJson()
                 .extractingPath("$[1].article")
                 .isEqualTo("kettle");
-        assertThat(shop.post().uri("/carts/ada/payment")).hasBodyTextEqualTo("receipt for order ada-0, 4400 cents");
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThat(shop.post().uri("/carts/ada/payment").header("Idempotency-Key", "order-1"))
+                    .hasBodyTextEqualTo("receipt for ada, 4400 cents");
+        }
         assertThat(shop.get().uri("/carts/ada")).hasBodyTextEqualTo("[]");
     }
 
