@@ -55,6 +55,13 @@ class MainTest {
     }
 
     @Test
+    void aCustomerWhoseNameIsTooLongForAKeyIsReported() throws Exception {
+        assertThat(run(HEADER, "1," + "a".repeat(300) + ",add,tea,1,2.50", "2,b/o b,add,tea,1,2.50"))
+                .contains("orders.csv:2: this customer can't have a cart")
+                .containsPattern("b/o b +2.50 for 1 order");
+    }
+
+    @Test
     void aFailingOrderDoesNotAffectOtherOrders() throws Exception {
         var lines = new ArrayList<>(List.of(HEADER));
         for (int i = 0; i < 6; i++) {

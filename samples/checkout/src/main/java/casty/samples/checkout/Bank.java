@@ -17,6 +17,9 @@ import java.util.concurrent.ThreadLocalRandom;
 
 /** Simulates an external bank. It is slow and sometimes fails, but charges only once per idempotency key. */
 final class Bank implements AutoCloseable {
+    /** The system property that tells the shop where the bank is. */
+    static final String ADDRESS_PROPERTY = "bank.url";
+
     private static final int SLOWEST_MILLIS = 100;
 
     private final Map<String, Charge> charges = new ConcurrentHashMap<>();
@@ -33,8 +36,8 @@ final class Bank implements AutoCloseable {
         server.start();
     }
 
-    int port() {
-        return server.getAddress().getPort();
+    String address() {
+        return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
     List<Charge> charges() {

@@ -1,6 +1,7 @@
 package casty.samples.checkout;
 
 import casty.samples.checkout.Cart.Stage;
+import dev.casty.ActorSystem;
 import dev.casty.AskException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -13,7 +14,7 @@ final class Books {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
     private final long begin = System.nanoTime();
-    private final Shop shop;
+    private final ActorSystem shop;
     private int unfinished;
     private int forgotten;
     private int differing;
@@ -22,16 +23,16 @@ final class Books {
     private long cents;
 
     /** Waits until no teapots are held. It sends nothing to the carts, because they must resume on their own. */
-    Books(Shop shop) throws InterruptedException {
+    Books(ActorSystem shop) throws InterruptedException {
         this.shop = shop;
         teapots = awaitEmptyCarts();
     }
 
     private Stock.Count awaitEmptyCarts() throws InterruptedException {
-        var count = patiently(() -> shop.stock().ask(new Stock.GetCount()));
+        var count = patiently(() -> StockRef.of(shop).ask(new Stock.GetCount()));
         while (count.held() > 0 && isEarly()) {
             Thread.sleep(100);
-            count = patiently(() -> shop.stock().ask(new Stock.GetCount()));
+            count = patiently(() -> StockRef.of(shop).ask(new Stock.GetCount()));
         }
         return count;
     }
@@ -76,11 +77,11 @@ final class Books {
             cents += each.cents();
         }
         for (int customer : accepted) {
-            var cart = shop.carts().apply(customer).path();
+            var cart = CartRef.of(shop, customer).path();
             forgotten += payers.contains(cart) || bank.hasDeclined(cart) ? 0 : 1;
         }
         var undelivered = new HashSet<>(payers);
-        for (var buyer : patiently(() -> shop.stock().ask(new Stock.GetBuyers()))) {
+        for (var buyer : patiently(() -> StockRef.of(shop).ask(new Stock.GetBuyers()))) {
             differing += undelivered.remove(buyer) ? 0 : 1;
         }
         differing += undelivered.size();
@@ -91,9 +92,8 @@ final class Books {
         }
     }
 
-    /** Spawns the cart for each ask, because a ref to a deleted actor stays dead. */
     private boolean awaitDeletion(int customer) throws InterruptedException {
-        while (patiently(() -> shop.carts().apply(customer).ask(new Cart.GetStage())) != Stage.EMPTY) {
+        while (patiently(() -> CartRef.of(shop, customer).ask(new Cart.GetStage())) != Stage.EMPTY) {
             if (!isEarly()) {
                 return false;
             }
@@ -103,7 +103,7 @@ final class Books {
     }
 
     private int missing() {
-        return Shop.TEAPOTS - teapots.left() - teapots.held() - teapots.delivered();
+        return Stock.TEAPOTS - teapots.left() - teapots.held() - teapots.delivered();
     }
 
     private boolean agree() {

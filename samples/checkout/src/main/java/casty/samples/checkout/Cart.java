@@ -2,6 +2,7 @@ package casty.samples.checkout;
 
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
+import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
 import java.time.Duration;
 
@@ -9,6 +10,7 @@ import java.time.Duration;
 /** One customer's order. It resumes after a crash, and deletes its state when it is finished. */
 @Actor
 @Durable
+@Keyed(value = "order", idle = "1s")
 final class Cart {
     static final int PRICE = 1_999; // cents
 
@@ -32,16 +34,14 @@ final class Cart {
 
     record GetStage() {}
 
-    private final StockRef stock;
-    private final TillRef till;
+    private final int number;
 
     Stage stage = Stage.EMPTY;
     int teapots;
     boolean isHeld;
 
-    Cart(StockRef stock, TillRef till) {
-        this.stock = stock;
-        this.till = till;
+    Cart(int number) {
+        this.number = number;
     }
 
     @On
@@ -49,7 +49,7 @@ final class Cart {
         if (stage == Stage.EMPTY) {
             stage = Stage.OPEN;
             teapots = order.teapots();
-            ctx.deliverTo(stock).send(new Stock.Hold(ctx.self(), teapots));
+            ctx.deliverTo(StockRef.of(ctx)).send(new Stock.Hold(ctx.self(), teapots));
         }
     }
 
@@ -76,6 +76,7 @@ final class Cart {
 
     private void payWhatIsHeld(CartContext ctx) {
         if (isHeld && stage == Stage.CHECKED_OUT) {
+            var till = TillRef.of(ctx, number % Till.COUNT);
             ctx.deliverTo(till).send(new Till.Charge(ctx.self().path(), teapots * PRICE));
         }
     }
@@ -83,16 +84,16 @@ final class Cart {
     @On
     void paid(Payment payment, CartContext ctx) {
         if (payment.isAccepted()) {
-            ctx.deliverTo(stock).send(new Stock.Deliver(ctx.self()));
+            ctx.deliverTo(StockRef.of(ctx)).send(new Stock.Deliver(ctx.self()));
         } else {
-            ctx.compensate(stock).send(new Stock.Release(ctx.self()));
+            ctx.compensate(StockRef.of(ctx)).send(new Stock.Release(ctx.self()));
         }
         ctx.deleteState();
     }
 
     @On
     void expire(Expire event, CartContext ctx) {
-        ctx.compensate(stock).send(new Stock.Release(ctx.self()));
+        ctx.compensate(StockRef.of(ctx)).send(new Stock.Release(ctx.self()));
         ctx.deleteState();
     }
 

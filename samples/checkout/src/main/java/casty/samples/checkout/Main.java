@@ -1,7 +1,5 @@
 package casty.samples.checkout;
 
-import dev.casty.ActorSystem;
-import dev.casty.journal.FileJournal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +19,7 @@ final class Main {
         boolean isCluster = args.length > 1 && args[1].equals("3");
         var folder = Files.createTempDirectory("checkout");
         try (var bank = new Bank()) {
+            System.setProperty(Bank.ADDRESS_PROPERTY, bank.address());
             if (isCluster) {
                 new ThreeNodes(folder, bank).run(kills);
             } else {
@@ -31,15 +30,14 @@ final class Main {
     }
 
     private static void run(int kills, Path folder, Bank bank) throws IOException, InterruptedException {
-        var killed = new ShopProcess(Shop.class, folder, bank.port(), 0, MOST_MILLIS, List.of());
+        var killed = new ShopProcess(Shop.class, folder, 0, MOST_MILLIS, List.of());
         for (int i = 0; i < kills; i++) {
             killed.runAndKill();
         }
         System.out.println("the shop was killed " + kills + " times");
         // region compare
-        var journal = FileJournal.at(folder);
-        try (var system = ActorSystem.builder().journal(journal).build()) {
-            var books = new Books(Shop.in(system, bank.port()));
+        try (var system = Shop.start(folder)) {
+            var books = new Books(system);
             books.compare(List.of(killed), bank);
             System.out.println(books);
         }

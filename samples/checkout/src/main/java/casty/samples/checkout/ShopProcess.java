@@ -18,7 +18,6 @@ final class ShopProcess {
 
     private final Class<?> program;
     private final Path journal;
-    private final int bank;
     private final int mostMillis;
     private final List<String> more;
     private final Set<Integer> accepted = new HashSet<>();
@@ -31,10 +30,9 @@ final class ShopProcess {
      * @param mostMillis the maximum time for which the process keeps running after it has accepted an order
      * @param more additional command-line arguments
      */
-    ShopProcess(Class<?> program, Path journal, int bank, int first, int mostMillis, List<String> more) {
+    ShopProcess(Class<?> program, Path journal, int first, int mostMillis, List<String> more) {
         this.program = program;
         this.journal = journal;
-        this.bank = bank;
         this.mostMillis = mostMillis;
         this.more = more;
         next = first;
@@ -55,11 +53,11 @@ final class ShopProcess {
                 ProcessHandle.current().info().command().orElse("java"),
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
+                "-D" + Bank.ADDRESS_PROPERTY + "=" + System.getProperty(Bank.ADDRESS_PROPERTY),
                 "-cp",
                 System.getProperty("java.class.path"),
                 program.getName(),
                 journal.toString(),
-                Integer.toString(bank),
                 Integer.toString(next)));
         command.addAll(more);
         return command;

@@ -2,6 +2,7 @@ package casty.samples.checkout;
 
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
+import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,7 +13,11 @@ import java.util.Map;
 /** Tracks the shop's teapots. Teapots in a cart are held, so that no other cart can get them. */
 @Actor
 @Durable
+@Keyed("stock")
 final class Stock {
+    /** Enough to last for days. A sold-out shop holds and charges nothing, so its books would agree trivially. */
+    static final int TEAPOTS = 1_000_000_000;
+
     record Hold(CartRef cart, int teapots) {}
 
     record Release(CartRef cart) {}
@@ -25,14 +30,10 @@ final class Stock {
 
     record Count(int left, int held, int delivered) {}
 
-    int left;
+    int left = TEAPOTS;
     int delivered;
     Map<CartRef, Integer> held = new HashMap<>();
     List<String> buyers = new ArrayList<>();
-
-    Stock(int teapots) {
-        left = teapots;
-    }
 
     @On
     void hold(Hold order, StockContext ctx) {

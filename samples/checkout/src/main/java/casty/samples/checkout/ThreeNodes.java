@@ -55,7 +55,7 @@ final class ThreeNodes {
         System.out.println("nodes of the shop were killed " + kills + " times");
         var systems = together(node -> ShopNode.start(journal(node), addresses.get(node), addresses));
         try {
-            var books = new Books(ShopNode.in(systems.getFirst(), bank.port()));
+            var books = new Books(systems.getFirst());
             books.compare(processes, bank);
             System.out.println(books);
         } finally {
@@ -73,7 +73,7 @@ final class ThreeNodes {
     private ShopProcess process(int node) {
         var more = new ArrayList<>(List.of(addresses.get(node)));
         more.addAll(addresses);
-        return new ShopProcess(ShopNode.class, journal(node), bank.port(), node, MOST_MILLIS, more);
+        return new ShopProcess(ShopNode.class, journal(node), node, MOST_MILLIS, more);
     }
 
     private interface Work<T> {

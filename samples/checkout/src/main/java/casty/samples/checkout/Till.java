@@ -1,6 +1,7 @@
 package casty.samples.checkout;
 
 import dev.casty.annotation.Actor;
+import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
 import java.io.IOException;
 import java.net.URI;
@@ -13,20 +14,22 @@ import java.time.Duration;
 // region till
 /** Calls the bank and waits for the response. It stores nothing: a cart retries its charge until there is a reply. */
 @Actor
+@Keyed("till")
 final class Till {
+    /** A till makes one call at a time, so this many calls run at once. */
+    static final int COUNT = 8;
+
     record Charge(String customer, int cents) {}
 
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
-    private final int port;
+    private final URI bank = URI.create(System.getProperty(Bank.ADDRESS_PROPERTY));
 
-    Till(int port) {
-        this.port = port;
-    }
+    Till(int number) {}
 
     @On
     Cart.Payment charge(Charge charge, TillContext ctx) throws IOException, InterruptedException {
-        var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/charges"))
+        var request = HttpRequest.newBuilder(bank.resolve("/charges"))
                 .header("Idempotency-Key", ctx.deliveryId().orElseThrow())
                 .timeout(Duration.ofSeconds(2))
                 .POST(BodyPublishers.ofString(charge.customer() + " " + charge.cents()))

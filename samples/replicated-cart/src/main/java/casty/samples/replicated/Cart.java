@@ -2,6 +2,7 @@ package casty.samples.replicated;
 
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
+import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
 import dev.casty.cluster.ClusterSystem;
 import java.util.HashMap;
@@ -11,6 +12,7 @@ import java.util.Map;
 /** A cart that survives the loss of its node. It deduplicates orders by id, so clients can safely retry. */
 @Actor
 @Durable
+@Keyed("customer")
 final class Cart {
     record Order(String id, int cents) {}
 
@@ -18,6 +20,8 @@ final class Cart {
 
     Map<String, Integer> orders = new HashMap<>();
     int cents;
+
+    Cart(String customer) {}
 
     @On
     Total order(Order order, CartContext ctx) {

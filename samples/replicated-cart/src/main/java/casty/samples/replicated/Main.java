@@ -89,7 +89,7 @@ final class Main {
 
     /** Finds a cart that the given node owns, by placing order 1 in one cart after another. */
     private String cartOn(int number) throws IOException {
-        for (var name : IntStream.range(0, 1000).mapToObj(i -> "cart-" + i).toList()) {
+        for (var name : IntStream.range(0, 1000).mapToObj(i -> "c" + i).toList()) {
             if (order(0, name, 1, 1).nodeId().equals(addresses.get(number))) {
                 return name;
             }

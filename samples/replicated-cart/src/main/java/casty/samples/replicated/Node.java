@@ -2,7 +2,6 @@ package casty.samples.replicated;
 
 import dev.casty.AskTimeoutException;
 import dev.casty.cluster.ClusterConfig;
-import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.QuorumUnavailableException;
 import dev.casty.dashboard.Dashboard;
@@ -47,8 +46,8 @@ final class Node {
     }
 
     // region take
-    private static Cart.Total take(ClusterSystem system, String name, Cart.Order order) {
-        CartRef cart = system.actor(name, CartRef.spec().scope(ClusterScope.replicas(3)));
+    private static Cart.Total take(ClusterSystem system, String customer, Cart.Order order) {
+        CartRef cart = CartRef.of(system, customer);
         while (true) {
             try {
                 return cart.ask(order);

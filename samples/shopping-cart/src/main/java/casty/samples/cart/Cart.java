@@ -5,6 +5,7 @@ import casty.samples.cart.Order.Remove;
 import casty.samples.cart.Order.Voucher;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
+import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
 import dev.casty.annotation.Supervised;
 import java.math.BigDecimal;
@@ -16,6 +17,7 @@ import java.util.Map;
 /** One customer's cart. Its fields are journaled, so they survive both an actor failure and a process restart. */
 @Actor
 @Durable
+@Keyed("shopping-cart")
 @Supervised(maxRestarts = Integer.MAX_VALUE)
 final class Cart {
     record Take(Order order) {}
@@ -33,6 +35,9 @@ final class Cart {
     Map<String, Order> orders = new HashMap<>();
     Map<String, BigDecimal> items = new HashMap<>();
     BigDecimal discount = BigDecimal.ZERO;
+
+    /** The parameter is the key: each customer has one cart. */
+    Cart(String customer) {}
 
     @On
     Outcome take(Take message) {

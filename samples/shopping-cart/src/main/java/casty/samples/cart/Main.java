@@ -6,13 +6,12 @@ import casty.samples.cart.Cart.Take;
 import casty.samples.cart.OrderFile.Entry;
 import casty.samples.cart.csv.UnreadableException;
 import dev.casty.ActorSystem;
+import dev.casty.InvalidKeyException;
 import dev.casty.dashboard.Dashboard;
 import dev.casty.journal.FileJournal;
 import dev.casty.journal.JournalException;
 import java.io.IOException;
 import java.net.URISyntaxException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -53,8 +52,12 @@ final class Main {
             var carts = new TreeMap<String, CartRef>();
             var answers = new LinkedHashMap<Entry, CompletableFuture<Outcome>>();
             for (var entry : file.entries()) {
-                var cart = carts.computeIfAbsent(entry.customer(), customer -> cart(system, customer));
-                answers.put(entry, cart.askAsync(new Take(entry.order()), TIMEOUT));
+                try {
+                    var cart = carts.computeIfAbsent(entry.customer(), customer -> CartRef.of(system, customer));
+                    answers.put(entry, cart.askAsync(new Take(entry.order()), TIMEOUT));
+                } catch (InvalidKeyException e) {
+                    report.invalidCustomer(entry, e);
+                }
             }
             answers.forEach(report::order);
             carts.forEach((customer, cart) -> report.summary(customer, cart.ask(new GetSummary())));
@@ -75,9 +78,4 @@ final class Main {
         }
     }
     // endregion dashboard
-
-    /** Encodes the customer's name, because actor names must not contain slashes. */
-    private static CartRef cart(ActorSystem system, String customer) {
-        return system.actor("cart-" + URLEncoder.encode(customer, StandardCharsets.UTF_8), CartRef.spec());
-    }
 }

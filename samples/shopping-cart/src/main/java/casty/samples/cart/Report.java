@@ -3,6 +3,7 @@ package casty.samples.cart;
 import casty.samples.cart.Cart.Outcome;
 import casty.samples.cart.Cart.Summary;
 import casty.samples.cart.OrderFile.Entry;
+import dev.casty.InvalidKeyException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +40,10 @@ final class Report {
             notDone.add(entry.place() + ": " + entry.customer() + "'s cart crashed on order " + number
                     + ", and kept all others: " + rootOf(e).getMessage());
         }
+    }
+
+    void invalidCustomer(Entry entry, InvalidKeyException cause) {
+        notDone.add(entry.place() + ": this customer can't have a cart: " + cause.getMessage());
     }
 
     void summary(String customer, Summary summary) {
