@@ -8,6 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.SmartLifecycle;
@@ -74,7 +75,7 @@ class CallerDestructionTest {
         }
 
         @Bean
-        Bank bank(Events events, ActorSystem system, DisposableBean client) {
+        Bank bank(Events events, ActorSystem system, @Qualifier("client") DisposableBean client) {
             return new Bank(client, events.recorder("bank", system));
         }
 
@@ -89,7 +90,7 @@ class CallerDestructionTest {
         }
 
         @Bean
-        DisposableBean collector(Events events, ActorSystem system, DisposableBean batch) {
+        DisposableBean collector(Events events, ActorSystem system, @Qualifier("batch") DisposableBean batch) {
             return events.recorder("collector", system);
         }
 

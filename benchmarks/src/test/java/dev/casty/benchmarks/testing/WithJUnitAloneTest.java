@@ -103,7 +103,7 @@ class WithJUnitAloneTest {
     void partition() throws InterruptedException {
         var spec = StockRef.spec().scope(ClusterScope.replicas(3));
         try (var cluster = DevelopmentCluster.start(3)) {
-            cluster.node(0).actor("stock", spec).ask(new Stock.Take());
+            cluster.node(0).actor("stock", spec).ask(new Stock.Take(), Duration.ofSeconds(TIMEOUT_SECONDS));
             cluster.isolate(0);
             long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
             while (true) {
