@@ -115,7 +115,7 @@ public final class ReplicatedJournal implements StateJournal {
 
             @Override
             public void onOwnershipLost() {
-                read.completeExceptionally(ReplicatedJournal.unavailable(key, "this node no longer owns its shard"));
+                read.completeExceptionally(ReplicationException.of(key, "this node no longer owns its shard"));
             }
         }));
         return read;
@@ -127,7 +127,7 @@ public final class ReplicatedJournal implements StateJournal {
             onDelete.accept(key);
         }
         if (closing.getAsBoolean()) {
-            receipt.failed(unavailable(key, "its node is closing, and nothing was written"));
+            receipt.failed(ReplicationException.of(key, "its node is closing, and nothing was written"));
             return;
         }
         int max = limits.maxMessageBytes();
@@ -162,7 +162,7 @@ public final class ReplicatedJournal implements StateJournal {
         var ownership = ownerships.get(key);
         return ownership != null && ownership.strategy().ownership(key, ownership.shard()) == ownership.token()
                 ? null
-                : unavailable(key, "this node no longer owns its shard");
+                : ReplicationException.of(key, "this node no longer owns its shard");
     }
 
     @Override
@@ -179,7 +179,7 @@ public final class ReplicatedJournal implements StateJournal {
     }
 
     public static JournalException unavailable(String key, String reason) {
-        return new ReplicationException("the state of " + key + " is unavailable on this node: " + reason);
+        return ReplicationException.of(key, reason);
     }
 
     @Override

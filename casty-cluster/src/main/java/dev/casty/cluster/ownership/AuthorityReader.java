@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the registers that a node needs from an external coordination store before it can start, and retries until the
- * store responds. The store holds a random ID in a register. Nodes with different IDs reject each other, so a shard never
- * has two owners. Callbacks run on the loop.
+ * store responds. The store holds a random ID in a register. Nodes with different IDs reject each other, so a shard
+ * never has two owners. Callbacks run on the loop.
  */
 public final class AuthorityReader {
     /** The delay before a register is read again. */

@@ -12,7 +12,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Logs which actors move to and from this node. Moves that happen together are combined into one line. Runs on the loop.
+ * Logs which actors move to and from this node. Moves that happen together are combined into one line. Runs on the
+ * loop.
  */
 public final class OwnershipLog {
     private static final long BATCH_NANOS = 1_000_000_000;

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The entry point to shard ownership on one node. It runs the periodic checks of this package, and starts and stops them.
- * {@link ShardOwnerResolver} looks up and claims shards, {@link ShardLifecycle} manages the claimed ones, and the
+ * The entry point to shard ownership on one node. It runs the periodic checks of this package, and starts and stops
+ * them. {@link ShardOwnerResolver} looks up and claims shards, {@link ShardLifecycle} manages the claimed ones, and the
  * {@link OwnershipProtocol} performs the steps that depend on the kind of storage.
  *
  * <p>Runs on the loop unless noted otherwise.

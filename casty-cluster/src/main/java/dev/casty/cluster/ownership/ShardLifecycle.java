@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
  * Opens and releases the shards that are assigned to this node, and holds the lease under which it owns them. Each step
  * takes effect for other nodes only once it is recorded in the shard's register.
  *
- * <p>A new owner uses the next epoch, and starts serving when its {@link ShardPrimary} has made the storage reject older
- * epochs. Runs on the loop.
+ * <p>A new owner uses the next epoch, and starts serving when its {@link ShardPrimary} has made the storage reject
+ * older epochs. Runs on the loop.
  */
 public final class ShardLifecycle implements LocalLease.Listener {
     /** The reason for closing a shard whose register has changed. */
@@ -147,7 +147,9 @@ public final class ShardLifecycle implements LocalLease.Listener {
         lookups.complete(primary.shard(), new ShardOwner.Local(primary));
     }
 
-    /** Fails the pending lookups of a shard that is slow to open, and returns whether it is. The primary keeps trying. */
+    /**
+     * Fails the pending lookups of a shard that is slow to open, and returns whether it is. The primary keeps trying.
+     */
     public boolean checkOpenTimeout(OwnedShard owned) {
         if (!table.contains(owned)
                 || !owned.expireWait(

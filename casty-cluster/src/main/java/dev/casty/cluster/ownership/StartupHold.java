@@ -2,8 +2,9 @@ package dev.casty.cluster.ownership;
 
 /**
  * Keeps a node from taking shards while its application is still starting. A held node stays off the roster, so no
- * shard is assigned to it, but it votes, serves its existing replicas and forwards messages to their owners. The hold
- * ends when the application releases it, or earlier if a message can't be served without this node. Thread-safe.
+ * shard is assigned to it, but it votes, serves the states that it already stores and forwards messages to their
+ * owners. The hold ends when the application releases it, or earlier if a message can't be served without this node.
+ * Thread-safe.
  */
 public final class StartupHold {
     private volatile boolean held;

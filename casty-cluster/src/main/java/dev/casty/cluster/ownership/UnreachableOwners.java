@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * Detects nodes that renew their leases with an external authority, but that this node can't reach. They keep their
  * shards, so their actors don't answer here. A node that has died stops renewing, and is not reported.
  *
- * <p>With a shared journal, a sample of the shards shows which side of such a partition can serve most actors. All nodes
- * use the same sample, so that of two sides at most one is unready. Otherwise a node is unready if it reaches no
+ * <p>With a shared journal, a sample of the shards shows which side of such a partition can serve most actors. All
+ * nodes use the same sample, so that of two sides at most one is unready. Otherwise a node is unready if it reaches no
  * peer and owns no shard. Runs on the loop.
  */
 final class UnreachableOwners {

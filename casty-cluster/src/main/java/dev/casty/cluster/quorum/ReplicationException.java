@@ -5,14 +5,19 @@ import dev.casty.cluster.QuorumUnavailableException;
 import dev.casty.runtime.host.StateLostException;
 
 /**
- * Signals that a replicated write has failed or has an unknown outcome, because this node doesn't own the shard or too
- * few replicas responded.
+ * Signals that a read or write has failed or has an unknown outcome, because this node doesn't own the shard or the
+ * storage didn't respond.
  */
 public final class ReplicationException extends StateLostException {
     private static final long serialVersionUID = 1;
 
     public ReplicationException(String message) {
         super(message);
+    }
+
+    /** Returns the failure for a state that this node can't read or write. */
+    public static ReplicationException of(String key, String reason) {
+        return new ReplicationException("the state of " + key + " is unavailable on this node: " + reason);
     }
 
     @Override

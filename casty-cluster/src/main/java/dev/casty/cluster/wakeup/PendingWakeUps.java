@@ -18,8 +18,8 @@ import java.util.function.Predicate;
 
 /**
  * Retries the wake-up of replicated actors that are due, until this node has woken them or sees their state change.
- * Each node with a replica finds the actor's owner, and takes over the shard if it has none. The owner may be dead but
- * not yet detected, or may be handing the shard over, so the node retries when that becomes apparent. A reminder
+ * Each node that is notified finds the actor's owner, and takes over the shard if it has none. The owner may be dead
+ * but not yet detected, or may be handing the shard over, so the node retries when that becomes apparent. A reminder
  * therefore waits no longer for a failover than an ask does. Confined to the event loop.
  */
 public final class PendingWakeUps {

@@ -198,7 +198,7 @@ final class CallSender {
     }
 
     /** Takes the outcome from an attempt of a call's outbox entry, and returns what the attempt means for its channel. */
-    DeliveryAttempt.Result attemptEnded(DeliveryAttempt attempt, DeliveryAttempt.Result result) {
+    AttemptResult attemptEnded(DeliveryAttempt attempt, AttemptResult result) {
         var failure = result.failure();
         var reply = result.reply();
         boolean isDurable = attempt.destination.channel.isPipelined();
@@ -212,13 +212,13 @@ final class CallSender {
             var cause = Objects.requireNonNullElse(failure.getCause(), failure);
             reply = new RequestStatus(RequestStatus.Kind.REFUSED, RequestStatus.reasonOf(cause));
         } else if (failure != null) {
-            return new DeliveryAttempt.Result(null, failure, false);
+            return new AttemptResult(null, failure, false);
         }
         var call = open.get(attempt.delivery.entry.id());
         if (call != null) {
             call.confirmed(reply, attempt.destination.type, attempt.delivery.content);
         }
-        return new DeliveryAttempt.Result(null, null, false);
+        return new AttemptResult(null, null, false);
     }
 
     /** Ends a call without a deadline whose receiver has stopped for good. Any other call ends at its deadline. */

@@ -23,20 +23,9 @@ final class DeliveryAttempt implements DeferredEffect, DeliveredMessage.Sender, 
 
     private final OutboxSender sender;
     private @Nullable DeliveredMessage message;
-    private @Nullable Result result;
+    private @Nullable AttemptResult result;
     /** Passes the result on to the sender's next activation. */
-    private @Nullable CompletableFuture<Result> handover;
-
-    /**
-     * The outcome of an attempt.
-     *
-     * @param reply what the receiver's handler has returned
-     * @param failure null if the receiver has handled the delivery
-     * @param isPermanent whether the receiver has declared the failure not worth retrying
-     */
-    record Result(@Nullable Object reply, @Nullable Throwable failure, boolean isPermanent) {
-        private static final Result HANDLED = new Result(null, null, false);
-    }
+    private @Nullable CompletableFuture<AttemptResult> handover;
 
     DeliveryAttempt(OutboxSender sender, Destination destination, PendingDelivery delivery, long startNanos) {
         this.startNanos = startNanos;
@@ -83,7 +72,7 @@ final class DeliveryAttempt implements DeferredEffect, DeliveredMessage.Sender, 
         if (delivery.entry.isRolledBack()) {
             destination.channel.rollBack(delivery);
         } else {
-            end(new Result(null, cause, false));
+            end(new AttemptResult(null, cause, false));
         }
     }
 
@@ -95,11 +84,14 @@ final class DeliveryAttempt implements DeferredEffect, DeliveredMessage.Sender, 
 
     @Override
     public void onOutcome(DeliveredMessage delivered, @Nullable Object reply, @Nullable Throwable failure) {
-        end(reply == null && failure == null ? Result.HANDLED : new Result(reply, failure, delivered.isPermanent()));
+        end(
+                reply == null && failure == null
+                        ? AttemptResult.HANDLED
+                        : new AttemptResult(reply, failure, delivered.isPermanent()));
     }
 
     /** Thread-safe. */
-    void end(Result outcome) {
+    void end(AttemptResult outcome) {
         result = outcome;
         sender.runInTurn(this);
     }
@@ -114,7 +106,7 @@ final class DeliveryAttempt implements DeferredEffect, DeliveredMessage.Sender, 
     }
 
     /** Returns a future of the outcome for the next activation. Must be called before the outcome is processed. */
-    CompletableFuture<Result> handOver() {
+    CompletableFuture<AttemptResult> handOver() {
         handover = new CompletableFuture<>();
         return handover;
     }

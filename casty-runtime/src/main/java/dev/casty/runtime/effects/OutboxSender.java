@@ -5,7 +5,6 @@ import dev.casty.codec.CodecException;
 import dev.casty.runtime.durable.parts.DeliverySequence;
 import dev.casty.runtime.durable.parts.Outbox;
 import dev.casty.runtime.durable.parts.StoredMessage;
-import dev.casty.runtime.effects.DeliveryAttempt.Result;
 import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.runtime.host.DeliveryBacklog;
@@ -225,7 +224,7 @@ final class OutboxSender {
             }
         } catch (RuntimeException e) { // from a codec, or from the constructor of the message
             var text = delivery.entry.message().simpleName() + " can't be decoded: " + e.getMessage();
-            attempt.end(new Result(null, e instanceof CodecException ? e : new CodecException(text, e), false));
+            attempt.end(new AttemptResult(null, e instanceof CodecException ? e : new CodecException(text, e), false));
         }
     }
 
@@ -250,7 +249,7 @@ final class OutboxSender {
         activation.host.runInTurn(attempt);
     }
 
-    void attemptEnded(DeliveryAttempt attempt, Result outcome) {
+    void attemptEnded(DeliveryAttempt attempt, AttemptResult outcome) {
         if (!activation.isCurrent()) {
             endActivation.run();
             return;
@@ -498,7 +497,7 @@ final class OutboxSender {
                 attempt.withdraw();
             }
         } else if (call.reply != null) {
-            calls.put(handoverKey(call), CompletableFuture.completedFuture(new Result(call.reply, null, false)));
+            calls.put(handoverKey(call), CompletableFuture.completedFuture(new AttemptResult(call.reply, null, false)));
         } else if (attempt != null) {
             calls.put(handoverKey(call), attempt.handOver());
         }

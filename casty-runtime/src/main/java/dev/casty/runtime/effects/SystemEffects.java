@@ -51,7 +51,7 @@ public final class SystemEffects {
     private final RetentionClock retentionClock;
     private final EventWatches eventWatches;
     private final FailureRegistry registry;
-    private final HandoverCache<CompletableFuture<DeliveryAttempt.Result>> attemptsInFlight;
+    private final HandoverCache<CompletableFuture<AttemptResult>> attemptsInFlight;
     private final Set<List<Class<?>>> discardedResults = ConcurrentHashMap.newKeySet();
 
     private final RateLimit refusalWarnings = new RateLimit(1, Duration.ofMinutes(1));
@@ -111,7 +111,7 @@ public final class SystemEffects {
     /**
      * The attempts whose sender has stopped, by generation and delivery id. Its next activation takes their outcomes.
      */
-    HandoverCache<CompletableFuture<DeliveryAttempt.Result>> attemptsInFlight() {
+    HandoverCache<CompletableFuture<AttemptResult>> attemptsInFlight() {
         return attemptsInFlight;
     }
 

@@ -1,13 +1,10 @@
 package dev.casty.cluster.authority.paxos;
 
-import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.wire.MalformedException;
 import dev.casty.cluster.wire.Primitives;
 import io.netty.buffer.ByteBuf;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 
 /**
  * A node's view of the bootstrap, which nodes exchange until the first voter configuration is committed.
@@ -38,7 +35,7 @@ public record BootstrapMessage(
             Primitives.writeString(out, each.host());
             Primitives.writeVarint(out, each.port());
         }
-        writeStores(out, agreedVoters);
+        VoterConfig.writeStores(out, agreedVoters);
     }
 
     /** Reads a message from untrusted input. */
@@ -46,35 +43,13 @@ public record BootstrapMessage(
         int flags = Primitives.readByte(in);
         int index = Primitives.readByte(in) - 1;
         long store = Primitives.readLong(in);
-        var founders = readList(in, BootstrapMessage::readAddress);
-        var agreedVoters = readStores(in);
+        var founders = VoterConfig.readList(in, BootstrapMessage::readAddress);
+        var agreedVoters = VoterConfig.readStores(in);
         if (index >= founders.size()) {
             throw new MalformedException("expected a founder index below " + founders.size() + ", but found " + index);
         }
         return new BootstrapMessage(
                 (flags & WANTS_REPLY) != 0, founders, index, store, agreedVoters, (flags & COMMITTED) != 0);
-    }
-
-    static void writeStores(ByteBuf out, List<Long> stores) {
-        out.writeByte(stores.size());
-        stores.forEach(out::writeLong);
-    }
-
-    static List<Long> readStores(ByteBuf in) {
-        return readList(in, Primitives::readLong);
-    }
-
-    private static <T> List<T> readList(ByteBuf in, Function<ByteBuf, T> element) {
-        int size = Primitives.readByte(in);
-        if (size > ClusterConfig.MAX_FOUNDERS) {
-            throw new MalformedException(
-                    "expected at most " + ClusterConfig.MAX_FOUNDERS + " founders, but found " + size);
-        }
-        var list = new ArrayList<T>(size);
-        for (int i = 0; i < size; i++) {
-            list.add(element.apply(in));
-        }
-        return List.copyOf(list);
     }
 
     private static NodeAddress readAddress(ByteBuf in) {

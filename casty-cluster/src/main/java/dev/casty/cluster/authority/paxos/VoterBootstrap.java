@@ -106,7 +106,7 @@ public final class VoterBootstrap {
         if (!stored.entries().isEmpty()) {
             var in = Unpooled.wrappedBuffer(stored.entries().getLast().payload());
             bootstrap.committed = in.readBoolean();
-            bootstrap.agreedVoters = BootstrapMessage.readStores(in);
+            bootstrap.agreedVoters = VoterConfig.readStores(in);
             bootstrap.recordCount = stored.sequence();
         }
         bootstrap.known = known;
@@ -118,7 +118,7 @@ public final class VoterBootstrap {
         var stored = journal.read(KEY).entries();
         var in = Unpooled.wrappedBuffer(
                 stored.isEmpty() ? new byte[1] : stored.getLast().payload());
-        return in.readBoolean() ? VoterConfig.of(BootstrapMessage.readStores(in)) : VoterConfig.NONE;
+        return in.readBoolean() ? VoterConfig.of(VoterConfig.readStores(in)) : VoterConfig.NONE;
     }
 
     /** Starts the bootstrap. Call once. */
@@ -267,7 +267,7 @@ public final class VoterBootstrap {
     private void write(List<Long> agreed, boolean isCommitted) {
         writing = true;
         var out = Unpooled.buffer().writeBoolean(isCommitted);
-        BootstrapMessage.writeStores(out, agreed);
+        VoterConfig.writeStores(out, agreed);
         journal.append(KEY, ++recordCount, Entry.Kind.SNAPSHOT, ByteBufUtil.getBytes(out), new Receipt() {
             @Override
             public void safe() {

@@ -6,13 +6,15 @@ import dev.casty.cluster.wire.Primitives;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /**
- * The set of Paxos voters (the founders), identified by their storage IDs. Consecutive configurations differ by one
- * voter, so their majorities always intersect.
+ * The set of voters (the founders), identified by their storage IDs. Consecutive configurations differ by one voter, so
+ * their majorities always intersect. Nodes announce it to each other, so a node of any kind must be able to read it.
  *
  * @param number 0 for the bootstrap configuration, incremented by each change
- * @param initialVoters the voters of the bootstrap configuration, carried along for nodes that have not completed the bootstrap
+ * @param initialVoters the voters of the bootstrap configuration, carried along for nodes that have not completed the
+ *     bootstrap
  * @param targetSize the target number of voters; a vacancy is filled with a node that has a journal
  * @param voters the current voters
  */
@@ -39,7 +41,7 @@ public record VoterConfig(long number, List<Long> initialVoters, int targetSize,
         return hash;
     }
 
-    boolean isNewerThan(VoterConfig other) {
+    public boolean isNewerThan(VoterConfig other) {
         return number > other.number;
     }
 
@@ -68,7 +70,7 @@ public record VoterConfig(long number, List<Long> initialVoters, int targetSize,
     }
 
     /** Returns whether this is a valid direct successor of the given configuration. */
-    boolean isSuccessorOf(VoterConfig previous) {
+    public boolean isSuccessorOf(VoterConfig previous) {
         return number == previous.number + 1
                 && !voters.isEmpty()
                 && voters.size() <= ClusterConfig.MAX_FOUNDERS
@@ -78,21 +80,44 @@ public record VoterConfig(long number, List<Long> initialVoters, int targetSize,
 
     public void write(ByteBuf out) {
         Primitives.writeVarint(out, number);
-        BootstrapMessage.writeStores(out, initialVoters);
+        writeStores(out, initialVoters);
         out.writeByte(targetSize);
-        BootstrapMessage.writeStores(out, voters);
+        writeStores(out, voters);
     }
 
     /** Reads a configuration from untrusted input. */
     public static VoterConfig read(ByteBuf in) {
         long number = Primitives.readVarint(in);
-        var initialVoters = BootstrapMessage.readStores(in);
+        var initialVoters = readStores(in);
         int targetSize = Primitives.readByte(in);
-        var voters = BootstrapMessage.readStores(in);
+        var voters = readStores(in);
         if (voters.isEmpty() || targetSize > ClusterConfig.MAX_FOUNDERS) {
             throw new MalformedException("expected 1 to " + ClusterConfig.MAX_FOUNDERS + " voters, but found "
                     + voters.size() + " with a target size of " + targetSize);
         }
         return new VoterConfig(number, initialVoters, targetSize, voters);
+    }
+
+    public static void writeStores(ByteBuf out, List<Long> stores) {
+        out.writeByte(stores.size());
+        stores.forEach(out::writeLong);
+    }
+
+    public static List<Long> readStores(ByteBuf in) {
+        return readList(in, Primitives::readLong);
+    }
+
+    /** Reads a list with at most one element for each founder. */
+    public static <T> List<T> readList(ByteBuf in, Function<ByteBuf, T> element) {
+        int size = Primitives.readByte(in);
+        if (size > ClusterConfig.MAX_FOUNDERS) {
+            throw new MalformedException(
+                    "expected at most " + ClusterConfig.MAX_FOUNDERS + " founders, but found " + size);
+        }
+        var list = new ArrayList<T>(size);
+        for (int i = 0; i < size; i++) {
+            list.add(element.apply(in));
+        }
+        return List.copyOf(list);
     }
 }

@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Shard ownership with replicas. A new owner starts serving when a quorum of the replicas rejects older epochs and is up
- * to date, and the shard's register records that. This class connects each {@link QuorumPrimary} and the node's
+ * Shard ownership with replicas. A new owner starts serving when a quorum of the replicas rejects older epochs and is
+ * up to date, and the shard's register records that. This class connects each {@link QuorumPrimary} and the node's
  * {@link BackupReplica} to the registers and to the other nodes. Runs on the loop unless noted otherwise.
  */
 public final class QuorumOwnership implements OwnershipProtocol, QuorumPrimary.Effects {

@@ -1,0 +1,14 @@
+package dev.casty.runtime.effects;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The outcome of an attempt.
+ *
+ * @param reply what the receiver's handler has returned
+ * @param failure null if the receiver has handled the delivery
+ * @param isPermanent whether the receiver has declared the failure not worth retrying
+ */
+record AttemptResult(@Nullable Object reply, @Nullable Throwable failure, boolean isPermanent) {
+    static final AttemptResult HANDLED = new AttemptResult(null, null, false);
+}
