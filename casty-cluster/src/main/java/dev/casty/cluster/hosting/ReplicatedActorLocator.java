@@ -3,6 +3,7 @@ package dev.casty.cluster.hosting;
 import dev.casty.ActorSpec;
 import dev.casty.cluster.QuorumUnavailableException;
 import dev.casty.cluster.hosting.ActivationRequest.Outcome;
+import dev.casty.cluster.link.Capability;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.link.PeerLinks;
@@ -14,12 +15,14 @@ import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.routing.ActorLocator;
 import dev.casty.cluster.routing.ActorLookups;
 import dev.casty.cluster.routing.EncodedSpec;
+import dev.casty.cluster.routing.ForwardingBudget;
 import dev.casty.cluster.routing.NamedTarget;
 import dev.casty.cluster.routing.TargetContext;
 import dev.casty.cluster.storage.PeerStorages;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.wire.FailureCodec;
 import dev.casty.cluster.wire.Primitives;
+import dev.casty.runtime.host.HostedActor;
 import dev.casty.spi.Addresses;
 import io.netty.buffer.ByteBuf;
 import java.util.function.Consumer;
@@ -51,6 +54,7 @@ public final class ReplicatedActorLocator implements ActorLocator {
     private final long storageId;
     private final Loop loop;
     private final PeerLinks links;
+    private final ForwardingBudget budget;
     private final PeerStorages storages;
     private final OwnerHints hints;
     private final Function<ReplicatedName, ReplicationStrategy> strategies;
@@ -69,6 +73,7 @@ public final class ReplicatedActorLocator implements ActorLocator {
         this.storageId = storageId;
         loop = context.loop();
         links = context.links();
+        budget = context.budget();
         this.storages = storages;
         this.hints = hints;
         this.strategies = strategies;
@@ -169,7 +174,12 @@ public final class ReplicatedActorLocator implements ActorLocator {
             case RUNNING -> {
                 hints.put(shard, search.asked());
                 searches.end(target);
-                target.found(from);
+                // Earlier versions send no flag.
+                if (item.isReadable() && item.readBoolean() && from.supports(Capability.SHARD_ROUTES)) {
+                    target.foundByKey(from);
+                } else {
+                    target.found(from);
+                }
             }
             case REFUSED -> searches.fail(target, FailureCodec.read(item)::toException);
             case REDIRECT -> {
@@ -200,7 +210,7 @@ public final class ReplicatedActorLocator implements ActorLocator {
                 outcome -> from.send(out -> {
                     Primitives.writeVarint(out.writeByte(ItemKind.ACTIVATED), requestId);
                     switch (outcome) {
-                        case Outcome.Running running -> out.writeByte(RUNNING);
+                        case Outcome.Running(var cell) -> out.writeByte(RUNNING).writeBoolean(acceptsByKey(cell));
                         case Outcome.Refused(var reason) -> FailureCodec.write(out.writeByte(REFUSED), reason.get());
                         case Outcome.RetryLater(var reason) ->
                             Primitives.writeString(out.writeByte(RETRY_LATER), reason);
@@ -208,6 +218,11 @@ public final class ReplicatedActorLocator implements ActorLocator {
                             out.writeByte(REDIRECT).writeLong(owner);
                     }
                 }));
+    }
+
+    /** Returns whether other nodes may send to the actors of this one's class and shard without locating them. */
+    private boolean acceptsByKey(HostedActor cell) {
+        return cell.isKeyed() && !budget.isTight();
     }
 
     private void activate(ActivationRequest request, Consumer<Outcome> callback) {

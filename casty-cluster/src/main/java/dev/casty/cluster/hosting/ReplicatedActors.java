@@ -198,8 +198,14 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
     }
 
     @Override
+    public List<String> withPendingMessages(Shard shard) {
+        return targets.withPendingMessages(shard);
+    }
+
+    @Override
     public void notHere(PeerLink from, String key) {
-        if (!isPassivatedHere(key)) {
+        // The notice also makes a sender keep its next messages until their actors are running.
+        if (context.budget().isTight() || !isPassivatedHere(key)) {
             sendNotHere(from, key);
         }
     }

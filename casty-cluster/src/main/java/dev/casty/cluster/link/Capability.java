@@ -19,7 +19,7 @@ public enum Capability {
     /** Answers an operator's requests to list or repair effects, and to read states. */
     ADMIN("admin"),
 
-    /** Answers a barrier for all actors of a shard. */
+    /** Accepts messages to keyed actors that have not been located, and barriers for all actors of a shard. */
     SHARD_ROUTES("shard-routes");
 
     private final String wireName;

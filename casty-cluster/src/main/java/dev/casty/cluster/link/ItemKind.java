@@ -82,6 +82,12 @@ public final class ItemKind {
     /** Like {@link #BARRIER}, for all actors of a shard. Needs {@link Capability#SHARD_ROUTES}. */
     public static final int SHARD_BARRIER = 67;
 
+    /** Like {@link #TELL}, to a keyed actor that the sender has not located. Needs {@link Capability#SHARD_ROUTES}. */
+    public static final int KEYED_TELL = 68;
+
+    /** Like {@link #ASK}, to a keyed actor that the sender has not located. Needs {@link Capability#SHARD_ROUTES}. */
+    public static final int KEYED_ASK = 69;
+
     private ItemKind() {}
 
     /** Returns the first protocol version that has this kind. A kind that needs a {@link Capability} counts as 2. */

@@ -16,8 +16,8 @@ public interface Forwarder extends ActorEndpoint {
     void forwardInbound(Object element, int bytes);
 
     /**
-     * Returns whether older messages are waiting for space in the actor's mailbox. If so, the callback runs once they
-     * no longer are. It replaces any earlier callback.
+     * Returns whether further messages must wait, because the forwarder or the actor's mailbox is full. If so, the
+     * callback runs once they no longer must. It replaces any earlier callback.
      */
     boolean waitIfBlocked(Runnable onUnblocked);
 }

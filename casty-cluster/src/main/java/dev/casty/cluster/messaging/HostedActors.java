@@ -2,7 +2,9 @@ package dev.casty.cluster.messaging;
 
 import dev.casty.AskException;
 import dev.casty.cluster.link.PeerLink;
+import dev.casty.cluster.quorum.Shard;
 import dev.casty.runtime.host.HostedActor;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,11 @@ public interface HostedActors {
     /** Returns the forwarder for messages to an actor that is not here, or null if they can't be forwarded. */
     @Nullable
     Forwarder forwarder(String name);
+
+    /** Returns the actors of a shard that may not have handled all messages that have reached this node for them. */
+    default List<String> withPendingMessages(Shard shard) {
+        return List.of();
+    }
 
     /** Tells the sender of a forwarded message to locate the actor again, unless it is being reactivated here. */
     void notHere(PeerLink from, String name);

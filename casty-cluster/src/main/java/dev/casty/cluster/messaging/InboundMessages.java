@@ -16,6 +16,8 @@ import dev.casty.cluster.link.DeliveryTrailer;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.link.TypeExchange;
 import dev.casty.cluster.placement.StableHash;
+import dev.casty.cluster.quorum.ReplicatedName;
+import dev.casty.cluster.quorum.Shard;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Unpacker;
 import dev.casty.runtime.host.ActorEndpoint;
@@ -29,6 +31,7 @@ import dev.casty.spi.ActorType;
 import dev.casty.spi.Addresses;
 import dev.casty.telemetry.MessageInfo;
 import io.netty.buffer.ByteBuf;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
@@ -57,15 +60,16 @@ public final class InboundMessages {
         overflow = new OverflowQueue(replies.loop(), this::deliver);
     }
 
-    public void tell(PeerLink from, ByteBuf item) {
-        accept(new InboundMessage(from, 0, 0, ActorAddress.read(item, nameCache), readLong(item), item));
+    public void tell(PeerLink from, Addressing addressing, ByteBuf item) {
+        accept(new InboundMessage(from, 0, 0, addressing, ActorAddress.read(item, nameCache), readLong(item), item));
     }
 
-    public void ask(PeerLink from, ByteBuf item) {
+    public void ask(PeerLink from, Addressing addressing, ByteBuf item) {
         accept(new InboundMessage(
                 from,
                 readVarint(item),
                 readDeadline(from, item),
+                addressing,
                 ActorAddress.read(item, nameCache),
                 readLong(item),
                 item));
@@ -86,8 +90,8 @@ public final class InboundMessages {
     }
 
     /**
-     * Delivers, forwards or rejects a message. Returns false if the mailbox is full, in which case the overflow queue
-     * is notified when there may be capacity.
+     * Delivers, forwards or rejects a message. Returns false if the mailbox or the forwarder is full, in which case the
+     * overflow queue is notified when there may be capacity.
      */
     boolean deliver(InboundMessage inbound) {
         if (inbound.messageId() == WAIT_FOR_EVENTS && inbound.isAsk()) {
@@ -99,11 +103,12 @@ public final class InboundMessages {
         }
         var cell = actors.find(inbound.to());
         if (cell != null && (!cell.isStopped() || cell.hasPassivated())) {
-            var older = actors.backlogForwarder(cell);
-            if (older == null) {
-                return deliver(inbound, cell);
+            if (inbound.addressing() == Addressing.BY_KEY && !cell.isKeyed()) {
+                refuse(inbound, notKeyed(cell));
+                return true;
             }
-            return !older.waitIfBlocked(() -> overflow.onCapacity(inbound.to())) && forward(inbound, older);
+            var older = actors.backlogForwarder(cell);
+            return older == null ? deliver(inbound, cell) : !isBlocked(inbound, older) && forward(inbound, older);
         }
         var path = actors.exportedPath(inbound.to());
         if (path != null) {
@@ -113,23 +118,38 @@ public final class InboundMessages {
             });
         }
         if (inbound.to() instanceof ActorAddress.Named named) {
-            forwardByName(inbound, named.name());
-        } else {
-            refuse(inbound, new ActorStoppedException("the actor on " + self + " has stopped", null));
+            return forwardByName(inbound, named.name());
         }
+        refuse(inbound, new ActorStoppedException("the actor on " + self + " has stopped", null));
         return true;
     }
 
+    private static UnknownTypeException notKeyed(ActorEndpoint actor) {
+        return new UnknownTypeException("the name '" + actor.path() + "' belongs to a "
+                + actor.actorClass().getName()
+                + ", not to the keyed class that was sent a message: choose another name");
+    }
+
     /** Forwards a message to an actor that has moved, or that must first be activated here. */
-    private void forwardByName(InboundMessage inbound, String name) {
+    private boolean forwardByName(InboundMessage inbound, String name) {
         var hosted = actors.hosted(name);
         var target = hosted.forwarder(name);
         if (target == null) {
             refuse(inbound, hosted.absenceFailure(inbound.from(), name));
+        } else if (inbound.addressing() == Addressing.BY_KEY && !target.isKeyed()) {
+            hosted.notHere(inbound.from(), name);
+            refuse(inbound, notKeyed(target));
+        } else if (isBlocked(inbound, target)) {
+            return false;
         } else {
             hosted.notHere(inbound.from(), name);
             forward(inbound, target);
         }
+        return true;
+    }
+
+    private boolean isBlocked(InboundMessage inbound, Forwarder target) {
+        return target.waitIfBlocked(() -> overflow.onCapacity(inbound.to()));
     }
 
     private boolean forward(InboundMessage inbound, Forwarder target) {
@@ -143,6 +163,22 @@ public final class InboundMessages {
     /** Routes an incoming barrier along the same path as the messages before it. */
     public void barrier(Barrier barrier, ActorAddress to) {
         overflow.afterBacklog(to, () -> deliverBarrier(barrier, to));
+    }
+
+    /** Reaches a barrier once each actor of a shard has handled its earlier messages, here or on another node. */
+    public void shardBarrier(Barrier barrier, ByteBuf item) {
+        var shard = Shard.read(item);
+        var names = new TreeSet<>(actors.withPendingMessages(shard));
+        for (var each : overflow.actors()) {
+            if (each instanceof ActorAddress.Named named
+                    && ReplicatedName.isKey(named.name())
+                    && ReplicatedName.parse(named.name()).shard().equals(shard)) {
+                names.add(named.name());
+            }
+        }
+        var countDown = RemoteBarriers.countDown(names.size() + 1, barrier::reach);
+        names.forEach(name -> barrier(new Barrier(countDown), new ActorAddress.Named(name)));
+        countDown.run();
     }
 
     private void deliverBarrier(Barrier barrier, ActorAddress to) {

@@ -2,9 +2,11 @@ package dev.casty.cluster.messaging;
 
 import dev.casty.cluster.link.ActorAddress;
 import dev.casty.cluster.quorum.ReplicatedName;
+import dev.casty.cluster.quorum.Shard;
 import dev.casty.runtime.host.HostedActor;
 import dev.casty.runtime.host.HostedPath;
 import dev.casty.runtime.host.Watchable;
+import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +38,11 @@ public final class LocalActorLookup {
 
     HostedActors hosted(String name) {
         return ReplicatedName.isKey(name) ? replicated : registered;
+    }
+
+    /** See {@link HostedActors#withPendingMessages}. */
+    List<String> withPendingMessages(Shard shard) {
+        return replicated.withPendingMessages(shard);
     }
 
     @Nullable

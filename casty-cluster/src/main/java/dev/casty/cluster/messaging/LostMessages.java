@@ -27,7 +27,8 @@ public final class LostMessages {
     }
 
     public void lost(PeerLink link, ByteBuf item) {
-        if (readByte(item) == ItemKind.TELL) {
+        int kind = readByte(item);
+        if (kind == ItemKind.TELL || kind == ItemKind.KEYED_TELL) {
             var to = ActorAddress.read(item);
             var path = switch (to) {
                 case ActorAddress.Named named -> NamedPaths.of(named.name());

@@ -3,7 +3,6 @@ package dev.casty.cluster.messaging;
 import dev.casty.cluster.NotSentException;
 import dev.casty.cluster.link.ActorAddress;
 import dev.casty.cluster.link.DeliveryTrailer;
-import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.wire.Primitives;
 import dev.casty.codec.CodecException;
@@ -34,18 +33,18 @@ public final class OutboundMessages {
      *
      * @throws CodecException if the message can't be serialized
      */
-    public boolean tell(PeerLink link, ActorAddress to, MessageTable table, Object element) {
+    public boolean tell(PeerLink link, Addressing addressing, ActorAddress to, MessageTable table, Object element) {
         var message = ObservedMessage.unwrap(element);
         int number = table.require(message);
         return link.send(table.message(number).type(), ObservedMessage.headersOf(element), out -> {
-            out.writeByte(ItemKind.TELL);
+            out.writeByte(addressing.tellKind);
             to.write(out);
             writeMessage(out, table, number, message, null);
         });
     }
 
     /** Sends an ask, or fails it if it can't be serialized. Returns false if the node is declared dead. */
-    public boolean ask(PeerLink link, ActorAddress to, MessageTable table, PendingAsk ask) {
+    public boolean ask(PeerLink link, Addressing addressing, ActorAddress to, MessageTable table, PendingAsk ask) {
         int number = table.require(ask.message());
         long askNumber = pending.add(
                 ask,
@@ -56,7 +55,7 @@ public final class OutboundMessages {
         try {
             sent = link.send(
                     table.message(number).type(), DeliveryTrailer.headers(ask.headers(), ask.delivery()), out -> {
-                        Primitives.writeVarint(out.writeByte(ItemKind.ASK), askNumber);
+                        Primitives.writeVarint(out.writeByte(addressing.askKind), askNumber);
                         Primitives.writeVarint(out, millis(ask));
                         to.write(out);
                         writeMessage(out, table, number, ask.message(), ask.tag());

@@ -10,6 +10,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -54,6 +55,11 @@ final class OverflowQueue {
     /** Returns whether messages are buffered for the actor, in which case new ones must queue behind them. */
     boolean hasBacklog(ActorAddress actor) {
         return !backlogs.isEmpty() && backlogs.containsKey(actor);
+    }
+
+    /** Returns the actors for which messages are buffered. */
+    Set<ActorAddress> actors() {
+        return backlogs.keySet();
     }
 
     /** Runs a task once no messages are buffered for the actor, which may be immediately. */

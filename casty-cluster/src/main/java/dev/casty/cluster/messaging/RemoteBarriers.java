@@ -3,6 +3,7 @@ package dev.casty.cluster.messaging;
 import dev.casty.cluster.link.ActorAddress;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
+import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.wire.Primitives;
 import dev.casty.runtime.host.Barrier;
 import io.netty.buffer.ByteBuf;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /**
  * Sends barriers to other nodes and tracks them until they are reached. A barrier is reached once its actor has handled
@@ -35,11 +37,20 @@ public final class RemoteBarriers {
 
     /** Sends a barrier behind the earlier messages to a remote actor. Returns false if its node is declared dead. */
     public boolean send(PeerLink link, ActorAddress to, Barrier barrier) {
+        return send(link, ItemKind.BARRIER, to::write, barrier);
+    }
+
+    /** Sends a barrier behind the earlier messages to all actors of a shard. The peer must support shard routes. */
+    public boolean send(PeerLink link, Shard shard, Barrier barrier) {
+        return send(link, ItemKind.SHARD_BARRIER, shard::write, barrier);
+    }
+
+    private boolean send(PeerLink link, int kind, Consumer<ByteBuf> receiver, Barrier barrier) {
         long number = ++last;
         sent.put(number, new Sent(link, barrier));
         boolean accepted = link.send(out -> {
-            Primitives.writeVarint(out.writeByte(ItemKind.BARRIER), number);
-            to.write(out);
+            Primitives.writeVarint(out.writeByte(kind), number);
+            receiver.accept(out);
         });
         if (!accepted) {
             sent.remove(number);
@@ -71,17 +82,22 @@ public final class RemoteBarriers {
 
     /** Runs a task once all messages in flight to and from these peers have arrived. Runs on the event loop. */
     public void flush(List<PeerLink> links, Runnable onFlushed) {
-        var remaining = new AtomicInteger(links.size() + 1);
-        Runnable countDown = () -> {
-            if (remaining.decrementAndGet() == 0) {
-                onFlushed.run();
-            }
-        };
+        var countDown = countDown(links.size() + 1, onFlushed);
         for (var each : links) {
             if (!send(each, NO_ACTOR, new Barrier(countDown))) {
                 countDown.run();
             }
         }
         countDown.run();
+    }
+
+    /** Returns a task that runs the given one on its last call. Any thread may call it. */
+    static Runnable countDown(int calls, Runnable onZero) {
+        var remaining = new AtomicInteger(calls);
+        return () -> {
+            if (remaining.decrementAndGet() == 0) {
+                onZero.run();
+            }
+        };
     }
 }

@@ -7,7 +7,6 @@ import dev.casty.cluster.keys.ReplicatedKeys;
 import dev.casty.cluster.quorum.ReplicatedName;
 import dev.casty.cluster.quorum.SharedStateStore;
 import dev.casty.cluster.routing.ActorPaths;
-import dev.casty.cluster.routing.NamedTarget;
 import dev.casty.journal.Entry;
 import dev.casty.runtime.host.Platform;
 import dev.casty.runtime.keys.BlockingReads;
@@ -23,8 +22,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * The keyed actors of a cluster, as seen from one node. They are ordinary clustered actors, whose {@link NamedTarget}
- * derives the spec from the name whenever a message finds no actor. Thread-safe.
+ * The keyed actors of a cluster, as seen from one node. They are ordinary clustered actors, whose spec is derived
+ * from the name whenever a message finds no actor. Thread-safe.
  */
 final class ClusterKeyedActors implements KeyedSystem {
 
@@ -51,7 +50,7 @@ final class ClusterKeyedActors implements KeyedSystem {
             wiring.local().checkSpec(ActorPaths.pathOf(scope + name), key.spec(name));
             scopes.put(key, scope);
         }
-        return wiring.targets().target(scope.concat(name), key.type());
+        return wiring.targets().keyedTarget(scope.concat(name), key.type());
     }
 
     /** Returns the identity of a durable actor with an empty name. */

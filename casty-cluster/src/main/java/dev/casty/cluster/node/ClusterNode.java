@@ -7,7 +7,7 @@ import dev.casty.cluster.coordination.CoordinationRole;
 import dev.casty.cluster.coordination.FounderStatus;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.replicated.ReplicatedStorage;
-import dev.casty.cluster.routing.NamedTarget;
+import dev.casty.cluster.routing.ClusteredTarget;
 import dev.casty.cluster.routing.RemoteTarget;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.runtime.host.HostedSystem;
@@ -233,7 +233,7 @@ public final class ClusterNode {
     /** Stops an actor that may be on another node. */
     void stop(ActorRef ref) {
         switch (GeneratedRef.of(ref).target()) {
-            case NamedTarget named -> named.stop();
+            case ClusteredTarget named -> named.stop();
             case RemoteTarget remote -> remote.stop();
             default -> local.stop(ref);
         }

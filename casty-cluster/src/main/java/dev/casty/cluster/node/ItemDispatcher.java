@@ -8,6 +8,7 @@ import dev.casty.cluster.link.ActorAddress;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.link.PeerLinks;
+import dev.casty.cluster.messaging.Addressing;
 import dev.casty.cluster.messaging.InboundMessages;
 import dev.casty.cluster.messaging.InboundReplies;
 import dev.casty.cluster.messaging.LocalActorLookup;
@@ -37,8 +38,10 @@ record ItemDispatcher(
             throw unknown(kind);
         }
         switch (kind) {
-            case ItemKind.TELL -> messages.tell(from, item);
-            case ItemKind.ASK -> messages.ask(from, item);
+            case ItemKind.TELL -> messages.tell(from, Addressing.LOCATED, item);
+            case ItemKind.ASK -> messages.ask(from, Addressing.LOCATED, item);
+            case ItemKind.KEYED_TELL -> messages.tell(from, Addressing.BY_KEY, item);
+            case ItemKind.KEYED_ASK -> messages.ask(from, Addressing.BY_KEY, item);
             case ItemKind.REPLY -> replies.reply(from, item);
             case ItemKind.FAILURE -> replies.failure(from, item);
             case ItemKind.TO_ASKER -> replies.toAsker(from, item);
@@ -62,6 +65,7 @@ record ItemDispatcher(
             case ItemKind.TAKE -> replication.network().onTakeRequest(item);
             case ItemKind.BARRIER ->
                 messages.barrier(barriers.arrived(from, readVarint(item)), ActorAddress.read(item));
+            case ItemKind.SHARD_BARRIER -> messages.shardBarrier(barriers.arrived(from, readVarint(item)), item);
             case ItemKind.REACHED -> barriers.reached(from, item);
             case ItemKind.PROBE -> deadlocks.onProbe(item);
             case ItemKind.PAUSE -> from.backpressure().pause(ActorAddress.read(item));

@@ -26,6 +26,7 @@ import dev.casty.cluster.ownership.StartupHold;
 import dev.casty.cluster.routing.ClusteredActorFactory;
 import dev.casty.cluster.routing.DistributedDeadlockDetector;
 import dev.casty.cluster.routing.EncodedSpec;
+import dev.casty.cluster.routing.ForwardingBudget;
 import dev.casty.cluster.routing.HandoverOrdering;
 import dev.casty.cluster.routing.NamedTarget;
 import dev.casty.cluster.routing.NamedTargets;
@@ -163,6 +164,7 @@ final class NodeComponents {
                 watches,
                 this::locate,
                 new RecentTargets(loop, settings.takeoverNanos()),
+                new ForwardingBudget(),
                 settings.takeoverNanos());
         targets = new NamedTargets(context, mode.sharesJournal());
         match = new ProgramCompatibility(types);

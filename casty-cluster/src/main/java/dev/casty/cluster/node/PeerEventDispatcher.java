@@ -104,6 +104,7 @@ final class PeerEventDispatcher implements Transport.Receiver, PeerLinks.Listene
 
     @Override
     public void suspected(Peer peer) {
+        wiring.targets().onSuspected(peer);
         wiring.replication().network().onPeerSuspected(peer);
     }
 

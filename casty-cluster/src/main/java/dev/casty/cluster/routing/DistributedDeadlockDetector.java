@@ -157,7 +157,7 @@ public final class DistributedDeadlockDetector {
     private void forward(Probe probe, ActorEndpoint asked) {
         switch (asked) {
             case RemoteTarget remote -> send(remote.link().peer(), remote.address(), probe);
-            case NamedTarget named ->
+            case ClusteredTarget named ->
                 named.probe(cell -> follow(probe, cell), (link, to) -> send(link.peer(), to, probe));
             default -> {}
         }

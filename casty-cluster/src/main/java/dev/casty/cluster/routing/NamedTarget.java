@@ -2,56 +2,41 @@ package dev.casty.cluster.routing;
 
 import dev.casty.ActorSpec;
 import dev.casty.ActorStoppedException;
-import dev.casty.ActorSystem;
 import dev.casty.AskException;
 import dev.casty.MailboxFullException;
-import dev.casty.SystemEvent;
 import dev.casty.cluster.ClusterScope;
+import dev.casty.cluster.OwnerUnavailableException;
 import dev.casty.cluster.link.ActorAddress;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.membership.Peer;
+import dev.casty.cluster.messaging.Addressing;
 import dev.casty.cluster.messaging.Forwarder;
-import dev.casty.cluster.messaging.MessageTable;
 import dev.casty.cluster.messaging.PinnedActor;
 import dev.casty.cluster.quorum.ReplicatedName;
-import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.Barrier;
-import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.runtime.host.ForwardingAddress;
 import dev.casty.runtime.host.HostedActor;
 import dev.casty.runtime.host.PendingAsk;
-import dev.casty.runtime.host.Watchable;
 import dev.casty.runtime.host.Watcher;
 import dev.casty.runtime.stream.EventRequest;
-import dev.casty.runtime.telemetry.ObservedMessage;
 import dev.casty.spi.ActorType;
-import dev.casty.spi.OnceKey;
-import dev.casty.spi.Target;
-import java.time.Duration;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The local proxy behind the refs to a clustered actor. It looks up the actor's location on first use and again after a
- * move; in the meantime, messages wait in its {@link Route}.
+ * The proxy of a clustered actor that has a {@link Route} of its own. It looks up the actor's location on first use and
+ * again after a move; in the meantime, messages wait in the route.
  */
-public final class NamedTarget implements Target, ActorEndpoint, Watchable, ForwardingAddress, Forwarder, PinnedActor {
+public final class NamedTarget extends ClusteredTarget implements ForwardingAddress, Forwarder, PinnedActor {
     /** The interval at which a sender polls while the route's buffer is full. */
     private static final long CAPACITY_POLL_NANOS = 1_000_000;
 
-    private final TargetContext context;
-    private final String name;
-    private final ActorType<?, ?> type;
-    private final MessageTable table;
-    private final ActorAddress.Named address;
-    private final boolean replicated;
     private final boolean keyed;
     private final Route route;
+
     private volatile @Nullable ActorSpec<?> spec;
     /** A spec whose spawn failed without notifying a caller. The first message retries it and gets the error. */
     private volatile @Nullable ActorSpec<?> unreportedSpec;
@@ -67,61 +52,22 @@ public final class NamedTarget implements Target, ActorEndpoint, Watchable, Forw
     /** The last period in which {@link RecentTargets} retained this target. */
     volatile int retainedIn;
 
-    NamedTarget(TargetContext context, String name, ActorType<?, ?> type) {
-        this.context = context;
-        this.name = name;
-        this.type = type;
-        table = MessageTable.of(type);
-        address = new ActorAddress.Named(name);
-        replicated = ReplicatedName.isKey(name);
+    NamedTarget(TargetContext context, String name, ActorType<?, ?> type, @Nullable ShardRoute shard) {
+        super(context, name, type);
         keyed = ActorPaths.isKeyed(name, type);
-        route = new Route(context, this);
+        route = new Route(this, keyed && shard != null && shard.hasSingleOwner() ? shard : null);
     }
 
-    ActorAddress address() {
-        return address;
-    }
-
-    /** Returns the actor's cluster-wide name. */
-    public String name() {
-        return name;
+    @Override
+    Route route() {
+        return route;
     }
 
     public boolean isReplicated() {
-        return replicated;
-    }
-
-    @Override
-    public ActorType<?, ?> type() {
-        return type;
-    }
-
-    @Override
-    public Class<?> actorClass() {
-        return type.actorClass();
+        return ReplicatedName.isKey(name());
     }
 
     // ---- sending: any thread
-
-    @Override
-    public void tell(Object message) {
-        context.local().tell(this, message);
-    }
-
-    @Override
-    public @Nullable Object ask(Object message, @Nullable Duration timeout) {
-        // The retries of a once request must follow the name.
-        return route.destination() instanceof HostedActor cell
-                        && !cell.isTerminating()
-                        && !(message instanceof OnceKey.Request)
-                ? cell.ask(message, timeout)
-                : context.local().ask(this, message, timeout);
-    }
-
-    @Override
-    public <T extends @Nullable Object> CompletableFuture<T> askAsync(Object message, @Nullable Duration timeout) {
-        return context.local().askAsync(this, message, timeout);
-    }
 
     @Override
     public void deliver(Object element) {
@@ -143,7 +89,7 @@ public final class NamedTarget implements Target, ActorEndpoint, Watchable, Forw
     private boolean deliver(Object destination, Object element) {
         if (destination instanceof PeerLink link) {
             // An ask that times out during backpressure need not be sent.
-            return !(element instanceof ActorCommand) && !link.backpressure().await(address, this, element)
+            return !(element instanceof ActorCommand) && !link.backpressure().await(address(), this, element)
                     || send(link, element);
         }
         if (!(destination instanceof HostedActor cell) || cell.isTerminating()) {
@@ -159,7 +105,7 @@ public final class NamedTarget implements Target, ActorEndpoint, Watchable, Forw
 
     private void awaitCapacity() {
         if (context.loop().isCurrent() || Thread.currentThread().isInterrupted()) {
-            throw new MailboxFullException(path() + " can't accept more messages: " + Route.MAX_WAITING
+            throw new MailboxFullException(path() + " can't accept more messages: " + RouteBuffer.MAX_WAITING
                     + " are already waiting for its node to be located");
         }
         context.local().park(CAPACITY_POLL_NANOS);
@@ -167,16 +113,30 @@ public final class NamedTarget implements Target, ActorEndpoint, Watchable, Forw
 
     /** Sends an element to the actor's node. Returns false if that node has been declared dead. */
     boolean send(PeerLink link, Object element) {
-        if (element instanceof PendingAsk ask) {
-            context.recent().retain(this, true);
-            return context.outbound().ask(link, address, table, ask);
-        } else if (element instanceof ActorCommand command) {
-            return command.sendRemote(link, address);
+        if (element instanceof ActorCommand command) {
+            return command.sendRemote(link, address());
         } else if (element instanceof Barrier barrier) {
-            return context.barriers().send(link, address, barrier);
+            return context.barriers().send(link, address(), barrier);
         }
-        context.recent().retain(this, false);
-        return context.outbound().tell(link, address, table, element);
+        context.recent().retain(this, element instanceof PendingAsk);
+        return sendMessage(link, Addressing.LOCATED, element);
+    }
+
+    /** Like {@link HostedActor#deliverOrWait}, for any element of a route. */
+    static boolean deliverOrWait(HostedActor cell, Object element, Runnable onCapacity) {
+        switch (element) {
+            case ActorCommand command -> command.executeLocally(cell);
+            case Barrier barrier -> cell.enqueueBarrier(barrier);
+            default -> {
+                return cell.deliverOrWait(element, onCapacity);
+            }
+        }
+        return true;
+    }
+
+    /** Returns whether local senders may use the shard's route, which leads to the given owner. */
+    boolean yieldTo(PeerLink owner) {
+        return route.isBypassed() || route.destination() == owner && route.yieldTo(owner);
     }
 
     @Override
@@ -185,7 +145,8 @@ public final class NamedTarget implements Target, ActorEndpoint, Watchable, Forw
             reject(
                     element,
                     () -> new MailboxFullException(
-                            path() + " is moving to another node, and too many messages are waiting"));
+                            path() + " is starting or moving, and too many messages are waiting on "
+                                    + context.self().address()));
         }
     }
 
@@ -206,12 +167,21 @@ public final class NamedTarget implements Target, ActorEndpoint, Watchable, Forw
                 path() + " was not reached: " + context.self().address() + " is closed", null);
     }
 
+    /** Returns the exception for a message from another node that has waited too long for a barrier. */
+    OwnerUnavailableException movingException() {
+        return new OwnerUnavailableException(path() + " is moving, and earlier messages have not reached it yet."
+                + " The message was not processed, so it is safe to retry");
+    }
+
     // ---- location lookup: on the loop unless noted otherwise
 
     /** Requests that the actor be created if it doesn't exist. The first spec wins. Thread-safe. */
     public void requestSpawn(ActorSpec<?> given) {
         spawnedHere = true;
         pinned = EncodedSpec.isPinned(given);
+        if (route.shard() != null) {
+            route.endBypass(); // Later messages must not overtake the spawn.
+        }
         if (!hasPassedSpawn && given.durable() && route.location() != null) {
             // A message has opened the route, so the actor may be a tombstone, or run with its stored arguments.
             spec = spec == null ? given : spec;
@@ -252,7 +222,7 @@ public final class NamedTarget implements Target, ActorEndpoint, Watchable, Forw
     }
 
     private ActorSpec<?> keyedSpec() {
-        var key = Objects.requireNonNull(type.key(), "key");
+        var key = Objects.requireNonNull(type().key(), "key");
         return key.spec(ActorPaths.withoutScope(path())).scope(ClusterScope.cluster());
     }
 
@@ -287,14 +257,31 @@ public final class NamedTarget implements Target, ActorEndpoint, Watchable, Forw
 
     /** Reports the actor's location: a local {@link HostedActor}, or a {@link PeerLink} to another node. */
     public void found(Object location) {
-        if (!isSearchForSpawn && spec != null && type.durable()) {
+        if (!isSearchForSpawn && spec != null && type().durable()) {
             locate(); // The actor was spawned while the search was in progress.
             return;
         }
         hasPassedSpawn = isSearchForSpawn;
         spec = null;
         unreportedSpec = null;
+        notifyShard(location);
         route.found(location, true);
+    }
+
+    /** Like {@link #found}, for an owner that can activate all actors of this class in the shard from their names. */
+    public void foundByKey(PeerLink owner) {
+        var shard = route.shard();
+        if (shard != null) {
+            shard.onOwnerFound(owner, type());
+        }
+        found(owner);
+    }
+
+    private void notifyShard(Object location) {
+        var shard = route.shard();
+        if (shard != null) {
+            shard.onActorFound(location);
+        }
     }
 
     /** Reports that the actor has started on this node. A spawn that is in progress here still has to reach it. */
@@ -303,11 +290,12 @@ public final class NamedTarget implements Target, ActorEndpoint, Watchable, Forw
         if (!route.isLocating()) {
             spec = null;
             unreportedSpec = null;
-        } else if (replicated && spec != null) {
+        } else if (isReplicated() && spec != null) {
             // Otherwise a message could delete the actor first, and the end of this search would discard the next
             // spawn.
             route.confirm();
         }
+        notifyShard(cell);
         route.found(cell, false);
     }
 
@@ -344,11 +332,11 @@ public final class NamedTarget implements Target, ActorEndpoint, Watchable, Forw
         }
     }
 
-    /** Passes the actor's location, if known, to the matching callback. */
+    @Override
     void probe(Consumer<HostedActor> local, BiConsumer<PeerLink, ActorAddress> remote) {
         switch (route.location()) {
             case HostedActor cell -> local.accept(cell);
-            case PeerLink link -> remote.accept(link, address);
+            case PeerLink link -> remote.accept(link, address());
             case null, default -> {}
         }
     }
@@ -382,34 +370,7 @@ public final class NamedTarget implements Target, ActorEndpoint, Watchable, Forw
         return spec != null || route.hasMessages();
     }
 
-    // ---- Participant and Watchable
-
-    @Override
-    public void deadLetter(Object message, String reason) {
-        context.local().publish(new SystemEvent.DeadLetter(path(), ObservedMessage.unwrap(message), reason));
-    }
-
-    @Override
-    public @Nullable PendingAsk blockingAsk() {
-        var cell = route.cell();
-        return cell == null ? null : cell.blockingAsk();
-    }
-
-    @Override
-    public void whenDurable(DeferredEffect effect) {
-        var cell = route.cell();
-        if (cell != null && !cell.hasPassivated()) {
-            cell.whenDurable(effect);
-        } else {
-            effect.release();
-        }
-    }
-
-    @Override
-    public boolean awaitBriefly(BooleanSupplier done) {
-        var cell = route.cell();
-        return cell != null ? cell.awaitBriefly(done) : done.getAsBoolean();
-    }
+    // ---- commands: any thread
 
     @Override
     public void addWatcher(Watcher watcher) {
@@ -421,33 +382,8 @@ public final class NamedTarget implements Target, ActorEndpoint, Watchable, Forw
         deliver(new ActorCommand.Unwatch(context.watches(), this, watcher));
     }
 
-    /** Stops the actor on whichever node hosts it. Thread-safe. */
+    @Override
     public void stop() {
         deliver(new ActorCommand.Stop());
-    }
-
-    @Override
-    public String path() {
-        return ActorPaths.pathOf(name);
-    }
-
-    @Override
-    public ActorSystem system() {
-        return context.system();
-    }
-
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof NamedTarget that && context == that.context && name.equals(that.name);
-    }
-
-    @Override
-    public int hashCode() {
-        return name.hashCode();
-    }
-
-    @Override
-    public String toString() {
-        return path();
     }
 }

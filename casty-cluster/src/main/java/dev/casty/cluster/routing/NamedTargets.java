@@ -6,28 +6,35 @@ import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.link.ActorAddress;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
+import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.quorum.ReplicatedName;
+import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.wire.Primitives;
 import dev.casty.spi.ActorType;
 import io.netty.buffer.ByteBuf;
 import java.lang.ref.ReferenceQueue;
-import java.lang.ref.WeakReference;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node's cache of proxies for clustered actors. It holds one {@link NamedTarget} per name for as long as a ref to
- * it is reachable.
+ * This node's proxies for clustered actors. It holds one {@link ShardRoute} per shard, and one {@link NamedTarget} per
+ * name for as long as that is reachable.
  */
 public final class NamedTargets {
     private final TargetContext context;
     private final boolean sharesJournal;
-    private final Map<String, TargetReference> targets = new ConcurrentHashMap<>();
     /** The entries whose targets have been garbage-collected. */
     private final ReferenceQueue<NamedTarget> collected = new ReferenceQueue<>();
+
+    private final Map<Shard, ShardRoute> shards = new ConcurrentHashMap<>();
+    /** The targets of the actors that belong to no shard. */
+    private final TargetCache unsharded;
 
     private volatile @Nullable Queue<NamedTarget> retained;
 
@@ -39,16 +46,7 @@ public final class NamedTargets {
     public NamedTargets(TargetContext context, boolean sharesJournal) {
         this.context = context;
         this.sharesJournal = sharesJournal;
-    }
-
-    /** A weak reference that keeps its key, so that the entry can be removed after collection. */
-    private static final class TargetReference extends WeakReference<NamedTarget> {
-        private final String name;
-
-        TargetReference(String name, NamedTarget target, ReferenceQueue<NamedTarget> collected) {
-            super(target, collected);
-            this.name = name;
-        }
+        unsharded = newCache();
     }
 
     TargetContext context() {
@@ -102,42 +100,62 @@ public final class NamedTargets {
                 : written;
     }
 
-    /** Returns the target for a name, creating it if necessary. */
-    public NamedTarget target(String name, ActorType<?, ?> type) {
-        while (true) {
-            var known = targets.get(name);
-            var target = known == null ? null : known.get();
-            if (target == null) {
-                expungeCollected();
-                var created = new NamedTarget(context, name, type);
-                var reference = new TargetReference(name, created, collected);
-                if (known == null
-                        ? targets.putIfAbsent(name, reference) == null
-                        : targets.replace(name, known, reference)) {
-                    var retaining = retained;
-                    if (retaining != null) {
-                        retaining.add(created);
-                    }
-                    return created;
-                }
-            } else if (target.type() == type) {
-                return target;
-            } else if (!target.isSpawnedHere()) {
-                // Only the hosting node knows the actor's class, so leave it to that node to report the mismatch.
-                return new NamedTarget(context, name, type);
-            } else {
-                throw new IllegalArgumentException(
-                        "the name '" + name + "' belongs to a " + target.type().name() + ", not a " + type.name()
-                                + ". Actor names must be unique in a cluster; choose another");
-            }
+    /** Returns the proxy for a ref to the actor with this name. */
+    ClusteredTarget refTarget(String name, ActorType<?, ?> type) {
+        return ActorPaths.isKeyed(name, type) ? keyedTarget(name, type) : target(name, type);
+    }
+
+    /** Returns the proxy for a ref to a keyed actor. */
+    public ClusteredTarget keyedTarget(String name, ActorType<?, ?> type) {
+        var shard = shardOf(name);
+        if (shard == null || !shard.hasSingleOwner()) {
+            return target(name, type);
         }
+        var existing = shard.targets().existing(name);
+        return existing == null || existing.type() == type
+                ? new KeyedTarget(context, name, type, shard, existing)
+                : target(name, type);
+    }
+
+    /** Returns the target with the actor's own route, creating it if necessary. */
+    public NamedTarget target(String name, ActorType<?, ?> type) {
+        var shard = shardOf(name);
+        var known = cacheOf(shard).existing(name);
+        if (known != null && known.type() != type && known.isSpawnedHere()) {
+            throw new IllegalArgumentException("the name '" + name + "' belongs to a "
+                    + known.type().name() + ", not a " + type.name()
+                    + ". Actor names must be unique in a cluster; choose another");
+        }
+        return known != null && known.type() == type ? known : cacheOf(shard).target(name, type, shard);
     }
 
     /** Returns the cached target for a name, or null. */
     @Nullable
     public NamedTarget existingTarget(String name) {
-        var reference = targets.get(name);
-        return reference == null ? null : reference.get();
+        return cacheOf(shardOf(name)).existing(name);
+    }
+
+    private @Nullable ShardRoute shardOf(String name) {
+        return ReplicatedName.isKey(name) ? routeOf(ReplicatedName.parse(name).shard()) : null;
+    }
+
+    private ShardRoute routeOf(Shard shard) {
+        var known = shards.get(shard);
+        return known != null ? known : shards.computeIfAbsent(shard, any -> new ShardRoute(context, shard, newCache()));
+    }
+
+    private TargetCache cacheOf(@Nullable ShardRoute shard) {
+        return shard == null ? unsharded : shard.targets();
+    }
+
+    private TargetCache newCache() {
+        return new TargetCache(context, collected, created -> {
+            expungeCollected();
+            var retaining = retained;
+            if (retaining != null) {
+                retaining.add(created);
+            }
+        });
     }
 
     /** Keeps the targets created from now on from being garbage-collected, so that simulations are deterministic. */
@@ -148,8 +166,8 @@ public final class NamedTargets {
     /** Removes the entries whose targets have been garbage-collected. */
     public void expungeCollected() {
         for (var each = collected.poll(); each != null; each = collected.poll()) {
-            if (each instanceof TargetReference named) {
-                targets.remove(named.name, named);
+            if (each instanceof TargetCache.Entry entry) {
+                cacheOf(shardOf(entry.name())).remove(entry);
             }
         }
     }
@@ -166,32 +184,47 @@ public final class NamedTargets {
 
     /** Handles a node's notice that it doesn't host an actor, or that {@linkplain #sendNotFound no node does}. */
     public void onNotHere(PeerLink from, ByteBuf item) {
-        var target = existingTarget(Primitives.readString(item, ActorAddress.MAX_NAME_BYTES));
-        if (target != null && item.isReadable() && item.readBoolean()) {
+        var name = Primitives.readString(item, ActorAddress.MAX_NAME_BYTES);
+        boolean isDeleted = item.isReadable() && item.readBoolean();
+        var shard = shardOf(name);
+        if (shard != null && !isDeleted) {
+            shard.doubt(from.peer());
+        }
+        var target = cacheOf(shard).existing(name);
+        if (target != null && isDeleted) {
             target.moved(null);
         } else if (target != null) {
             target.invalidate(from);
         }
     }
 
+    /** Keeps first messages here until a node that may have failed answers a lookup, so that they are not lost. */
+    public void onSuspected(Peer peer) {
+        shards.values().forEach(each -> each.doubt(peer));
+    }
+
     /** Discards all cached locations on the given node. */
     public void invalidate(PeerLink link) {
         expungeCollected();
-        targets.values().forEach(each -> {
-            var target = each.get();
-            if (target != null) {
-                target.invalidate(link);
+        unsharded.forEach(each -> each.invalidate(link));
+        shards.values().forEach(each -> each.invalidate(link));
+    }
+
+    /** Returns the actors of a shard that may not have handled all messages that have reached this node for them. */
+    public List<String> withPendingMessages(Shard shard) {
+        var names = new ArrayList<String>();
+        routeOf(shard).targets().forEach(each -> {
+            if (each.route().mayHaveMessages()) {
+                names.add(each.name());
             }
         });
+        return names;
     }
 
     /** Fails all waiting messages, because this node has shut down. */
     public void close() {
-        for (var each : targets.values()) {
-            var target = each.get();
-            if (target != null) {
-                target.lookupFailed(target::closedException);
-            }
-        }
+        Consumer<NamedTarget> fail = each -> each.lookupFailed(each::closedException);
+        unsharded.forEach(fail);
+        shards.values().forEach(each -> each.targets().forEach(fail));
     }
 }

@@ -10,6 +10,8 @@ final class OutstandingBarriers {
     private int remoteSinceArrival;
 
     private int arrivals;
+    /** These barriers hold up only local senders, and are not included in the other counts. */
+    private int behindShardRoute;
 
     /** Counts a barrier to a local cell or another node, and returns the action to run when it is reached. */
     Runnable add(Object location) {
@@ -26,6 +28,16 @@ final class OutstandingBarriers {
                 remoteSinceArrival--;
             }
         };
+    }
+
+    /** Like {@link #add}, for a barrier behind the messages that were sent on the shard's route. */
+    Runnable addBehindShardRoute() {
+        behindShardRoute++;
+        return () -> behindShardRoute--;
+    }
+
+    boolean hasBehindShardRoute() {
+        return behindShardRoute > 0;
     }
 
     /** Records that a replicated actor was found on this node. */

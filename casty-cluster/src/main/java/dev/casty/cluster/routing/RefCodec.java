@@ -72,7 +72,7 @@ public final class RefCodec implements Addresses {
     @Override
     public void packActor(Packer out, Target actor) {
         switch (actor) {
-            case NamedTarget named -> out.packString(named.name());
+            case ClusteredTarget named -> out.packString(named.name());
             case HostedActor cell when ActorPaths.isClustered(cell) -> out.packString(ActorPaths.nameOf(cell));
             case HostedActor cell when isNodeLocal(cell.path()) && cell.hasLastingPath() -> out.packString(cell.path());
             case HostedActor cell -> packActor(out, self, exports.export(cell), cell.path());
@@ -154,7 +154,7 @@ public final class RefCodec implements Addresses {
         }
         boolean isPath = name.startsWith("/")
                 || ReplicatedName.isKey(name) && ReplicatedName.parse(name).isChild();
-        return isInState() && isPath ? byPath(name, type) : targets.get().target(name, type);
+        return isInState() && isPath ? byPath(name, type) : targets.get().refTarget(name, type);
     }
 
     private Target byPath(String path, ActorType<?, ?> type) {

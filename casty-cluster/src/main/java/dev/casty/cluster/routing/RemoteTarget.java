@@ -6,6 +6,7 @@ import dev.casty.cluster.NodeUnreachableException;
 import dev.casty.cluster.link.ActorAddress;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
+import dev.casty.cluster.messaging.Addressing;
 import dev.casty.cluster.messaging.MessageTable;
 import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.Descriptions;
@@ -71,11 +72,11 @@ public final class RemoteTarget implements Target, ActorEndpoint, Watchable {
         }
         link.recentPaths().remember(address, path);
         if (element instanceof PendingAsk ask) {
-            if (!context.outbound().ask(link, address, table, ask)) {
+            if (!context.outbound().ask(link, Addressing.LOCATED, address, table, ask)) {
                 var text = path + " did not receive " + Descriptions.name(ask.message()) + ": " + deadNodeReason();
                 ask.fail(() -> new NodeUnreachableException(text));
             }
-        } else if (!context.outbound().tell(link, address, table, element)) {
+        } else if (!context.outbound().tell(link, Addressing.LOCATED, address, table, element)) {
             deadLetter(element, deadNodeReason());
         }
     }

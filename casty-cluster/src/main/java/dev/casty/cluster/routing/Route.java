@@ -3,15 +3,11 @@ package dev.casty.cluster.routing;
 import dev.casty.AskException;
 import dev.casty.MailboxFullException;
 import dev.casty.cluster.NotSentException;
-import dev.casty.cluster.OwnerUnavailableException;
 import dev.casty.cluster.link.PeerLink;
+import dev.casty.cluster.transport.Loop;
 import dev.casty.codec.CodecException;
 import dev.casty.runtime.host.Barrier;
 import dev.casty.runtime.host.HostedActor;
-import dev.casty.runtime.host.PendingAsk;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -29,56 +25,43 @@ import org.jspecify.annotations.Nullable;
  * <p>Nodes with stale views of each other can deadlock, each holding the other's barrier behind its own. Messages
  * forwarded by other nodes therefore wait only until a deadline.
  *
+ * <p>Local senders bypass the route of a keyed actor while its {@link ShardRoute} is open. When they return, their
+ * messages wait for barriers behind what they have sent that way. Forwarded messages never take the shard's route and
+ * never wait for those barriers, so that it adds no cycles.
+ *
  * <p>Any thread may send. Buffered messages are flushed on the loop, which never blocks on a full mailbox.
  */
 final class Route {
-    /** The maximum number of buffered messages. */
-    static final int MAX_WAITING = 10_000;
-    /** The maximum size of the buffered messages from other nodes. Local messages are not serialized, like a mailbox's. */
-    static final int MAX_FORWARDED_BYTES = 64 * 1024 * 1024;
-
-    private final TargetContext context;
     private final NamedTarget target;
+    /** Null unless the actor is keyed and its shard has a single owner. */
+    private final @Nullable ShardRoute shard;
+
     /** Where to send directly: a local {@link HostedActor}, a {@link PeerLink}, or null if messages must wait. */
     private volatile @Nullable Object destination;
-
     /** The actor's last known location. Leftover messages may go there before the route opens. */
     private @Nullable Object location;
     /** The actor's cell, if it was last found on this node. */
     private volatile @Nullable HostedActor cell;
-    /** Messages left over from the actor's previous mailbox, which are older than the waiting ones. */
-    private final Deque<Object> leftover = new ArrayDeque<>(1);
-    /** Messages that bounce during a flush because the actor is being passivated; null outside a flush. */
-    private @Nullable Deque<Object> bounced;
 
-    /** Newer messages, either plain or wrapped in {@link Forwarded}. */
-    private final Deque<Object> waiting = new ArrayDeque<>(1);
+    private @Nullable RouteBuffer buffer;
 
-    private final OutstandingBarriers barriers = new OutstandingBarriers();
-
-    /** An upper bound of the size of the {@link Forwarded} messages. */
-    private int forwardedBytes;
+    /** Whether local senders may have used the shard's route last. There is no destination while they may. */
+    private volatile boolean bypassed;
 
     private boolean locating;
     /** Whether messages wait for the search in progress, although the actor's location is known. */
     private boolean confirming;
 
-    /** Whether the last flush ended at a full mailbox. */
-    private boolean isMailboxFull;
-
-    private @Nullable Runnable onUnblocked;
-    private boolean flushScheduled;
-    private boolean expiryScheduled;
-
-    Route(TargetContext context, NamedTarget target) {
-        this.context = context;
+    Route(NamedTarget target, @Nullable ShardRoute shard) {
         this.target = target;
+        this.shard = shard;
+        bypassed = shard != null;
     }
 
     /** The barrier that follows the last message to the actor's old location. */
     private final class FlushBarrier extends Barrier {
         FlushBarrier(Runnable countDown) {
-            super(() -> context.loop().execute(() -> onBarrierReached(countDown)));
+            super(() -> loop().execute(() -> onBarrierReached(countDown)));
         }
 
         boolean isOf(Route route) {
@@ -86,15 +69,20 @@ final class Route {
         }
     }
 
-    /**
-     * A message from another node that has to be forwarded, or must queue behind older messages.
-     *
-     * @param deadline the time until which it may wait for a barrier
-     */
-    private record Forwarded(Object element, long deadline, int bytes) {}
+    private Loop loop() {
+        return target.context.loop();
+    }
 
-    private static Object contentOf(Object pending) {
-        return pending instanceof Forwarded forwarded ? forwarded.element() : pending;
+    private RouteBuffer buffer() {
+        if (buffer == null) {
+            buffer = new RouteBuffer(target.context.budget());
+        }
+        return buffer;
+    }
+
+    @Nullable
+    ShardRoute shard() {
+        return shard;
     }
 
     /** Returns the destination for direct sends, or null. Thread-safe. */
@@ -121,78 +109,29 @@ final class Route {
 
     /** Buffers an element until the route opens. {@code tried} is the destination that proved unusable, if any. */
     synchronized BufferResult buffer(@Nullable Object tried, Object element) {
-        if (context.links().isClosed()) {
+        if (target.context.links().isClosed()) {
             target.reject(element, target::closedException);
             return BufferResult.BUFFERED;
         }
         if (destination != null && destination != tried) {
             return BufferResult.ROUTE_OPEN;
         }
+        endBypass();
         if (tried != null && destination == tried) {
             closeLocation(tried);
         }
-        if (waiting.size() >= MAX_WAITING) {
+        if (!buffer().add(element)) {
             return BufferResult.FULL;
         }
-        waiting.add(element);
         scheduleFlush();
         return BufferResult.BUFFERED;
     }
 
-    /** Like {@link #buffer}, but called on the loop, so it flushes immediately. Returns false if the buffer is full. */
+    /** Like {@link #buffer}, but called on the loop, so it flushes immediately. Returns false if there is no space. */
     synchronized boolean passOn(Object element, int bytes) {
-        if (waiting.size() >= MAX_WAITING || !reserve(bytes)) {
-            return false;
-        }
-        waiting.add(new Forwarded(element, context.loop().nanoTime() + context.handoverNanos(), bytes));
+        boolean isAdded = buffer().addForwarded(element, bytes, loop().nanoTime() + target.context.handoverNanos());
         flush();
-        if (!waiting.isEmpty()) {
-            scheduleExpiry(context.handoverNanos());
-        }
-        return true;
-    }
-
-    /** Messages leave the buffer in many ways, so their total is recounted only when it seems to be too large. */
-    private boolean reserve(int bytes) {
-        if (bytes > MAX_FORWARDED_BYTES - forwardedBytes) {
-            forwardedBytes = waiting.stream()
-                    .mapToInt(pending -> pending instanceof Forwarded forwarded ? forwarded.bytes() : 0)
-                    .sum();
-        }
-        boolean fits = forwardedBytes == 0 || bytes == 0 || bytes <= MAX_FORWARDED_BYTES - forwardedBytes;
-        forwardedBytes += fits ? bytes : 0;
-        return fits;
-    }
-
-    private void scheduleExpiry(long nanos) {
-        if (!expiryScheduled) {
-            expiryScheduled = true;
-            context.loop().schedule(nanos, this::rejectOverdue);
-        }
-    }
-
-    private synchronized void rejectOverdue() {
-        expiryScheduled = false;
-        long now = context.loop().nanoTime();
-        var overdue = new ArrayList<Object>();
-        waiting.removeIf(pending -> !barriers.isEmpty()
-                && pending instanceof Forwarded forwarded
-                && forwarded.deadline() - now <= 0
-                && overdue.add(forwarded.element()));
-        for (var element : overdue) {
-            target.reject(
-                    element,
-                    () -> new OwnerUnavailableException(
-                            target.path() + " is moving, and earlier messages have not reached it yet."
-                                    + " The message was not processed, so it is safe to retry"));
-        }
-        // A message that is overdue, but not behind a barrier, is checked again after a full period.
-        waiting.stream()
-                .filter(Forwarded.class::isInstance)
-                .mapToLong(pending -> ((Forwarded) pending).deadline() - now)
-                .map(nanosLeft -> nanosLeft > 0 ? nanosLeft : context.handoverNanos())
-                .min()
-                .ifPresent(this::scheduleExpiry);
+        return isAdded;
     }
 
     /** Called after a direct send. If the route has closed since, the sender's next message must not overtake it. */
@@ -204,6 +143,7 @@ final class Route {
 
     private synchronized void sentLate(Object used) {
         if (location != used) {
+            endBypass();
             closeLocation(used);
             scheduleFlush();
         }
@@ -213,20 +153,53 @@ final class Route {
     synchronized void takeBack(Object element) {
         if (element instanceof FlushBarrier barrier && barrier.isOf(this)) {
             barrier.reach();
-            return;
-        }
-        if (context.links().isClosed()) {
+        } else if (target.context.links().isClosed()) {
             target.reject(element, target::closedException);
-            return;
+        } else {
+            closeIfTerminating();
+            buffer().addLeftover(element);
+            scheduleFlush();
         }
+    }
+
+    // ---- switching to and from the shard's route: any thread
+
+    boolean isBypassed() {
+        return bypassed;
+    }
+
+    /** Lets local senders use the shard's route if nothing can be overtaken that way, and returns whether they may. */
+    synchronized boolean yieldTo(PeerLink owner) {
+        if (destination == owner && !target.isSpawnedHere()) {
+            destination = null;
+            bypassed = true;
+        }
+        return bypassed;
+    }
+
+    /** Makes local senders use this route, behind the messages that they have sent on the shard's route. */
+    synchronized void endBypass() {
+        if (bypassed && shard != null) {
+            bypassed = false; // First, so that a concurrent sender either notices it or is ahead of the barriers.
+            shard.usedPeers().forEach(this::sentByShard);
+        }
+    }
+
+    /** Orders later messages behind those that were sent to a node on the shard's route. */
+    synchronized void sentByShard(PeerLink used) {
+        endBypass();
+        // The current location gets its barrier when it is closed.
+        if (location != used) {
+            destination = null;
+            sendBarrier(used, buffer().barriers().addBehindShardRoute());
+        }
+    }
+
+    // ---- barriers
+
+    private void closeIfTerminating() {
         if (location instanceof HostedActor old && old.isTerminating()) {
             closeLocation(old);
-        }
-        if (bounced == null) {
-            leftover.add(element);
-            scheduleFlush();
-        } else {
-            bounced.add(element);
         }
     }
 
@@ -238,17 +211,20 @@ final class Route {
         destination = null;
         // A node forwards messages only for replicated and keyed actors. It rejects the rest, which need no barrier.
         if (old instanceof HostedActor || target.isReplicated() || target.isKeyed()) {
-            var barrier = new FlushBarrier(barriers.add(old));
-            context.loop().execute(() -> sendBarrier(old, barrier));
+            sendBarrier(old, buffer().barriers().add(old));
+            scheduleExpiry(buffer());
         }
     }
 
-    private void sendBarrier(Object old, Barrier barrier) {
-        if (old instanceof HostedActor oldCell) {
-            oldCell.enqueueBarrier(barrier);
-        } else if (!(old instanceof PeerLink link) || !context.barriers().send(link, target.address(), barrier)) {
-            barrier.reach();
-        }
+    private void sendBarrier(Object old, Runnable countDown) {
+        var barrier = new FlushBarrier(countDown);
+        loop().execute(() -> {
+            if (old instanceof HostedActor oldCell) {
+                oldCell.enqueueBarrier(barrier);
+            } else if (!target.send((PeerLink) old, barrier)) {
+                barrier.reach();
+            }
+        });
     }
 
     private synchronized void onBarrierReached(Runnable countDown) {
@@ -256,28 +232,33 @@ final class Route {
         flush();
     }
 
-    private synchronized void scheduleFlush() {
-        if (!flushScheduled) {
-            flushScheduled = true;
-            context.loop().execute(this::runScheduledFlush);
+    /** Starts the timer for the messages from other nodes that wait for a barrier. */
+    private void scheduleExpiry(RouteBuffer pending) {
+        if (!pending.isExpiryScheduled && !pending.barriers().isEmpty()) {
+            pending.firstDeadline().ifPresent(deadline -> {
+                long nanosLeft = deadline - loop().nanoTime();
+                pending.isExpiryScheduled = true;
+                // A message that became overdue without a barrier ahead of it gets another full period.
+                loop().schedule(nanosLeft > 0 ? nanosLeft : target.context.handoverNanos(), () -> expire(pending));
+            });
         }
     }
 
-    private synchronized void runScheduledFlush() {
-        flushScheduled = false;
-        flush();
+    private synchronized void expire(RouteBuffer pending) {
+        pending.isExpiryScheduled = false;
+        if (!pending.barriers().isEmpty()) {
+            pending.removeOverdue(loop().nanoTime()).forEach(each -> target.reject(each, target::movingException));
+            settle(pending);
+        }
     }
 
     // ---- location lookup: on the loop unless noted otherwise
 
     /** Starts a lookup unless the location is known, and returns whether it is unknown. Thread-safe. */
     synchronized boolean locate() {
-        if (location instanceof HostedActor old && old.isTerminating()) {
-            closeLocation(old);
-        }
-        if (location == null && !locating) {
-            locating = true;
-            context.loop().execute(target::locate);
+        closeIfTerminating();
+        if (location == null) {
+            startLookup();
         }
         return location == null;
     }
@@ -286,9 +267,13 @@ final class Route {
     synchronized void confirm() {
         destination = null;
         confirming = true;
+        startLookup();
+    }
+
+    private void startLookup() {
         if (!locating) {
             locating = true;
-            context.loop().execute(target::locate);
+            loop().execute(target::locate);
         }
     }
 
@@ -309,92 +294,111 @@ final class Route {
         }
         location = current;
         cell = current instanceof HostedActor localCell ? localCell : null;
-        if (cell != null && target.isReplicated()) {
-            barriers.onArrival();
+        if (cell != null && target.isReplicated() && buffer != null) {
+            buffer.barriers().onArrival();
+        }
+        if (cell != null && shard != null && shard.usedPeers().isEmpty()) {
+            endBypass(); // It needs no barrier now, and saves the first local sender a trip through the loop.
         }
         flush();
     }
 
-    /** Sends as many buffered messages as ordering allows, and opens the route if none remain. */
-    private void flush() {
-        isMailboxFull = false;
-        var current = location;
-        if (current instanceof HostedActor old && old.isTerminating()) {
-            closeLocation(old);
-            current = null;
-        }
-        boolean isOpen =
-                current != null && flushOlder(current) && barriers.isEmpty() && !confirming && flush(waiting, current);
-        destination = isOpen ? current : null;
-        if (location == null) {
-            flushWithoutLocation();
-        }
-        var callback = onUnblocked;
-        if (callback != null && !isBlocked()) {
-            onUnblocked = null;
-            callback.run();
+    /** Fails all buffered messages, because the lookup has failed. */
+    synchronized void notFound(Supplier<AskException> error) {
+        locating = false;
+        confirming = false;
+        var pending = buffer();
+        pending.drain(each -> target.reject(each, error));
+        settle(pending);
+    }
+
+    /** Discards the cached location if it is the given one. */
+    synchronized void invalidate(Object stale) {
+        if (stale.equals(location)) {
+            closeLocation(stale);
         }
     }
 
-    private boolean flushOlder(Object current) {
-        return flush(leftover, current) && (!promoteForwarded() || flush(leftover, current));
+    // ---- flushing: on the loop
+
+    private void scheduleFlush() {
+        var pending = buffer();
+        if (!pending.isFlushScheduled) {
+            pending.isFlushScheduled = true;
+            loop().execute(() -> runScheduledFlush(pending));
+        }
+    }
+
+    private synchronized void runScheduledFlush(RouteBuffer pending) {
+        pending.isFlushScheduled = false;
+        flush();
+    }
+
+    private synchronized void onMailboxCapacity() {
+        scheduleFlush();
+    }
+
+    /** Sends as many buffered messages as ordering allows, and opens the route if none remain. */
+    private void flush() {
+        closeIfTerminating();
+        var current = location;
+        var pending = buffer;
+        boolean isOpen = current != null && (pending == null ? !confirming : flush(pending, current));
+        destination = isOpen && !bypassed ? current : null;
+        if (pending != null) {
+            if (location == null) {
+                flushWithoutLocation(pending);
+            }
+            settle(pending);
+        }
+    }
+
+    /** Returns false if messages must wait, for example because the actor's node is dead or its mailbox is full. */
+    private boolean flush(RouteBuffer pending, Object current) {
+        pending.isMailboxFull = false;
+        Predicate<Object> sender = element -> send(pending, element, current);
+        return pending.sendLeftover(sender)
+                && (!promoteForwarded(pending) || pending.sendLeftover(sender))
+                && pending.barriers().isEmpty()
+                && !holdsLocalSenders(pending)
+                && pending.sendWaiting(sender);
+    }
+
+    private boolean holdsLocalSenders(RouteBuffer pending) {
+        return confirming || pending.barriers().hasBehindShardRoute();
     }
 
     /**
      * Treats forwarded messages as leftovers if the route is closed only to order the messages of local senders: behind
      * their spawn, or behind what they sent to previous owners. Returns whether there were any.
      */
-    private boolean promoteForwarded() {
-        boolean mayPass = leftover.isEmpty() && (barriers.isEmpty() ? confirming : barriers.areAllToPreviousOwners());
-        return mayPass && waiting.removeIf(pending -> pending instanceof Forwarded && leftover.add(contentOf(pending)));
+    private boolean promoteForwarded(RouteBuffer pending) {
+        var barriers = pending.barriers();
+        return (barriers.isEmpty() ? holdsLocalSenders(pending) : barriers.areAllToPreviousOwners())
+                && pending.promoteForwarded();
     }
 
     /**
      * Starts a lookup if a message needs one. A barrier that follows no message is reached here. Otherwise every cached
      * route to a node that leaves would activate its actor on the next owner.
      */
-    private void flushWithoutLocation() {
-        if (promoteForwarded()) {
-            while (leftover.peek() instanceof Barrier barrier) {
-                leftover.remove();
-                barrier.reach();
-            }
+    private void flushWithoutLocation(RouteBuffer pending) {
+        pending.isMailboxFull = false;
+        if (promoteForwarded(pending)) {
+            pending.reachLeftoverBarriers();
         }
-        if (!leftover.isEmpty() || isWaiting(element -> !(element instanceof Barrier))) {
-            locate();
-            return;
-        }
-        while (barriers.isEmpty() && !waiting.isEmpty()) {
-            ((Barrier) contentOf(waiting.remove())).reach();
+        if (pending.hasLeftover() || pending.contains(element -> !(element instanceof Barrier))) {
+            startLookup();
+        } else if (pending.barriers().isEmpty()) {
+            pending.drain(barrier -> ((Barrier) barrier).reach());
         }
     }
 
-    /** Returns false if messages remain, for example because the actor's node is dead or its mailbox is full. */
-    private boolean flush(Deque<Object> pending, Object current) {
-        for (var first = pending.peek(); first != null; first = pending.peek()) {
-            var returnedNow = new ArrayDeque<>(1);
-            bounced = returnedNow;
-            boolean isSent = isCompletedAsk(first) || flush(contentOf(first), current);
-            bounced = null;
-            if (isSent) {
-                pending.remove();
-            }
-            if (!returnedNow.isEmpty()) {
-                // These are older than everything that is still buffered.
-                returnedNow.descendingIterator().forEachRemaining(leftover::addFirst);
-                scheduleFlush();
-            }
-            if (!isSent || !returnedNow.isEmpty()) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    private boolean flush(Object element, Object current) {
+    private boolean send(RouteBuffer pending, Object element, Object current) {
         try {
             if (current instanceof HostedActor localCell) {
-                return deliverLocally(element, localCell);
+                pending.isMailboxFull = !NamedTarget.deliverOrWait(localCell, element, this::onMailboxCapacity);
+                return !pending.isMailboxFull;
             }
             if (!target.send((PeerLink) current, element)) {
                 location = null;
@@ -408,28 +412,16 @@ final class Route {
         return true;
     }
 
-    private boolean deliverLocally(Object element, HostedActor localCell) {
-        switch (element) {
-            case ActorCommand command -> command.executeLocally(localCell);
-            case Barrier barrier -> localCell.enqueueBarrier(barrier);
-            default -> {
-                isMailboxFull = !localCell.deliverOrWait(element, this::scheduleFlush);
-                return !isMailboxFull;
-            }
+    /** Called after messages may have left the buffer. */
+    private void settle(RouteBuffer pending) {
+        scheduleExpiry(pending);
+        pending.notifyIfUnblocked();
+        if (buffer == pending && pending.isUnused()) {
+            buffer = null;
         }
-        return true;
     }
 
-    /** Fails all buffered messages, because the lookup has failed. */
-    synchronized void notFound(Supplier<AskException> error) {
-        locating = false;
-        confirming = false;
-        for (var pending = leftover.isEmpty() ? waiting : leftover;
-                !pending.isEmpty();
-                pending = leftover.isEmpty() ? waiting : leftover) {
-            target.reject(contentOf(pending.remove()), error);
-        }
-    }
+    // ---- queries
 
     /**
      * Returns whether messages from other nodes must queue behind those of the actor's previous cell and those
@@ -437,32 +429,24 @@ final class Route {
      */
     synchronized boolean hasOlderMessages(HostedActor current) {
         return destination != current
-                && (!target.isReplicated() || barriers.hasLocal() || !leftover.isEmpty() || isBlocked());
-    }
-
-    /** Returns whether a full mailbox holds up messages that may have come from other nodes. */
-    private boolean isBlocked() {
-        return isMailboxFull && (!leftover.isEmpty() || waiting.stream().anyMatch(Forwarded.class::isInstance));
+                && (!target.isReplicated()
+                        || buffer != null
+                                && (buffer.barriers().hasLocal() || buffer.hasLeftover() || buffer.isBlocked()));
     }
 
     /** See {@link NamedTarget#waitIfBlocked}. */
     synchronized boolean waitIfBlocked(Runnable callback) {
-        boolean blocked = isBlocked();
-        if (blocked) {
-            onUnblocked = callback;
-        }
-        return blocked;
+        return buffer != null && buffer.waitIfBlocked(callback);
     }
 
     synchronized boolean leadsElsewhere() {
-        return location instanceof PeerLink || barriers.hasRemote();
+        return location instanceof PeerLink
+                || buffer != null && buffer.barriers().hasRemote();
     }
 
-    /** Discards the cached location if it is the given one. */
-    synchronized void invalidate(Object stale) {
-        if (stale.equals(location)) {
-            closeLocation(stale);
-        }
+    /** Returns whether a message that has reached this node for the actor may not have been handled yet. */
+    synchronized boolean mayHaveMessages() {
+        return buffer != null || location != null && !(location instanceof HostedActor local && local.isIdle());
     }
 
     /** Returns the actor's last known location, or null. */
@@ -472,27 +456,14 @@ final class Route {
 
     /** Discards completed asks, and returns whether any messages remain buffered. */
     synchronized boolean hasMessages() {
-        waiting.removeIf(Route::isCompletedAsk);
-        leftover.removeIf(Route::isCompletedAsk);
-        return !(waiting.isEmpty() && leftover.isEmpty());
-    }
-
-    /** Returns whether the message is an ask that has already completed, for example by timing out. */
-    private static boolean isCompletedAsk(Object pending) {
-        return contentOf(pending) instanceof PendingAsk ask && ask.isDone();
+        var pending = buffer();
+        pending.removeCompletedAsks();
+        settle(pending);
+        return pending.hasMessages();
     }
 
     /** Returns whether a buffered element matches. */
     synchronized boolean isWaiting(Predicate<Object> test) {
-        return contains(leftover, test) || contains(waiting, test);
-    }
-
-    private static boolean contains(Deque<Object> pending, Predicate<Object> test) {
-        for (var each : pending) {
-            if (test.test(contentOf(each))) {
-                return true;
-            }
-        }
-        return false;
+        return buffer != null && buffer.contains(test);
     }
 }

@@ -23,6 +23,7 @@ import dev.casty.runtime.host.HostedSystem;
  * @param watches implements death watch across nodes
  * @param locator locates clustered actors
  * @param recent retains the targets that are in use
+ * @param budget bounds the messages from other nodes that wait in routes
  * @param handoverNanos a time that is sufficient for another node to take over an actor
  */
 public record TargetContext(
@@ -37,4 +38,5 @@ public record TargetContext(
         RemoteWatches watches,
         ActorLocator locator,
         RecentTargets recent,
+        ForwardingBudget budget,
         long handoverNanos) {}

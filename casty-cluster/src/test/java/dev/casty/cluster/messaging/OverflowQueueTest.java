@@ -32,7 +32,8 @@ class OverflowQueueTest {
     });
 
     private InboundMessage message(PeerLink from, long number) {
-        return new InboundMessage(from, 0, 0, ACTOR, number, Unpooled.buffer().writeByte(1));
+        return new InboundMessage(
+                from, 0, 0, Addressing.LOCATED, ACTOR, number, Unpooled.buffer().writeByte(1));
     }
 
     @BeforeEach
@@ -69,12 +70,13 @@ class OverflowQueueTest {
         var link = here.to(sender);
         var large = Unpooled.wrappedBuffer(new byte[1024 * 1024]);
         int accepted = 0;
-        while (overflow.add(new InboundMessage(link, 0, 0, ACTOR, 4, large))) {
+        while (overflow.add(new InboundMessage(link, 0, 0, Addressing.LOCATED, ACTOR, 4, large))) {
             accepted++;
         }
 
         assertThat(accepted).isEqualTo(OverflowQueue.MAX_BYTES / large.readableBytes() - 1);
-        assertThat(overflow.add(new InboundMessage(link, 0, 0, new ActorAddress.Named("other"), 5, large)))
+        assertThat(overflow.add(
+                        new InboundMessage(link, 0, 0, Addressing.LOCATED, new ActorAddress.Named("other"), 5, large)))
                 .isTrue();
     }
 

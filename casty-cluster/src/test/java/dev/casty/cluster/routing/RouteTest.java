@@ -169,8 +169,8 @@ class RouteTest {
 
     @Test
     void theForwardedMessagesThatWaitAreBoundedInBytes() {
-        int half = Route.MAX_FORWARDED_BYTES / 2;
-        var route = new Route(TestTargets.context(here, this::locate, HANDOVER), target);
+        int half = (int) (ForwardingBudget.MAX_BYTES / 2) - 1000;
+        var route = target.route();
         assertThat(List.of("first", "second", "third"))
                 .filteredOn(each -> route.passOn(each, half))
                 .containsExactly("first", "second");

@@ -8,7 +8,7 @@ final class TestTargets {
     private TestTargets() {}
 
     static NamedTarget named(String name, LinkedNode node, ActorLocator locator, long handoverNanos) {
-        return new NamedTarget(context(node, locator, handoverNanos), name, new NoActorType());
+        return new NamedTarget(context(node, locator, handoverNanos), name, new NoActorType(), null);
     }
 
     static TargetContext context(LinkedNode node, ActorLocator locator, long handoverNanos) {
@@ -25,6 +25,7 @@ final class TestTargets {
                 null,
                 locator,
                 null,
+                new ForwardingBudget(),
                 handoverNanos);
     }
 }

@@ -34,6 +34,9 @@ public interface HostedActor extends Target, ActorEndpoint, Watchable {
     /** Whether the actor has stopped permanently. */
     boolean isStopped();
 
+    /** Whether the actor is not running a turn, and has handled or forwarded everything in its mailbox. */
+    boolean isIdle();
+
     /** Whether the actor was passivated. A message to its {@link ForwardingAddress} reactivates it. */
     boolean hasPassivated();
 
