@@ -19,6 +19,15 @@ public enum Capability {
     /** Answers an operator's requests to list or repair effects, and to read states. */
     ADMIN("admin"),
 
+    /** Reads states with calls, {@code once} requests, events, tombstones and stashed deliveries. */
+    CALLS_AND_EVENTS("calls-and-events"),
+
+    /** Discards its actors when a shared journal has lost acknowledged commits. */
+    LOST_COMMITS("lost-commits"),
+
+    /** Handles compensations, deliveries to existing actors and calls without a deadline, and reads their states. */
+    DELIVERY_TERMS("delivery-terms"),
+
     /** Accepts messages to keyed actors that have not been located, and barriers for all actors of a shard. */
     SHARD_ROUTES("shard-routes");
 

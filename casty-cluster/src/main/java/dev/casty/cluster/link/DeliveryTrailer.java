@@ -31,9 +31,10 @@ public final class DeliveryTrailer {
     private static final String PREVIOUS = "casty-prev";
 
     /**
-     * A generation that matches no receiver, and a predecessor that none has handled. A delivery to an existing actor
-     * names it in the trailer and its real predecessor in a header, so a version that would ignore its terms rejects it
-     * as early instead.
+     * A generation that matches no receiver, and a predecessor that none has handled. A compensation or a delivery
+     * to an existing actor names it in the trailer and its real predecessor in a header, so a version that would ignore
+     * its terms rejects it as early instead. Unlike a check of the peer's capabilities, that also covers a node that
+     * only forwards the delivery.
      */
     private static final long UNREACHABLE = Long.MAX_VALUE;
 
@@ -54,18 +55,23 @@ public final class DeliveryTrailer {
         if (terms != null) {
             headers.put(TERMS, encode(terms));
         }
-        if (delivery.isToExisting()) {
+        if (needsTerms(delivery)) {
             headers.put(PREVIOUS, Long.toString(delivery.previous()));
         }
         others.forEach(headers::putIfAbsent);
         return headers;
     }
 
+    private static boolean needsTerms(DeliveryPosition delivery) {
+        var terms = delivery.terms();
+        return terms != null && terms.kind().needsTerms();
+    }
+
     public static void write(ByteBuf out, @Nullable DeliveryPosition delivery) {
         if (delivery != null) {
             out.writeLong(delivery.sequence())
                     .writeLong(delivery.number())
-                    .writeLong(delivery.isToExisting() ? UNREACHABLE : delivery.previous())
+                    .writeLong(needsTerms(delivery) ? UNREACHABLE : delivery.previous())
                     .writeLong(MAGIC);
         }
     }

@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Exchanges {@link Capabilities} with each peer, and remembers them until the peer is forgotten.
@@ -26,6 +28,8 @@ import java.util.function.BiConsumer;
  * <p>The queries are thread-safe, and everything else runs on the event loop.
  */
 public final class Negotiation {
+    private static final Logger LOG = LoggerFactory.getLogger(Negotiation.class);
+
     private final Transport transport;
     private final Capabilities own;
     private final Map<Peer, Capabilities> peers = new ConcurrentHashMap<>();
@@ -78,7 +82,7 @@ public final class Negotiation {
 
     /** Handles a {@link ItemKind#CAPABILITIES} item. */
     public void onCapabilities(PeerLink from, ByteBuf item) {
-        peers.put(from.peer(), Capabilities.read(item));
+        record(from.peer(), Capabilities.read(item));
     }
 
     /**
@@ -91,7 +95,18 @@ public final class Negotiation {
         if (rest.isReadable() && own.version() > Protocol1.VERSION) {
             onCapabilities(from, rest);
         } else {
-            peers.putIfAbsent(from.peer(), inferred);
+            record(from.peer(), inferred);
+        }
+    }
+
+    /** A process never changes its capabilities, so its first announcement counts. */
+    private void record(Peer peer, Capabilities announced) {
+        if (peers.putIfAbsent(peer, announced) == null && announced.version() != own.version()) {
+            LOG.info(
+                    "{} speaks wire protocol {}, and this node {}; they use the features that both support",
+                    peer.address(),
+                    announced.version(),
+                    own.version());
         }
     }
 

@@ -104,10 +104,10 @@ public final class Protocol1 {
         if (hasInspectionFlag) {
             features.add(Capability.INSPECTION);
         }
-        // Both came with one release, which lists keys even if its program has no keyed class and omits KEYED.
+        // All of these came with 5c442b65, which lists keys even if its program has no keyed class and omits KEYED.
         if (classes.contains(ADMIN)) {
-            features.add(Capability.ADMIN);
-            features.add(Capability.KEY_QUERIES);
+            features.addAll(List.of(
+                    Capability.ADMIN, Capability.KEY_QUERIES, Capability.CALLS_AND_EVENTS, Capability.LOST_COMMITS));
         }
         return new Capabilities(VERSION, features);
     }

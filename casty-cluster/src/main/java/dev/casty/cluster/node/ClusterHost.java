@@ -12,6 +12,7 @@ import dev.casty.journal.Stored;
 import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.AdminChannel;
 import dev.casty.runtime.host.HostedActor;
+import dev.casty.runtime.host.MarkedFeature;
 import dev.casty.runtime.host.ShardedStates;
 import dev.casty.runtime.host.SystemHost;
 import dev.casty.spi.Target;
@@ -150,6 +151,11 @@ final class ClusterHost implements SystemHost {
         return ReplicatedName.isKey(path)
                 ? wiring.replication().residence(path)
                 : wiring.directory().cells().ownership();
+    }
+
+    @Override
+    public void uses(MarkedFeature feature) {
+        wiring.versions().uses(feature);
     }
 
     @Override

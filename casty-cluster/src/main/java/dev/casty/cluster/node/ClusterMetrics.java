@@ -14,6 +14,8 @@ import java.util.concurrent.TimeUnit;
 final class ClusterMetrics {
     private static final Measure MEMBERS =
             Measure.level("casty.cluster.members", "nodes", "Members of the cluster, as this node sees them.");
+    private static final Measure PROTOCOL =
+            Measure.level("casty.cluster.protocol", "", "The newest wire protocol version of each member.");
     private static final Measure LINKS =
             Measure.level("casty.cluster.links", "nodes", "Other nodes that this node can reach.");
     private static final Measure RECEIVED =
@@ -50,6 +52,9 @@ final class ClusterMetrics {
                 .filter(each ->
                         wiring.view().isLive(each.peer()) && !each.peer().equals(wiring.self()))
                 .count()));
+        wiring.versions()
+                .protocols()
+                .forEach((member, version) -> figures.add(PROTOCOL.of("member", member, (long) version)));
         var counters = wiring.transport().counters();
         figures.add(RECEIVED.of(counters.bytesIn()));
         figures.add(SENT.of(counters.bytesOut()));

@@ -88,6 +88,7 @@ final class NodeComponents {
     private final DirectoryServices directory;
     private final ShardServices replication;
     private final PeerDiscovery discovery;
+    private final MixedVersions versions;
     private final InspectionRequests inspection;
     private final AdminRequests admin;
     private final NodeShards shards;
@@ -148,6 +149,7 @@ final class NodeComponents {
         connectFailures = new ConnectFailureLog(local::wallMillis);
         detours = new Relays(transport, view);
         links = new PeerLinks(transport, detours, self, local, limits.maxItemBytes(), peers);
+        versions = new MixedVersions(view, links.negotiation(), self, mode.sharesJournal(), local::wallMillis);
         lost = new LostMessages(refs, local);
         var replies = new OutboundReplies(loop, refs, limits, local, failures);
 
@@ -306,6 +308,10 @@ final class NodeComponents {
         return replication;
     }
 
+    MixedVersions versions() {
+        return versions;
+    }
+
     InspectionRequests inspection() {
         return inspection;
     }
@@ -413,7 +419,7 @@ final class NodeComponents {
         targets.close();
     }
 
-    /** Periodically drops the state of peers that will not return, and of actors that stopped long ago. */
+    /** Periodically drops the state of peers that will not return, and of actors that stopped long ago. Also logs members that lack a feature. */
     private void evictOldState() {
         directory.registrar().expire(PERIODS_TO_SPREAD * swim.periodNanos(), swim.forgetNanos());
         targets.expungeCollected();
@@ -424,6 +430,7 @@ final class NodeComponents {
             released.add(link.peer());
         });
         released.removeIf(this::isResolved);
+        versions.logChanges();
         loop.schedule(PERIODS_TO_COMPARE * swim.periodNanos(), this::evictOldState);
     }
 

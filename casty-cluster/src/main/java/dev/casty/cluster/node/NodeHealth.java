@@ -55,6 +55,7 @@ final class NodeHealth {
             }
         }
         reasons.addAll(localHealth.reasons());
+        reasons.addAll(node.wiring().versions().warnings());
         handover().ifPresent(reasons::add);
         return new Health(reasons);
     }

@@ -90,11 +90,6 @@ public final class ProgramCompatibility {
         return announced.containsAll(others);
     }
 
-    /** Returns whether a peer has sent its announcement. */
-    public boolean hasKeyedActors(Peer peer) {
-        return announced.contains(peer);
-    }
-
     /** Forgets a process that is permanently gone. */
     public void forget(Peer peer) {
         announced.remove(peer);

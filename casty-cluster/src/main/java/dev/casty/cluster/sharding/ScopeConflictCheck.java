@@ -2,6 +2,7 @@ package dev.casty.cluster.sharding;
 
 import dev.casty.AskException;
 import dev.casty.cluster.UnknownTypeException;
+import dev.casty.cluster.link.Capability;
 import dev.casty.cluster.link.PeerLinks;
 import dev.casty.cluster.link.RequestKind;
 import dev.casty.cluster.membership.Peer;
@@ -36,8 +37,7 @@ public final class ScopeConflictCheck implements ScopeCheck {
     private final MembershipView view;
     private final Loop loop;
     private final Peer self;
-    /** The peers whose Casty version supports the query. */
-    private final Set<Peer> capablePeers = new HashSet<>();
+
     /** The peers that have let a query time out. */
     private final Set<Peer> unresponsive = new HashSet<>();
 
@@ -78,7 +78,7 @@ public final class ScopeConflictCheck implements ScopeCheck {
     private void queryAll(String path, String type, Consumer<@Nullable Conflict> callback) {
         long requestId = ++lastRequestId;
         var recipients = new HashSet<>(view.others());
-        recipients.retainAll(capablePeers);
+        recipients.removeIf(each -> !links.negotiation().supports(each, Capability.SCOPE_QUERIES));
         recipients.removeAll(unresponsive);
         var peers = List.copyOf(recipients);
         recipients.add(self);
@@ -92,7 +92,7 @@ public final class ScopeConflictCheck implements ScopeCheck {
         }
     }
 
-    /** A peer whose request fails is skipped. */
+    /** A peer whose request fails, as when it is declared dead, is skipped. */
     private void send(long requestId, Peer to, String path, String type) {
         var response = links.requests()
                 .send(
@@ -134,19 +134,6 @@ public final class ScopeConflictCheck implements ScopeCheck {
             queries.remove(requestId);
             query.callback().accept(found == null ? null : new Conflict(found, responder));
         }
-    }
-
-    /** Registers a peer that supports the query. */
-    void addCapablePeer(Peer peer) {
-        capablePeers.add(peer);
-        unresponsive.remove(peer);
-    }
-
-    /** Stops waiting for a peer that was declared dead. */
-    void onPeerDead(Peer peer) {
-        capablePeers.remove(peer);
-        unresponsive.remove(peer);
-        Map.copyOf(queries).forEach((requestId, query) -> skipPeer(requestId, query, peer));
     }
 
     private CompletionStage<Consumer<ByteBuf>> onRequest(ByteBuf request) {

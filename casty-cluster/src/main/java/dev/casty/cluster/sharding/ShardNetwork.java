@@ -1,7 +1,6 @@
 package dev.casty.cluster.sharding;
 
 import dev.casty.cluster.hosting.CoordinatedReplication;
-import dev.casty.cluster.link.Capability;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.link.PeerLinks;
@@ -26,7 +25,7 @@ public final class ShardNetwork implements StoreNetwork {
     private final PeerLinks links;
     private final CoordinatedReplication coordinated;
     private final SingletonMonitor singletons;
-    private final ScopeConflictCheck scopes;
+
     private final ProgramCompatibility match;
     private final ShardStorage storage;
 
@@ -35,13 +34,12 @@ public final class ShardNetwork implements StoreNetwork {
             ShardStorage storage,
             PeerStorages storages,
             CoordinatedReplication coordinated,
-            SingletonMonitor singletons,
-            ScopeConflictCheck scopes) {
+            SingletonMonitor singletons) {
         this.storage = storage;
         this.storages = storages;
         this.coordinated = coordinated;
         this.singletons = singletons;
-        this.scopes = scopes;
+
         links = context.links();
         match = context.factory().compatibility();
     }
@@ -108,9 +106,7 @@ public final class ShardNetwork implements StoreNetwork {
                                 announcement.supportsInspection(),
                                 constructors.all().keySet()));
         storages.onAnnouncement(from.peer(), announcement);
-        if (from.supports(Capability.SCOPE_QUERIES)) {
-            scopes.addCapablePeer(from.peer());
-        }
+
         if (announcement.sharesJournal() != storage.sharesJournal()) {
             match.recordMismatch(
                     "this node keeps its durable actors in " + describeJournal(storage.sharesJournal()) + ", and "
@@ -173,7 +169,7 @@ public final class ShardNetwork implements StoreNetwork {
 
     /** Handles a peer that was declared dead, so that messages in flight to it are lost. */
     public void onLinkLost(Peer peer) {
-        scopes.onPeerDead(peer);
+
         storage.peers().onLinkLost(peer);
     }
 

@@ -95,7 +95,7 @@ public final class ShardServices {
         var hints = new OwnerHints();
         coordinated = new CoordinatedReplication(self.address(), activator, hints, local, storage::unavailableReason);
         singletons = new SingletonMonitor(loop, coordinated, storage::findSingletonShards, context.closing());
-        network = new ShardNetwork(context, storage, storages, coordinated, singletons, scopeCheck);
+        network = new ShardNetwork(context, storage, storages, coordinated, singletons);
         locator = new ReplicatedActorLocator(
                 storageId, routing, storages, hints, this::strategyOf, context.addresses(), limits);
         keyQueries = new KeyQueries(routing, storages, shard -> storage.strategyOf(shard.consistency()));

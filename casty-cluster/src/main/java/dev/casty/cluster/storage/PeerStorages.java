@@ -137,12 +137,6 @@ public final class PeerStorages {
         return view.others().stream().filter(this::supportsReconfiguration).toList();
     }
 
-    /** Returns whether a peer answers inspection requests. Thread-safe. */
-    public boolean supportsInspection(Peer peer) {
-        var announcement = announcements.get(peer);
-        return announcement != null && announcement.supportsInspection();
-    }
-
     public boolean allSupportReconfiguration() {
         return view.others().stream().allMatch(this::supportsReconfiguration);
     }

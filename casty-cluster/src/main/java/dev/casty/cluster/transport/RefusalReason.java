@@ -41,7 +41,11 @@ public enum RefusalReason {
             "only one of the two nodes keeps its durable actors in a shared journal",
             "this could create two actors with the same name, so give all nodes the same kind of journal"),
     /** The TLS handshake failed because a certificate is missing, expired or issued by another CA. */
-    UNTRUSTED(0, "TLS failed", "both nodes need an unexpired certificate from the same certificate authority"),
+    UNTRUSTED(
+            0,
+            "TLS failed",
+            "both nodes need an unexpired certificate from the same certificate authority, or both must have none"
+                    + " configured and use the same shared journal"),
     /** The peer gave a reason that was introduced by a later version. */
     UNKNOWN(255, "unknown reason", "check the other node's log"),
     /** The peer sent something other than a Casty handshake. */

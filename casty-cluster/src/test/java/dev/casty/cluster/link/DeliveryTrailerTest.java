@@ -45,10 +45,11 @@ class DeliveryTrailerTest {
 
     @ParameterizedTest
     @EnumSource
-    void aVersionThatIgnoresTheTermsTakesOnlyADeliveryToAnExistingActorForEarly(Kind kind) {
+    void aVersionThatIgnoresTheTermsTakesTheKindsThatNeedThemForEarly(Kind kind) {
         var seen = DeliveryTrailer.read(payload(position(kind), Map.of()));
 
-        assertThat(seen.previous()).isEqualTo(kind == Kind.TO_EXISTING ? Long.MAX_VALUE : 2);
+        assertThat(seen.previous())
+                .isEqualTo(kind == Kind.TO_EXISTING || kind == Kind.COMPENSATION ? Long.MAX_VALUE : 2);
     }
 
     @ParameterizedTest

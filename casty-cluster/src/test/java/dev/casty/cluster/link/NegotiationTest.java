@@ -89,7 +89,14 @@ class NegotiationTest {
         assertThat(kinds).containsExactly(ItemKind.STORE);
 
         var released = new Capabilities(
-                1, Set.of(Capability.SCOPE_QUERIES, Capability.INSPECTION, Capability.KEY_QUERIES, Capability.ADMIN));
+                1,
+                Set.of(
+                        Capability.SCOPE_QUERIES,
+                        Capability.INSPECTION,
+                        Capability.KEY_QUERIES,
+                        Capability.ADMIN,
+                        Capability.CALLS_AND_EVENTS,
+                        Capability.LOST_COMMITS));
         assertThat(known(old, node)).isEqualTo(released);
         assertThat(known(node, old)).isEqualTo(released);
     }

@@ -19,6 +19,7 @@ import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.Barrier;
 import dev.casty.runtime.host.ForwardingAddress;
 import dev.casty.runtime.host.HostedActor;
+import dev.casty.runtime.host.MarkedFeature;
 import dev.casty.runtime.host.StateMergeRequest;
 import dev.casty.runtime.host.Watchable;
 import dev.casty.runtime.host.Watcher;
@@ -509,6 +510,11 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
         // Where states diverge, a tombstone would compete with the state that another node has created.
         boolean mayDiverge = isClustered() && persistence != null && !persistence.isCoordinated();
         return isKeyed() && !mayDiverge && Children.list(this).isEmpty();
+    }
+
+    @Override
+    public void uses(MarkedFeature feature) {
+        environment().uses(feature);
     }
 
     @Override

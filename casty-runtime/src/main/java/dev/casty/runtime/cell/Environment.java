@@ -4,6 +4,7 @@ import dev.casty.ActorSystem;
 import dev.casty.codec.Surroundings;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.effects.SystemEffects;
+import dev.casty.runtime.host.MarkedFeature;
 import dev.casty.runtime.send.SenderSystem;
 import dev.casty.runtime.spawn.SpawnRules;
 import dev.casty.spi.ActorType;
@@ -57,6 +58,9 @@ public interface Environment extends SenderSystem, SpawnRules.Resources {
 
     /** Called by a cell that is about to replace its state by a tombstone. */
     default void leavesTombstone(Cell cell) {}
+
+    /** Called for each entry that earlier releases would refuse. */
+    default void uses(MarkedFeature feature) {}
 
     /**
      * Reactivates the passivated top-level actor of a path. The callback receives the cell that has the name, or null

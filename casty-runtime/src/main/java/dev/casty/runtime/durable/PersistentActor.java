@@ -4,6 +4,7 @@ import dev.casty.Behavior;
 import dev.casty.codec.Surroundings;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
+import dev.casty.runtime.host.MarkedFeature;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,9 @@ public interface PersistentActor {
     default TombstoneData beforeDeletion() {
         return new TombstoneData(false, null);
     }
+
+    /** Called for each entry that earlier releases would refuse. */
+    default void uses(MarkedFeature feature) {}
 
     /** Called just before a tombstone is written. */
     default void beforeTombstone() {}

@@ -5,6 +5,7 @@ import dev.casty.journal.OpenJournal;
 import dev.casty.journal.QueryableState;
 import dev.casty.runtime.durable.fields.StateTracker;
 import dev.casty.runtime.durable.format.ChangeEntry;
+import dev.casty.runtime.durable.format.FormatGuard;
 import dev.casty.runtime.host.DeferredEffect;
 import java.util.List;
 import java.util.function.Supplier;
@@ -64,6 +65,7 @@ final class StateWriter {
             state.migrationWritten();
             return;
         }
+        reportFeature(changes.payload());
         var simple = effects.takeSimple();
         if (pending != null && changes.isCoalesced() && appender.coalesce(changes, simple)) {
             snapshots.onCoalesced(pending.payload(), changes.payload());
@@ -99,6 +101,7 @@ final class StateWriter {
         if (payload == null) {
             return;
         }
+        reportFeature(payload);
         stored = true;
         snapshots.onChange(payload);
         appender.append(key, Entry.Kind.CHANGE, payload, List.of());
@@ -114,11 +117,19 @@ final class StateWriter {
     }
 
     private void replace(StateTracker<Object> state, byte[] snapshot, @Nullable Supplier<QueryableState> queryable) {
+        reportFeature(snapshot);
         snapshots.reset();
         snapshots.count(Entry.Kind.SNAPSHOT, snapshot);
         stored = true;
         appender.replace(key, snapshot, queryable);
         announceWakeTime(state);
+    }
+
+    private void reportFeature(byte[] payload) {
+        var feature = FormatGuard.featureOf(payload);
+        if (feature != null) {
+            actor.uses(feature);
+        }
     }
 
     private void announceWakeTime(StateTracker<Object> state) {

@@ -66,6 +66,9 @@ public interface SystemHost {
         return this;
     }
 
+    /** Called on an actor's thread for each entry that uses such a feature, so it must be cheap. */
+    default void uses(MarkedFeature feature) {}
+
     ShardedStates shardedStates();
 
     AdminChannel adminChannel();

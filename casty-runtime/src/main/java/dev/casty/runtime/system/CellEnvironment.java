@@ -16,6 +16,7 @@ import dev.casty.runtime.effects.ActorEffects;
 import dev.casty.runtime.effects.SystemEffects;
 import dev.casty.runtime.event.EventBus;
 import dev.casty.runtime.host.ActorEndpoint;
+import dev.casty.runtime.host.MarkedFeature;
 import dev.casty.runtime.host.Platform;
 import dev.casty.runtime.host.SystemConfig;
 import dev.casty.runtime.host.SystemHost;
@@ -335,6 +336,13 @@ final class CellEnvironment implements Environment {
     @Override
     public void release(Cell cell) {
         Objects.requireNonNull(host, "host").release(cell);
+    }
+
+    @Override
+    public void uses(MarkedFeature feature) {
+        if (host != null) {
+            host.uses(feature);
+        }
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.casty.runtime.durable.format;
 
 import dev.casty.codec.Packer;
 import dev.casty.journal.WakeTime;
+import dev.casty.runtime.host.MarkedFeature;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
@@ -54,6 +55,13 @@ public final class FormatGuard {
     /** Whether an entry has the marker that only this version knows. */
     public static boolean isNewestIn(byte[] payload) {
         return has(payload, DELIVERY_TERMS_BYTES);
+    }
+
+    /** Returns the newest feature that an entry's marker stands for, or null if it has none. */
+    public static @Nullable MarkedFeature featureOf(byte[] payload) {
+        return isNewestIn(payload)
+                ? MarkedFeature.DELIVERY_TERMS
+                : isIn(payload) ? MarkedFeature.CALLS_AND_EVENTS : null;
     }
 
     private static boolean has(byte[] payload, byte[] marker) {
