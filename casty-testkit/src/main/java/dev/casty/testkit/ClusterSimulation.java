@@ -147,6 +147,21 @@ public final class ClusterSimulation implements AutoCloseable {
         });
     }
 
+    /** Runs a cluster on a copy of a shared journal, and returns what a crash of all nodes after the test leaves. */
+    static SharedMemoryJournal runOnCopy(
+            long seed, int size, SharedMemoryJournal journal, Duration clockAhead, Consumer<ClusterSimulation> test) {
+        var left = new SharedMemoryJournal();
+        simulate(seed, size, Kind.SHARED_JOURNAL, simulation -> {
+            var contents = simulation.storage.sharedJournal().contents();
+            contents.replaceContents(journal);
+            simulation.setClock(clockAhead);
+            simulation.startAll(size);
+            test.accept(simulation);
+            left.replaceContents(contents);
+        });
+        return left;
+    }
+
     private static void simulate(long seed, int size, Kind kind, Consumer<ClusterSimulation> test) {
         var run = SimulationRun.untraced(seed);
         MonitoredTestRunner.runWithSeed(run, "cluster-simulation-" + seed, () -> {

@@ -124,7 +124,7 @@ public final class SharedMemoryJournal implements SharedJournal {
         replaceContents(copy);
     }
 
-    private void replaceContents(SharedMemoryJournal source) {
+    synchronized void replaceContents(SharedMemoryJournal source) {
         rows.clear();
         source.rows.forEach((key, row) -> rows.put(key, row.copy()));
         tokens.clear();

@@ -82,6 +82,11 @@ final class SimulatedDatabase {
         backup = journal.copy();
     }
 
+    /** Returns the stored data, without the simulated connections to it. */
+    SharedMemoryJournal contents() {
+        return journal;
+    }
+
     /** Returns a second database with the present contents, as from a dump. */
     SimulatedDatabase copy() {
         return new SimulatedDatabase(scheduler, random.split(), journal.copy());

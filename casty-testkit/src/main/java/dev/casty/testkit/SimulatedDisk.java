@@ -8,7 +8,9 @@ import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalFullException;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.journal.OpenJournal;
+import dev.casty.journal.OpenSharedJournal;
 import dev.casty.journal.Receipt;
+import dev.casty.journal.SharedJournal;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.journal.ForwardingJournal;
 import java.util.concurrent.CompletableFuture;
@@ -87,6 +89,29 @@ final class SimulatedDisk implements Journal {
         public void failed(JournalException cause) {
             throw cause;
         }
+    }
+
+    /** Returns this disk as the journal of a single process, which treats a shared journal differently. */
+    Journal forSingleProcess() {
+        if (!(journal instanceof SharedJournal shared)) {
+            return this;
+        }
+        return new SharedJournal() {
+            @Override
+            public OpenJournal open() {
+                return SimulatedDisk.this.open();
+            }
+
+            @Override
+            public OpenSharedJournal openShared() {
+                return shared.openShared();
+            }
+
+            @Override
+            public boolean supportsBothModes() {
+                return shared.supportsBothModes();
+            }
+        };
     }
 
     @Override

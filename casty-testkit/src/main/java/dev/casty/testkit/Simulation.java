@@ -83,7 +83,7 @@ public final class Simulation implements AutoCloseable {
                 new SystemConfig(
                         "simulation-" + seed(),
                         ASK_TIMEOUT,
-                        disk,
+                        disk == null ? null : disk.forSingleProcess(),
                         listeners,
                         Provisions.none().with(provisions)),
                 seams,

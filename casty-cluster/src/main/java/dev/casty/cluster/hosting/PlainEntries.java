@@ -1,18 +1,16 @@
 package dev.casty.cluster.hosting;
 
 import dev.casty.cluster.routing.EncodedSpec;
-import dev.casty.cluster.routing.SpecConverter;
 import dev.casty.codec.Packer;
-import dev.casty.codec.Unpacker;
 import dev.casty.journal.Entry;
 import dev.casty.journal.WakeTime;
-import dev.casty.runtime.inspection.StoredReminders;
 import dev.casty.runtime.inspection.StoredState;
+import dev.casty.runtime.layout.ClusterSpec;
+import dev.casty.runtime.layout.EntryConverter;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,15 +36,8 @@ public final class PlainEntries {
      * the next spawn supplies the rest.
      */
     public static EncodedSpec encodedSpec(List<Entry> entries) {
-        var reminders = new StoredReminders();
-        entries.forEach(each -> reminders.add(each.payload()));
-        var activationRecord = reminders.spec();
-        if (activationRecord.length == 0) {
-            return new EncodedSpec(Objects.requireNonNullElse(type(entries), ""), new byte[0], true);
-        }
-        var in = new Unpacker(Unpooled.wrappedBuffer(activationRecord));
-        in.unpackArrayHeader();
-        return SpecConverter.toCluster(in.unpackBinary());
+        var spec = EntryConverter.specOf(entries);
+        return new EncodedSpec(spec.type(), spec.bytes(), true);
     }
 
     /** Returns whether the spec contains more than the type. */
@@ -60,17 +51,13 @@ public final class PlainEntries {
     public static List<Entry> fromReplicated(List<Entry> replicated, EncodedSpec encoded) {
         var entries = ReplicatedEntry.unwrap(replicated);
         return entries.size() == 1 && entries.getFirst().payload().length == 1 // an empty map
-                ? List.of(new Entry(Entry.Kind.SNAPSHOT, singletonMap(TYPE, out -> out.packString(encoded.type()))))
+                ? List.of(new Entry(Entry.Kind.SNAPSHOT, onlyType(encoded.type())))
                 : entries;
     }
 
     /** Appends an entry with the actor's spec, which a standalone system can only get from its journal. */
     public static List<Entry> withSpec(List<Entry> entries, EncodedSpec encoded) {
-        var activationRecord = SpecConverter.toStandalone(encoded);
-        var payload = singletonMap(StoredState.SPEC, out -> {
-            out.packArrayHeader(1);
-            out.packBinary(activationRecord);
-        });
+        var payload = EntryConverter.recipe(new ClusterSpec(encoded.type(), encoded.bytes()));
         long wakeMillis = WakeTime.of(entries.getLast().payload());
         var all = new ArrayList<>(entries);
         all.add(new Entry(
@@ -78,15 +65,11 @@ public final class PlainEntries {
         return all;
     }
 
-    private interface Value {
-        void write(Packer out);
-    }
-
-    private static byte[] singletonMap(String key, Value value) {
+    private static byte[] onlyType(String type) {
         var out = new Packer(Unpooled.buffer());
         out.packMapHeader(1);
-        out.packString(key);
-        value.write(out);
+        out.packString(TYPE);
+        out.packString(type);
         return ByteBufUtil.getBytes(out.buffer());
     }
 }

@@ -56,8 +56,11 @@ public final class ReplicaActivator {
             return;
         }
         shard.read(request.key(), state -> {
+            var refusal = actors.journal().readRefusal();
             if (state == null) {
                 complete(request.key(), new Outcome.RetryLater("its owner has changed"));
+            } else if (refusal != null) {
+                complete(request.key(), new Outcome.Refused(() -> new UnknownTypeException(refusal)));
             } else {
                 start(shard, request, state);
             }

@@ -82,8 +82,9 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
     }
 
     /** Creates an actor, or throws {@link CodecException} or {@link IllegalArgumentException} if this node can't. */
-    HostedActor create(Shard shard, ActivationRequest request, EncodedSpec encoded) {
+    HostedActor create(Shard shard, ActivationRequest request, EncodedSpec given) {
         var key = request.key();
+        var encoded = factory.complete(key, given);
         var type = factory.typeOf(encoded);
         var target = targets.target(key, type);
         if (!target.isKeyed()) {

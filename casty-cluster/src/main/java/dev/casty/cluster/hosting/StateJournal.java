@@ -6,6 +6,7 @@ import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Stored;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** The journal of actors that can move between nodes, which is backed either by replicas or by a shared journal. */
 public interface StateJournal extends OpenJournal {
@@ -18,6 +19,11 @@ public interface StateJournal extends OpenJournal {
     /** Runs a task on the loop that may start an actor, whose current state need then not be read again. */
     default void whileCached(String key, Stored state, Runnable task) {
         task.run();
+    }
+
+    /** Returns why the state that is being passed to a reader can't be used, or null if it can. On the loop. */
+    default @Nullable String readRefusal() {
+        return null;
     }
 
     /** Drops what is tracked for an actor that has stopped on this node. */

@@ -7,6 +7,7 @@ import dev.casty.cluster.quorum.ReplicatedName;
 import dev.casty.cluster.routing.ActorPaths;
 import dev.casty.cluster.routing.HandoverOrdering;
 import dev.casty.cluster.routing.RefCodec;
+import dev.casty.cluster.sharedjournal.SharedJournalView;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.host.ActorEndpoint;
@@ -16,6 +17,7 @@ import dev.casty.runtime.host.MarkedFeature;
 import dev.casty.runtime.host.ShardedStates;
 import dev.casty.runtime.host.SystemHost;
 import dev.casty.spi.Target;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -139,11 +141,27 @@ final class ClusterHost implements SystemHost {
     public void wake(String key) {
         var names = ActorPaths.namesOfPath(key);
         if (names.isEmpty()) {
+            if (ReplicatedName.isKey(key) && ReplicatedName.parse(key).isChild()) {
+                adopted().ifPresent(actors -> actors.spawnAncestor(key));
+            }
             wiring.replication().waker().wake(key);
         } else {
             wiring.loop()
                     .execute(() -> wiring.directory().lookup().wake(names.getFirst(), names.subList(1, names.size())));
         }
+    }
+
+    @Override
+    public void spawnStored(String path, byte[] storedSpec) {
+        if (ReplicatedName.isKey(path)) {
+            adopted().ifPresent(actors -> actors.spawnReceiver(path, storedSpec));
+        }
+    }
+
+    private Optional<AdoptedActors> adopted() {
+        return wiring.local().ownJournal() instanceof SharedJournalView view && view.isAdapted()
+                ? Optional.of(new AdoptedActors(view, wiring.local(), wiring.targets()))
+                : Optional.empty();
     }
 
     @Override

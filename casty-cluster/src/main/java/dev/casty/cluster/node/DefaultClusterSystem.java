@@ -252,12 +252,12 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
 
     @Override
     public <R extends ActorRef> R actor(String name, ActorSpec<R> spec) {
-        if (Objects.requireNonNull(spec, "spec").scope() == null) {
-            scopes.validateLocal(spec);
+        var scoped = scopes.withImpliedScope(Objects.requireNonNull(spec, "spec"));
+        if (scoped.scope() == null) {
             return node.local().actor(name, spec);
         }
         node.local().checkName(name);
-        return node.actor(name, scopes.validate(name, spec));
+        return node.actor(name, scopes.validate(name, scoped));
     }
 
     @Override

@@ -20,8 +20,7 @@ final class JournalOpener implements Journal {
 
     @Override
     public OpenJournal open() {
-        var result =
-                journal instanceof SharedJournal shared ? new SharedJournalView(shared.openShared()) : journal.open();
+        var result = journal instanceof SharedJournal shared ? SharedJournalView.open(shared) : journal.open();
         opened = result;
         return result;
     }

@@ -68,14 +68,13 @@ final class ScopeValidator {
     }
 
     /**
-     * Rejects a durable node-local actor if the journal is shared, because each node's actor would have the same key.
+     * Makes a durable actor without a scope a clustered one if the journal is shared. The journal has one state for the
+     * name, so a program that was written for a single process needs no change.
      */
-    void validateLocal(ActorSpec<?> spec) {
-        if (node.mode().sharesJournal() && spec.durable()) {
-            throw new IllegalArgumentException(spec.type().name()
-                    + " is @Durable, and the nodes share one journal, which can't store node-local actors:"
-                    + " spawn it with .scope(ClusterScope.cluster()), or with .durable(false)");
-        }
+    <R extends ActorRef> ActorSpec<R> withImpliedScope(ActorSpec<R> spec) {
+        return spec.scope() == null && spec.durable() && node.mode().sharesJournal()
+                ? spec.scope(ClusterScope.cluster())
+                : spec;
     }
 
     private <R extends ActorRef> ActorSpec<R> validateReplicated(ActorSpec<R> spec, ClusterScope scope) {

@@ -10,6 +10,7 @@ import dev.casty.journal.QueryableState;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
 import dev.casty.journal.WakeTime;
+import dev.casty.runtime.layout.AmbiguousStateException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -26,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * that time, so that the journal can index it. Thread-safe; callbacks run on the loop where noted.
  */
 public final class SharedStateStore {
+    /** The journal rejects an entry that continues from this state. */
+    private static final Stored UNWRITABLE = new Stored(-1, List.of());
+
     private final OpenSharedJournal journal;
     private final Loop loop;
     private final ToLongFunction<Entry> wakeTimes;
@@ -35,6 +39,9 @@ public final class SharedStateStore {
      * Confined to the loop.
      */
     private @Nullable CachedRead cached;
+
+    /** Confined to the loop. */
+    private @Nullable String refusal;
 
     private record CachedRead(String key, Stored stored) {}
 
@@ -75,9 +82,34 @@ public final class SharedStateStore {
         var unused = result.whenComplete((value, failure) -> loop.dispatch(() -> callback.accept(value)));
     }
 
-    /** Reads a state and reports it on the loop, or null if the journal doesn't respond. */
+    /**
+     * Reads a state and reports it on the loop, or null if the journal doesn't respond. If a retry would be pointless,
+     * the reader gets a state without entries, and {@link #refusal} gives the reason.
+     */
     void read(String key, Consumer<@Nullable Stored> reader) {
-        completeOnLoop(readNow(key), stored -> whileCached(key, stored, () -> reader.accept(stored)));
+        var unused = readNow(key)
+                .whenComplete((stored, failure) -> loop.dispatch(() -> {
+                    var ambiguous = AmbiguousStateException.in(failure);
+                    if (ambiguous == null) {
+                        whileCached(key, stored, () -> reader.accept(stored));
+                    } else {
+                        refuse(ambiguous, reader);
+                    }
+                }));
+    }
+
+    private void refuse(AmbiguousStateException reason, Consumer<@Nullable Stored> reader) {
+        refusal = reason.getMessage();
+        try {
+            reader.accept(UNWRITABLE);
+        } finally {
+            refusal = null;
+        }
+    }
+
+    /** Returns why the state that is being passed to a reader can't be used, or null if it can. On the loop. */
+    public @Nullable String refusal() {
+        return refusal;
     }
 
     /** Runs a task on the loop, during which {@link #find} returns this current state, if there is one. */
@@ -99,6 +131,10 @@ public final class SharedStateStore {
     }
 
     private CompletableFuture<Stored> readNow(String key) {
+        var lost = journal.lost(key);
+        if (lost != null) {
+            return CompletableFuture.failedFuture(lost);
+        }
         return journal.readAsync(key).thenApply(stored -> {
             var entries = new ArrayList<>(stored.entries());
             entries.replaceAll(SharedStateStore::withoutTime);

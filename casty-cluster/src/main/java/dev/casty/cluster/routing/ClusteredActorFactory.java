@@ -1,6 +1,7 @@
 package dev.casty.cluster.routing;
 
 import dev.casty.ActorSpec;
+import dev.casty.cluster.ClusterScope;
 import dev.casty.codec.CodecException;
 import dev.casty.runtime.host.HostedActor;
 import dev.casty.runtime.host.HostedSystem;
@@ -42,8 +43,23 @@ public final class ClusteredActorFactory {
         return cell;
     }
 
-    /** Like {@link #create}, but for a message or a wake-up rather than a spawn. It doesn't start a deleted actor. */
+    /** Adds what a keyed actor's name implies to a spec that has only the class, as a single process may store it. */
+    public EncodedSpec complete(String path, EncodedSpec encoded) {
+        var key = encoded.bytes().length == 0 ? typeOf(encoded).key() : null;
+        var spec = key == null ? null : key.parse(ActorPaths.withoutScope(path));
+        return spec == null
+                ? encoded
+                : EncodedSpec.of(spec.scope(ClusterScope.cluster()), addresses, Integer.MAX_VALUE);
+    }
+
+    /**
+     * Like {@link #create}, but for a message or a wake-up rather than a spawn. It doesn't start a deleted actor. If
+     * the spec has only the class, the actor completes its deliveries without an instance, until it is spawned.
+     */
     public HostedActor reactivate(String path, EncodedSpec encoded) {
+        if (encoded.bytes().length == 0) {
+            return local.addPlaceholder(path, typeOf(encoded));
+        }
         var spec = encoded.spec(typeOf(encoded), addresses);
         var cell = spec.durable() ? local.reactivate(path, spec) : local.spawn(path, spec);
         compatibility.recordCreated(encoded);
@@ -75,7 +91,7 @@ public final class ClusteredActorFactory {
 
     /** Returns the idle time after which the actor is passivated, or zero for never. */
     public Duration passivateAfter(EncodedSpec encoded) {
-        return encoded.passivateAfter(addresses);
+        return encoded.bytes().length == 0 ? Duration.ZERO : encoded.passivateAfter(addresses);
     }
 
     /** Returns the keyed class to which a cluster-wide name belongs, or null. */

@@ -17,6 +17,7 @@ import dev.casty.runtime.host.HostedActor;
 import dev.casty.runtime.host.HostedPath;
 import dev.casty.runtime.host.PendingAsk;
 import dev.casty.runtime.host.StoredReplyTo;
+import dev.casty.runtime.layout.StoredPaths;
 import dev.casty.runtime.spec.TypeIndex;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Addresses;
@@ -26,6 +27,7 @@ import dev.casty.spi.Protocol;
 import dev.casty.spi.Target;
 import java.util.Collection;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serializes actor refs and reply handles in a cluster. A clustered actor is written as its name. Any other actor is
@@ -72,8 +74,9 @@ public final class RefCodec implements Addresses {
     @Override
     public void packActor(Packer out, Target actor) {
         switch (actor) {
-            case ClusteredTarget named -> out.packString(named.name());
-            case HostedActor cell when ActorPaths.isClustered(cell) -> out.packString(ActorPaths.nameOf(cell));
+            case ClusteredTarget named -> out.packString(spell(named.name(), named.type()));
+            case HostedActor cell
+            when ActorPaths.isClustered(cell) -> out.packString(spell(ActorPaths.nameOf(cell), cell.actorType()));
             case HostedActor cell when isNodeLocal(cell.path()) && cell.hasLastingPath() -> out.packString(cell.path());
             case HostedActor cell -> packActor(out, self, exports.export(cell), cell.path());
             case RemoteTarget remote ->
@@ -82,6 +85,13 @@ public final class RefCodec implements Addresses {
             case HostedPath byPath -> packActor(out, self, exports.export(byPath), byPath.path());
             default -> throw new AssertionError(actor);
         }
+    }
+
+    /** In a state, a name is spelled like the journal's keys, which a single process may have chosen. */
+    private String spell(String name, ActorType<?, ?> type) {
+        return use == Use.REPLICATED_STATES && type.durable()
+                ? StoredPaths.of(targets.get().context().local().ownJournal(), name)
+                : name;
     }
 
     private static void packActor(Packer out, Peer peer, long number, String path) {
@@ -152,9 +162,30 @@ public final class RefCodec implements Addresses {
                 && targets.get().context().system() instanceof KeyedSystem system) {
             return system.keyedTarget(key, ActorPaths.withoutScope(name));
         }
+        var adopted = use == Use.REPLICATED_STATES && name.startsWith("/") ? clustered(name, type) : null;
+        if (adopted != null) {
+            return adopted;
+        }
         boolean isPath = name.startsWith("/")
                 || ReplicatedName.isKey(name) && ReplicatedName.parse(name).isChild();
         return isInState() && isPath ? byPath(name, type) : targets.get().refTarget(name, type);
+    }
+
+    /**
+     * Resolves the path that a single process has stored for an actor that is not durable, if the actor or its
+     * top-level ancestor is now clustered. Returns null if it is local to this node.
+     */
+    private @Nullable Target clustered(String path, ActorType<?, ?> type) {
+        var name = path.substring(1);
+        if (name.indexOf('/') >= 0) {
+            var child = targets.get()
+                    .context()
+                    .local()
+                    .byPath(ReplicatedName.ofShared(name).key(), type);
+            return child.isTopLevelRunning() ? child : null;
+        }
+        var known = targets.get().existingTarget(name);
+        return known != null && known.isSpawnedHere() && known.type() == type ? known : null;
     }
 
     private Target byPath(String path, ActorType<?, ?> type) {

@@ -93,7 +93,7 @@ public final class SharedJournalStorage implements ShardStorage, StoragePeers {
 
     @Override
     public ScopeCheck creationCheck() {
-        return new StandaloneStateCheck(view.journal(), context.loop());
+        return (path, spec, done) -> done.accept(null); // a read has already looked under every key of the name
     }
 
     @Override

@@ -2,7 +2,9 @@ package dev.casty.cluster.sharedjournal;
 
 import dev.casty.journal.Due;
 import dev.casty.journal.OpenSharedJournal;
+import dev.casty.journal.SharedJournal;
 import dev.casty.runtime.journal.ForwardingJournal;
+import dev.casty.runtime.layout.StoredPaths;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -12,13 +14,28 @@ import java.util.function.Supplier;
  * for due actors, which this view limits to the shards that the node owns. Actor states are written through
  * {@link SharedStateJournal} instead, with fencing tokens.
  */
-public final class SharedJournalView extends ForwardingJournal {
+public final class SharedJournalView extends ForwardingJournal implements StoredPaths {
     private final OpenSharedJournal journal;
     private volatile Supplier<Set<Integer>> ownedRanges = Set::of;
 
-    public SharedJournalView(OpenSharedJournal journal) {
+    private SharedJournalView(OpenSharedJournal journal) {
         super(journal);
         this.journal = journal;
+    }
+
+    /** Opens a journal for one node. Blocks. */
+    public static SharedJournalView open(SharedJournal shared) {
+        return new SharedJournalView(AdaptingSharedJournal.openShared(shared));
+    }
+
+    /** Returns whether a single process has used the journal too. */
+    public boolean isAdapted() {
+        return journal instanceof AdaptingSharedJournal;
+    }
+
+    @Override
+    public String storedPath(String path) {
+        return StoredPaths.of(journal, path);
     }
 
     public OpenSharedJournal journal() {

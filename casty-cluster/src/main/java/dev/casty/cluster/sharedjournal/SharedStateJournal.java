@@ -16,6 +16,7 @@ import dev.casty.journal.JournalUnavailableException;
 import dev.casty.journal.QueryableState;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
+import dev.casty.runtime.layout.AmbiguousStateException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -97,6 +98,11 @@ public final class SharedStateJournal implements StateJournal {
     }
 
     @Override
+    public @Nullable String readRefusal() {
+        return states.refusal();
+    }
+
+    @Override
     public CompletableFuture<Stored> readAsync(String key) {
         return creations.read(key, () -> readStored(key));
     }
@@ -123,6 +129,9 @@ public final class SharedStateJournal implements StateJournal {
      * can create a child, so a child fails instead, and is restarted until the journal responds.
      */
     private static JournalException readFailure(String key, boolean isChild, Throwable failure) {
+        if (failure.getCause() instanceof AmbiguousStateException ambiguous) {
+            return ambiguous;
+        }
         return isChild && failure.getCause() instanceof JournalUnavailableException unavailable
                 ? unavailable
                 : ReplicatedJournal.unavailable(key, "the journal did not respond: " + failure.getMessage());
@@ -213,7 +222,8 @@ public final class SharedStateJournal implements StateJournal {
     @Override
     public @Nullable JournalException lost(String key) {
         var stamp = stamps.get(key);
-        return stamp != null && isCurrent(stamp) ? null : ownershipLost(key);
+        // The journal is lost if a single process has taken it over during a pause of this node.
+        return stamp != null && isCurrent(stamp) && states.journal().lost(key) == null ? null : ownershipLost(key);
     }
 
     private boolean isCurrent(ReadStamp stamp) {

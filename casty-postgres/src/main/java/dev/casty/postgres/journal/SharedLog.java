@@ -91,7 +91,12 @@ public final class SharedLog implements OpenSharedJournal {
 
     @Override
     public void append(String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
-        registers.append(new PendingEntry(null, key, sequence, kind, payload, receipt));
+        var lost = log.lost(key);
+        if (lost == null) {
+            registers.append(new PendingEntry(null, key, sequence, kind, payload, receipt));
+        } else {
+            receipt.failed(lost); // so a node that can't write loses its shards
+        }
     }
 
     @Override

@@ -272,6 +272,11 @@ final class CellEffects implements EffectHost {
     }
 
     @Override
+    public String storedPath(String path) {
+        return cell.environment().storedPath(path);
+    }
+
+    @Override
     public Surroundings surroundings() {
         return cell.surroundings();
     }

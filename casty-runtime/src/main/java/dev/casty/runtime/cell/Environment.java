@@ -73,6 +73,14 @@ public interface Environment extends SenderSystem, SpawnRules.Resources {
     /** Returns the context for encoding and decoding the state at this path, which resolves the refs in it. */
     Surroundings surroundings(String path);
 
+    /** See {@link dev.casty.runtime.layout.StoredPaths}. */
+    default String storedPath(String path) {
+        return path;
+    }
+
+    /** See {@link dev.casty.runtime.host.SystemHost#spawnStored}. Does nothing without a cluster. */
+    default void spawnClustered(String path, byte[] storedSpec) {}
+
     /** Returns a number for a generated name that is unique within the system. */
     long nextNumber();
 

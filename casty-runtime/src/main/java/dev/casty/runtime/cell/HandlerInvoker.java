@@ -362,11 +362,13 @@ final class HandlerInvoker {
             forwarding.forward(element);
             return;
         }
+        // Read now, because a keyed actor forgets its failure before the caller creates the exception.
+        var failure = Supervisor.lastFailure(cell);
         switch (element) {
-            case Ask ask -> ask.fail(() -> stoppedException(cell, ask.message()));
+            case Ask ask -> ask.fail(() -> stoppedException(cell, failure, ask.message()));
             case Continuation<?, ?> continuation -> cell.deadLetter(continuation.message(), STOPPED);
             case DeathWatch.Notice notice -> cell.deadLetter(notice.message(), STOPPED);
-            case StateMergeRequest versions -> versions.done(stoppedException(cell, versions.message()));
+            case StateMergeRequest versions -> versions.done(stoppedException(cell, failure, versions.message()));
             case Barrier barrier -> barrier.reach();
             case ObservedMessage observed -> cell.deadLetter(observed.message(), STOPPED);
             case Envelope timer -> {}
@@ -374,8 +376,7 @@ final class HandlerInvoker {
         }
     }
 
-    private static ActorStoppedException stoppedException(Cell cell, Object message) {
-        var failure = Supervisor.lastFailure(cell);
+    private static ActorStoppedException stoppedException(Cell cell, @Nullable ActorFailure failure, Object message) {
         var cause = failure == null ? null : failure.cause();
         var status = failure == null ? " has stopped" : " was stopped after a failure";
         // A journal's reason is Casty's own text, whereas an application's exception may contain data.

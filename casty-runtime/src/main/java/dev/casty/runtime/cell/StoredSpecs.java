@@ -2,6 +2,7 @@ package dev.casty.runtime.cell;
 
 import dev.casty.codec.CodecException;
 import dev.casty.runtime.durable.Persistence;
+import dev.casty.runtime.layout.AdaptingJournal;
 import dev.casty.runtime.spawn.WritableFactory;
 import dev.casty.runtime.spec.StoredSpec;
 import org.jspecify.annotations.Nullable;
@@ -50,17 +51,22 @@ final class StoredSpecs {
         }
     }
 
-    /** Has a passivating actor's spec written with its first change, and replaces a spec that a spawn has changed. */
+    /**
+     * Has the spec written with the first change if the actor passivates or a cluster may take it over, and replaces a
+     * spec that a spawn has changed.
+     */
     static void update(Cell actor, Persistence persistence) {
         var passivation = actor.cold().passivation;
         var parts = persistence.state().partsIfAny();
         boolean passivates = passivation != null && passivation.isLocal() && !actor.isKeyed();
         boolean isStored = parts != null && parts.activationRecord().bytes() != null && !parts.isDeleted();
-        var current = passivates || isStored ? ownIfEncodable(actor) : null;
+        boolean isPinned =
+                passivates || AdaptingJournal.needsSpecs(actor.environment().journal(actor.path()));
+        var current = isPinned || isStored ? ownIfEncodable(actor) : null;
         if (current != null) {
             var stored = persistence.state().parts().activationRecord();
             stored.set(current);
-            if (passivates) {
+            if (isPinned) {
                 stored.pin();
             }
             if (isStored) {

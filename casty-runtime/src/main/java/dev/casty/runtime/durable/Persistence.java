@@ -6,6 +6,7 @@ import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.dispatch.Dispatcher;
 import dev.casty.runtime.durable.fields.StateTracker;
 import dev.casty.runtime.host.DeferredEffect;
+import dev.casty.runtime.layout.AmbiguousStateException;
 import dev.casty.spi.Restored;
 import dev.casty.spi.StateType;
 import java.util.List;
@@ -133,7 +134,7 @@ public final class Persistence {
             var result = step.get();
             unreadable = false;
             return result;
-        } catch (StateException e) {
+        } catch (StateException | AmbiguousStateException e) {
             unreadable = true;
             throw e;
         }

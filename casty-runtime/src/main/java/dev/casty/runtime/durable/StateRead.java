@@ -5,6 +5,7 @@ import dev.casty.journal.JournalUnavailableException;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.host.StateLostException;
+import dev.casty.runtime.layout.AmbiguousStateException;
 import java.util.concurrent.CompletableFuture;
 
 /** An asynchronous read of an actor's journal entries, which may start long before its result is needed. */
@@ -36,6 +37,8 @@ final class StateRead {
     private JournalException readFailure(Throwable failure) {
         if (failure instanceof StateLostException lost) {
             return lost;
+        } else if (failure instanceof AmbiguousStateException ambiguous) {
+            return ambiguous;
         }
         var message = "the state of " + key + " can't be read: " + failure.getMessage();
         return failure instanceof JournalUnavailableException

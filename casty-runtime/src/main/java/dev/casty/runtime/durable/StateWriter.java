@@ -7,6 +7,7 @@ import dev.casty.runtime.durable.fields.StateTracker;
 import dev.casty.runtime.durable.format.ChangeEntry;
 import dev.casty.runtime.durable.format.FormatGuard;
 import dev.casty.runtime.host.DeferredEffect;
+import dev.casty.runtime.layout.AdaptingJournal;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +61,7 @@ final class StateWriter {
             beginIncarnation(state, instance, changes);
             return;
         }
-        if (state.isMigrated()) {
+        if (state.isMigrated() || beginsWithSnapshot()) {
             replace(state, state.snapshot(instance).get(), changes.queryable());
             state.migrationWritten();
             return;
@@ -76,6 +77,11 @@ final class StateWriter {
             snapshots.take(state.snapshot(instance), state.isSelfContained());
         }
         announceWakeTime(state);
+    }
+
+    /** Whether the next entry is the first, and the journal can only store the spec with a snapshot. */
+    private boolean beginsWithSnapshot() {
+        return !stored && AdaptingJournal.needsSpecs(journal);
     }
 
     /** Replaces a tombstone by a snapshot, with which replicas also store the new incarnation's spec. */
@@ -99,6 +105,10 @@ final class StateWriter {
     void writeParts(StateTracker<Object> state) {
         var payload = state.partChanges(!stored);
         if (payload == null) {
+            return;
+        }
+        if (beginsWithSnapshot()) {
+            replace(state, payload, null);
             return;
         }
         reportFeature(payload);

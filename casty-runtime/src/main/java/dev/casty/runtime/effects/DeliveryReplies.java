@@ -115,7 +115,7 @@ final class DeliveryReplies {
         /** A compensation ends with its reply, so that reply is never given up either. */
         private DeliveryTerms terms() {
             var kind = call.storedKind().isNeverGivenUp() ? call.storedKind() : DeliveryTerms.Kind.ORDINARY;
-            return activation.ownTerms(kind, message()).onChannel(SenderTerms.channelOfReplies(from));
+            return activation.ownTerms(kind, message()).onChannel(SenderTerms.channelOfReplies(from, activation.host));
         }
 
         Subject subject() {

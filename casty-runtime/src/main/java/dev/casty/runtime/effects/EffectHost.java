@@ -37,6 +37,9 @@ public interface EffectHost {
 
     Surroundings surroundings();
 
+    /** See {@link dev.casty.runtime.layout.StoredPaths}. */
+    String storedPath(String path);
+
     ReceiverLocator receivers();
 
     /**

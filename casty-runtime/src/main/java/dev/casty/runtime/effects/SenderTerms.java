@@ -23,12 +23,13 @@ final class SenderTerms {
 
     SenderTerms(EffectContext activation) {
         this.activation = activation;
-        channel = hash(activation.path);
+        channel = hash(activation.host.storedPath(activation.path));
     }
 
     /** Returns the channel of the replies that a receiver returns, which is not that of its own deliveries. */
-    static long channelOfReplies(Destination from) {
-        return ~hash(from.receiver.path());
+    static long channelOfReplies(Destination from, EffectHost host) {
+        var path = from.receiver.path();
+        return ~hash(from.type.durable() ? host.storedPath(path) : path);
     }
 
     /** Channels are stored, so the hash must never change. A collision only makes a delivery wait for another one. */

@@ -35,6 +35,16 @@ public interface HostedSystem extends ActorSystem, EventSource, HealthChecks {
      */
     HostedActor reactivate(String path, ActorSpec<?> spec);
 
+    /** As {@link #reactivate}, for an actor whose spec is unknown. It gets no instance, and a spawn replaces it. */
+    HostedActor addPlaceholder(String path, ActorType<?, ?> type);
+
+    /**
+     * Decodes a spec that a single process has stored for the actor with this path.
+     *
+     * @throws dev.casty.codec.CodecException if this program can't create the actor
+     */
+    ActorSpec<?> readSpec(String path, byte[] storedSpec);
+
     /** Whether an actor is due but has recently turned out not to be spawned by its parent. */
     boolean isWakeUpPostponed(String path);
 

@@ -71,5 +71,11 @@ public interface SystemHost {
 
     ShardedStates shardedStates();
 
+    /**
+     * Spawns the clustered actor with this path, or its top-level ancestor, unless its own state records its spec. A
+     * single process may have stored the spec only with a delivery to the actor. Returns immediately.
+     */
+    void spawnStored(String path, byte[] storedSpec);
+
     AdminChannel adminChannel();
 }

@@ -22,6 +22,7 @@ import dev.casty.runtime.host.SystemConfig;
 import dev.casty.runtime.host.SystemHost;
 import dev.casty.runtime.host.WakeUpGate;
 import dev.casty.runtime.host.WakeUpPoller;
+import dev.casty.runtime.layout.StoredPaths;
 import dev.casty.runtime.operations.SystemOperations;
 import dev.casty.runtime.spawn.Reactivation;
 import dev.casty.runtime.spawn.SpawnRules;
@@ -305,6 +306,18 @@ final class CellEnvironment implements Environment {
     @Override
     public Addresses surroundings(String path) {
         return host == null ? addresses : host.addressesInState(path);
+    }
+
+    @Override
+    public String storedPath(String path) {
+        return StoredPaths.of(journal, path);
+    }
+
+    @Override
+    public void spawnClustered(String path, byte[] storedSpec) {
+        if (host != null) {
+            host.spawnStored(path, storedSpec);
+        }
     }
 
     @Override

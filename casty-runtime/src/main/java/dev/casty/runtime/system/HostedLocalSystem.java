@@ -28,6 +28,7 @@ import dev.casty.runtime.host.WakeUpPoller;
 import dev.casty.runtime.send.Sending;
 import dev.casty.runtime.spawn.Reactivation;
 import dev.casty.runtime.spawn.SpawnRules;
+import dev.casty.runtime.spec.StoredSpec;
 import dev.casty.runtime.telemetry.SystemListeners;
 import dev.casty.spi.ActorType;
 import java.time.Duration;
@@ -59,6 +60,16 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
     @Override
     public Cell reactivate(String path, ActorSpec<?> spec) {
         return environment.spawner().reactivate(path, Reactivation.of(spec, Reactivation.WithoutState.START));
+    }
+
+    @Override
+    public Cell addPlaceholder(String path, ActorType<?, ?> type) {
+        return environment.spawner().reactivate(path, Reactivation.placeholder(type));
+    }
+
+    @Override
+    public ActorSpec<?> readSpec(String path, byte[] storedSpec) {
+        return StoredSpec.read(storedSpec, environment.types(), environment.surroundings(path));
     }
 
     @Override

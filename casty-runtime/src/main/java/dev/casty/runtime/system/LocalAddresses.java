@@ -52,8 +52,14 @@ final class LocalAddresses implements Addresses {
             if (actor instanceof Cell cell) {
                 cell.markReferenced();
             }
-            out.packString(actor.path());
+            out.packString(isDurable(actor) ? environment.storedPath(actor.path()) : actor.path());
         }
+    }
+
+    private static boolean isDurable(Target actor) {
+        return actor instanceof Cell cell
+                ? cell.actorType().durable()
+                : actor instanceof PathTarget byPath && byPath.actorType().durable();
     }
 
     @Override

@@ -22,6 +22,7 @@ import dev.casty.runtime.host.SystemHost;
 import dev.casty.runtime.host.WakeUpPoller;
 import dev.casty.runtime.jfr.RecordingMonitor;
 import dev.casty.runtime.keys.BlockingReads;
+import dev.casty.runtime.layout.AdaptingJournal;
 import dev.casty.runtime.operations.SystemOperations;
 import dev.casty.runtime.spawn.SpawnRules;
 import dev.casty.runtime.spec.DependencyCheck;
@@ -90,9 +91,6 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
         // Do everything that can fail before starting any threads, so that a failure leaks nothing.
         DependencyCheck.check(config.name(), config.provisions());
         var journal = open(config);
-        if (journal != null && config.journal() instanceof SharedJournal) {
-            journal = ClusterStateGuard.guard(journal);
-        }
         return new LocalSystem(config, Platform.production(config.name(), workers), journal, null).startWakeUps();
     }
 
@@ -110,7 +108,9 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
 
     static @Nullable OpenJournal open(SystemConfig config) {
         var journal = config.journal();
-        return journal == null ? null : journal.open();
+        return journal instanceof SharedJournal shared
+                ? AdaptingJournal.open(shared)
+                : journal == null ? null : journal.open();
     }
 
     /** Starts reminders. Separate from the constructor, because waking an actor needs a complete system. */

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * placeholder completes its deliveries, and its reminders wait. See {@link Reactivation}. Thread-safe.
  */
 final class Reactivator {
+    private static final String ONLY_BY_APPLICATION = "only the application can spawn it";
 
     private final CellEnvironment environment;
     private final TopLevelActors actors;
@@ -57,8 +58,21 @@ final class Reactivator {
                 spawn(path, () -> Reactivation.placeholder(typeOf(stored)));
             } else if (top != null) {
                 top.checkReminders(below);
+            } else if (!below.isEmpty() && !stored.entries().isEmpty()) {
+                wakeThroughAncestor(path, below);
             } else if (!stored.entries().isEmpty()) {
-                postpone(path, "only the application can spawn it");
+                postpone(path, ONLY_BY_APPLICATION);
+            }
+        });
+    }
+
+    /** A cluster stores the spec with the top-level ancestor alone. */
+    private void wakeThroughAncestor(String path, List<String> below) {
+        bringBack(path, top -> {
+            if (top == null) {
+                postpone(path, ONLY_BY_APPLICATION);
+            } else {
+                top.checkReminders(below);
             }
         });
     }

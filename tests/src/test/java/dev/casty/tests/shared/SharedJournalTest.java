@@ -104,12 +104,10 @@ class SharedJournalTest {
     }
 
     @Test
-    void localAndPinnedDurableActorsAreRejected() {
+    void aDurableActorWithoutAScopeIsClusteredAndAPinnedOneIsRejected() {
         ClusterSimulation.runWithSharedJournal(6, 1, cluster -> {
             var node = cluster.node(0);
-            assertThatThrownBy(() -> node.actor("ledger", LedgerRef.spec()))
-                    .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining("ClusterScope.cluster()");
+            assertThat(node.actor("ledger", LedgerRef.spec()).path()).isEqualTo("shared:/ledger");
             var pinned = LedgerRef.spec().scope(ClusterScope.cluster().onThisNode());
             assertThatThrownBy(() -> node.actor("ledger", pinned))
                     .isInstanceOf(IllegalArgumentException.class)

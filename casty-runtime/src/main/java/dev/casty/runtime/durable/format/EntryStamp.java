@@ -40,6 +40,12 @@ public record EntryStamp(long millis, String message) {
         return out.put(name, 0, length).put(TAIL).array();
     }
 
+    /** Returns the length of the stamp with which a payload ends, or 0. */
+    public static int lengthIn(byte[] payload) {
+        var stamp = of(payload);
+        return stamp == null ? 0 : MIN_BYTES + stamp.message.getBytes(StandardCharsets.UTF_8).length;
+    }
+
     /** Returns the stamp with which a payload ends, or null. */
     public static @Nullable EntryStamp of(byte[] payload) {
         for (int length = 0; length <= Math.min(MAX_NAME_BYTES, payload.length - MIN_BYTES); length++) {

@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A cluster and a standalone system store the same actor under different keys. */
-class EnablingTheClusterTest {
-    private final SharedMemoryJournal journal = new SharedMemoryJournal();
+/** A shared journal that doesn't declare that it supports both modes refuses the states of the other mode. */
+class OneModeJournalTest {
+    private final FailingReadsJournal journal = new FailingReadsJournal(new SharedMemoryJournal());
 
     private ActorSystem start(boolean isClustered) {
         return isClustered
@@ -27,8 +27,7 @@ class EnablingTheClusterTest {
     }
 
     private static LedgerRef ledger(ActorSystem system, String name) {
-        var spec = LedgerRef.spec();
-        return system.actor(name, system instanceof ClusterSystem ? spec.scope(ClusterScope.cluster()) : spec);
+        return system.actor(name, LedgerRef.spec());
     }
 
     @ParameterizedTest
@@ -40,7 +39,7 @@ class EnablingTheClusterTest {
 
         try (var system = start(!wasClustered)) {
             assertThatThrownBy(() -> ledger(system, "ada").ask(new Ledger.Book(2)))
-                    .hasStackTraceContaining("a cluster stored it as");
+                    .hasStackTraceContaining("this journal doesn't support both modes");
             assertThat(ledger(system, "new").ask(new Ledger.All())).isEmpty();
         }
 
@@ -67,18 +66,15 @@ class EnablingTheClusterTest {
         try (var system = start(false)) {
             ledger(system, "ada").ask(new Ledger.Book(1));
         }
-        var unreliable = new FailingReadsJournal(journal);
 
-        try (var system =
-                ClusterSystem.start(PatientCluster.config().journal(unreliable).build())) {
-            // Two failures, because the first message repeats a spawn that has failed.
-            unreliable.failReads("/new", 2);
-            unreliable.failReads("/ada", 2);
+        try (var system = start(true)) {
+            journal.failReads("/new", 2);
+            journal.failReads("/ada", 2);
 
             assertThat(ledger(system, "new").ask(new Ledger.Book(2))).isOne();
             assertThatThrownBy(() -> ledger(system, "ada").ask(new Ledger.Book(2)))
-                    .hasStackTraceContaining("a cluster stored it as /ada");
-            assertThat(unreliable.remainingFailures()).isEmpty();
+                    .hasStackTraceContaining("its state is stored as /ada");
+            assertThat(journal.remainingFailures()).isEmpty();
         }
     }
 }
