@@ -1,5 +1,6 @@
 package dev.casty.postgres.journal.batch;
 
+import dev.casty.journal.SharedJournal;
 import dev.casty.journal.Claim;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.JournalException;
@@ -135,6 +136,17 @@ public final class EntryRun {
     /** Returns the range, or -1 if there is none. */
     public int range() {
         return claim == null ? -1 : claim.range();
+    }
+
+    /**
+     * Returns the range for a new row, or -1. It depends only on the key, so that it doesn't matter whether a cluster
+     * has created the row. Earlier releases of a single process expect no range on their own keys.
+     */
+    int storedRange() {
+        if (key.startsWith("/")) {
+            return -1;
+        }
+        return claim == null ? SharedJournal.rangeOf(key) : claim.range();
     }
 
     /** Returns the fencing token, or 0 if there is no range. */

@@ -40,7 +40,7 @@ public final class RunColumns {
         for (int i = 0; i < size; i++) {
             var run = runs.get(i);
             keys[i] = run.key();
-            ranges[i] = run.range();
+            ranges[i] = run.storedRange();
             expected[i] = run.expected();
             sequences[i] = run.sequence();
             clears[i] = run.clears();
