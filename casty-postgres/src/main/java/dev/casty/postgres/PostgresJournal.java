@@ -17,6 +17,7 @@ import dev.casty.postgres.journal.OpenOptions;
 import dev.casty.postgres.journal.PostgresLog;
 import dev.casty.postgres.journal.SharedLog;
 import dev.casty.postgres.journal.StateRefresh;
+import dev.casty.postgres.journal.TableUpgrade;
 import java.net.InetAddress;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -171,13 +172,41 @@ public final class PostgresJournal implements SharedJournal {
     }
 
     /**
-     * Returns the DDL that upgrades tables of an earlier version to the latest one. Run it in one transaction.
+     * Returns the DDL that creates the tables, or adds those that an earlier version lacks. Run it in one transaction.
+     * It never includes the {@link #upgradeScript} for existing tables.
      *
-     * @param version the current version according to {@code casty_version}, or 0 if that table is empty or missing
+     * @param version 0 if there are no tables, 1 if {@code casty_version} doesn't list version 2, and otherwise its
+     *     highest version
      * @throws IllegalArgumentException if there is no such version
      */
     public String script(int version) {
         return new Schema(database.tables()).script(version);
+    }
+
+    /**
+     * Upgrades existing tables to version 3, in which a change writes one row instead of two. New tables have that
+     * version from the start. <b>This can't be undone, and earlier releases of Casty can't use the tables afterward.</b>
+     *
+     * <p>Processes of this release may run meanwhile, and switch to the new format by themselves. No data is rewritten.
+     * A process of an earlier release that has been silent for the {@link #lease} counts as stopped, and can neither
+     * read nor write if it resumes. The user must own the tables; {@link #migrate} has no effect on this method.
+     *
+     * <p>Blocks for up to a lease, plus 20 s if another session, such as a backup, holds a lock on the tables.
+     *
+     * @return false if the tables have version 3 already, or don't exist
+     * @throws JournalException if a process of an earlier release is running, or the tables can't be changed. A retry
+     *     is safe
+     */
+    public boolean upgradeTables() {
+        return TableUpgrade.run(database, lease);
+    }
+
+    /**
+     * Returns the DDL of {@link #upgradeTables}, for a migration tool or an administrator. Run it in one transaction.
+     * It fails if a process of an earlier release has used the tables within the last minute and has not shut down.
+     */
+    public String upgradeScript() {
+        return new Schema(database.tables()).upgrade();
     }
 
     /**

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.journal.Claim;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.OpenSharedJournal;
+import dev.casty.postgres.database.TableFormat;
 import dev.casty.testkit.postgres.PostgresServer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * Measures what a change costs the database: rows, transactions, statements and CPU time. It drives the journal of one
- * node directly, with the entries of a small actor. Usage: {@code CommitCost CALLERS CHANGES}.
+ * node directly, with the entries of a small actor. Usage: {@code CommitCost CALLERS CHANGES ENTRY_ROWS|TAILS}.
  */
 final class CommitCost {
     private static final int SHARDS = 85;
@@ -50,6 +51,7 @@ final class CommitCost {
     public static void main(String[] arguments) {
         try (var server = PostgresServer.start("fsync=on", "autovacuum=off")) {
             var sql = new Sql(server.url(), "cost");
+            sql.journal(TableFormat.valueOf(arguments[2])).open().close();
             new CommitCost(sql, Integer.parseInt(arguments[0]), Integer.parseInt(arguments[1])).run();
         }
     }

@@ -261,7 +261,7 @@ class FaultTest {
             assertThatThrownBy(() -> append(open, "/a", 2, Kind.CHANGE, "two").join())
                     .hasCauseInstanceOf(JournalFullException.class);
             assertThat(open.obstacle()).isPresent();
-            sql("DROP TRIGGER fail ON $.casty_entry");
+            sql("DROP TRIGGER fail ON $.casty_actor");
             append(open, "/a", 2, Kind.CHANGE, "two").join();
             assertThat(open.obstacle()).isEmpty();
             assertThat(texts(open, "/a")).containsExactly("one", "two");
@@ -272,7 +272,7 @@ class FaultTest {
         sql("""
             CREATE OR REPLACE FUNCTION $.fail() RETURNS trigger LANGUAGE plpgsql AS
             'BEGIN RAISE EXCEPTION USING ERRCODE = ''%s'', MESSAGE = ''the test wants it so''; END';
-            CREATE TRIGGER fail BEFORE INSERT OR UPDATE ON $.casty_entry FOR EACH ROW WHEN (%s) EXECUTE FUNCTION $.fail()
+            CREATE TRIGGER fail BEFORE INSERT OR UPDATE ON $.casty_actor FOR EACH ROW WHEN (%s) EXECUTE FUNCTION $.fail()
             """.formatted(state, condition));
     }
 

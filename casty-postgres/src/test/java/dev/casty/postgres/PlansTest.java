@@ -8,18 +8,22 @@ import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.DataSources;
 import dev.casty.postgres.database.Database;
 import dev.casty.postgres.database.Purpose;
+import dev.casty.postgres.database.TableFormat;
 import dev.casty.postgres.database.Tables;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the query plans of statements on the journal's connections. */
 class PlansTest {
-    @Test
-    void aPlanThatWasMadeForTinyTablesStillLooksUpEachKey() {
+    @ParameterizedTest
+    @EnumSource
+    void aPlanThatWasMadeForTinyTablesStillLooksUpEachKey(TableFormat format) {
         var sql = new Sql();
-        try (var open = sql.journal().timeout(Eventually.LIMIT).open()) {
+        try (var open = sql.journal(format).timeout(Eventually.LIMIT).open()) {
             append(open, "/a", 1, Kind.SNAPSHOT, "whole").join();
             sql.run("ANALYZE $.casty_actor, $.casty_entry");
             sql.run("""

@@ -9,6 +9,7 @@ import dev.casty.depth.PgBouncer;
 import dev.casty.depth.Slow;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.JournalUnavailableException;
+import dev.casty.postgres.database.TableFormat;
 import dev.casty.testkit.contract.AuthorityRule;
 import dev.casty.testkit.contract.JournalRule;
 import dev.casty.testkit.contract.SharedJournalRule;
@@ -75,6 +76,19 @@ class PoolerTest {
                                     + " (SELECT count(*) FROM pg_prepared_statements)"))
                             .limit(PgBouncer.SERVER_CONNECTIONS))
                     .containsOnly("on 0");
+        }
+    }
+
+    @Test
+    void theTablesCanBeUpgradedWhileTheJournalIsOpen() {
+        var journal = pooled.journal(TableFormat.ENTRY_ROWS);
+        try (var open = journal.open()) {
+            append(open, "/a", 1, Kind.CHANGE, "one").join();
+
+            assertThat(journal.upgradeTables()).isTrue();
+
+            append(open, "/a", 2, Kind.CHANGE, "two").join();
+            assertThat(open.read("/a").entries()).hasSize(2);
         }
     }
 

@@ -257,8 +257,7 @@ class QueryableStatesTest {
 
     @Test
     void versionOneTablesAreMigrated() {
-        var all = journal.script();
-        query(all.substring(0, all.length() - journal.script(1).length()));
+        new Sql(TestDatabase.url(), schema).createTables(1);
         assertThat(query("SELECT max(version) FROM " + schema + ".casty_version"))
                 .containsExactly("1");
         var reader = "reader_" + schema;
@@ -279,6 +278,6 @@ class QueryableStatesTest {
             Ledger.append(open, "/a", 1, Kind.CHANGE, "one").join();
         }
         assertThat(query("SELECT key FROM $")).isEmpty();
-        assertThatThrownBy(() -> journal.script(99)).hasMessage("version must be from 0 to 2, but was 99");
+        assertThatThrownBy(() -> journal.script(99)).hasMessage("version must be from 0 to 3, but was 99");
     }
 }

@@ -50,9 +50,11 @@ final class Scale {
         for (int copy = 1; copy < factor; copy++) {
             var key = "'/meter-' || lpad((right(key, 9)::integer + " + copy * actors + ")::text, 39, '0')";
             sql.run("INSERT INTO $.casty_actor SELECT " + key
-                    + ", range, sequence, changed_at, deleted_at, wake_at FROM $.casty_actor WHERE " + originals);
+                    + ", range, sequence, changed_at, deleted_at, wake_at, tail, tail_entries, tail_snapshot"
+                    + " FROM $.casty_actor WHERE " + originals);
             sql.run("INSERT INTO $.casty_entry SELECT " + key
-                    + ", sequence, piece, pieces, snapshot, entries, payload FROM $.casty_entry WHERE " + originals);
+                    + ", sequence, piece, piece_count, snapshot, entries, payload FROM $.casty_entry WHERE "
+                    + originals);
         }
         sql.run("VACUUM ANALYZE");
     }

@@ -1,5 +1,6 @@
 package dev.casty.postgres;
 
+import dev.casty.postgres.database.TableFormat;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -15,6 +16,21 @@ record Sql(String url, String schema) {
 
     PostgresJournal journal() {
         return PostgresJournal.at(url).schema(schema);
+    }
+
+    /** Creates the tables as earlier releases do, in version 1 or 2. */
+    void createTables(int version) {
+        var all = journal().script();
+        var later = journal().script(version) + journal().upgradeScript();
+        run(all.substring(0, all.length() - later.length()));
+    }
+
+    /** Returns the journal, whose tables will have the given format. */
+    PostgresJournal journal(TableFormat format) {
+        if (format == TableFormat.ENTRY_ROWS) {
+            createTables(2);
+        }
+        return journal();
     }
 
     /** Returns the first column of the result, if there is one. */

@@ -74,13 +74,14 @@ class StartupTest {
             }
         }
         write(journal);
+
+        assertThat(sql.run("SELECT version FROM $.casty_version")).containsExactlyInAnyOrder("1", "2");
     }
 
     @Test
     @Slow
     void aMigrationThatWaitsForALockDoesNotBlockWriters() throws SQLException {
-        var all = sql.journal().script();
-        sql.run(all.substring(0, all.length() - sql.journal().script(1).length()));
+        sql.createTables(1);
 
         CompletableFuture<Void> start;
         try (var vacuum = sql.hold("LOCK TABLE $.casty_actor IN SHARE UPDATE EXCLUSIVE MODE")) {

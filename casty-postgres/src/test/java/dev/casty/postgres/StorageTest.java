@@ -9,6 +9,7 @@ import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalUnavailableException;
 import dev.casty.journal.OpenJournal;
+import dev.casty.postgres.database.TableFormat;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -16,6 +17,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The rows that the journal writes, and its behavior next to an application's triggers. */
 class StorageTest {
@@ -28,8 +31,8 @@ class StorageTest {
     }
 
     @Test
-    void smallChangesShareOneRow() {
-        try (var open = sql.journal().open()) {
+    void beforeVersionThreeSmallChangesShareOneRow() {
+        try (var open = sql.journal(TableFormat.ENTRY_ROWS).open()) {
             append(open, "/a", 1, Kind.SNAPSHOT, "whole").join();
             append(open, "/a", 2, Kind.CHANGE, "").join();
             append(open, "/a", 3, Kind.CHANGE, "three").join();
@@ -43,8 +46,8 @@ class StorageTest {
     }
 
     @Test
-    void aSmallSnapshotReusesTheLastRowAndDeletesTheOthers() {
-        try (var open = sql.journal().open()) {
+    void beforeVersionThreeASmallSnapshotReusesTheLastRowAndDeletesTheOthers() {
+        try (var open = sql.journal(TableFormat.ENTRY_ROWS).open()) {
             append(open, "/a", 1, Kind.CHANGE, "x".repeat(2000)).join();
             append(open, "/a", 2, Kind.CHANGE, "two").join();
             append(open, "/a", 3, Kind.SNAPSHOT, "whole").join();
@@ -56,12 +59,13 @@ class StorageTest {
         }
     }
 
-    @Test
+    @ParameterizedTest
+    @EnumSource
     @Slow
-    void entriesOfAnySizeKeepTheirOrderHoweverTheyAreBatched() {
+    void entriesOfAnySizeKeepTheirOrderHoweverTheyAreBatched(TableFormat format) {
         var random = new Random(1);
         var expected = new ArrayList<String>();
-        try (var open = sql.journal().open()) {
+        try (var open = sql.journal(format).open()) {
             for (int i = 1; i <= 200; i++) {
                 expected.add(i + "x".repeat(i == 100 ? 1 << 20 : random.nextInt(5) == 0 ? random.nextInt(1500) : 0));
                 var both = CompletableFuture.allOf(

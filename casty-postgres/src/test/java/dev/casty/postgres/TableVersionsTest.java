@@ -51,8 +51,8 @@ class TableVersionsTest {
         }
     }
 
-    private String version() {
-        return sql("SELECT max(version) FROM $.casty_version");
+    private String versions() {
+        return sql("SELECT string_agg(version::text, ' ' ORDER BY version) FROM $.casty_version");
     }
 
     private void fillCart() {
@@ -69,10 +69,20 @@ class TableVersionsTest {
             Ledger.append(open, "/a", 2, Kind.DELETION, "").join();
             Ledger.append(open, "/b", 1, Kind.CHANGE, "one").join();
         }
-        assertThat(version()).isEqualTo("1");
+        assertThat(versions()).isEqualTo("1 3");
         fillCart();
-        assertThat(version()).isEqualTo("2");
+        assertThat(versions()).isEqualTo("1 2 3");
         assertThat(sql("SELECT state->'items'->>'tea' FROM $.casty_state")).isEqualTo("1");
+    }
+
+    @Test
+    void existingTablesAreNeverUpgradedImplicitly() {
+        new Sql(TestDatabase.url(), schema).createTables(1);
+        fillCart();
+        journal.refreshStates();
+        sql(journal.script(2) + journal.script(3) + "SELECT 1");
+
+        assertThat(versions()).isEqualTo("1 2");
     }
 
     @Test
@@ -101,9 +111,9 @@ class TableVersionsTest {
     @Test
     void incompatibleTablesOfALaterVersionAreRejected() {
         fillCart();
-        sql("INSERT INTO $.casty_version (version) VALUES (3)");
+        sql("INSERT INTO $.casty_version (version) VALUES (4)");
         assertThatThrownBy(journal::open)
                 .isInstanceOf(JournalException.class)
-                .hasMessageContaining("have version 3, but this release of Casty supports only versions up to 2");
+                .hasMessageContaining("have version 4, but this release of Casty supports only versions up to 3");
     }
 }

@@ -1,8 +1,11 @@
 package dev.casty.spring;
 
 import dev.casty.journal.Journal;
+import dev.casty.journal.JournalException;
 import dev.casty.postgres.PostgresJournal;
 import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;

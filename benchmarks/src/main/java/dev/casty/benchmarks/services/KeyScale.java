@@ -49,9 +49,10 @@ final class KeyScale {
             ALTER TABLE casty_state SET UNLOGGED;
             ALTER TABLE casty_actor SET UNLOGGED;
             ALTER TABLE casty_entry SET UNLOGGED;
-            INSERT INTO casty_actor (key, sequence, changed_at)
-                SELECT key || n, sequence, changed_at FROM casty_actor, generate_series(100000002, 100000000 + %1$d) n;
-            INSERT INTO casty_entry SELECT key || n, sequence, piece, pieces, snapshot, entries, payload
+            INSERT INTO casty_actor (key, sequence, changed_at, tail, tail_entries, tail_snapshot)
+                SELECT key || n, sequence, changed_at, tail, tail_entries, tail_snapshot
+                FROM casty_actor, generate_series(100000002, 100000000 + %1$d) n;
+            INSERT INTO casty_entry SELECT key || n, sequence, piece, piece_count, snapshot, entries, payload
                 FROM casty_entry, generate_series(100000002, 100000000 + %1$d) n;
             ANALYZE
             """.formatted(keys);

@@ -15,6 +15,7 @@ import dev.casty.journal.tool.command.ListDeadLettersCommand;
 import dev.casty.journal.tool.command.RenameClusterCommand;
 import dev.casty.journal.tool.command.RescueCommand;
 import dev.casty.journal.tool.command.ShowCommand;
+import dev.casty.journal.tool.command.UpgradeTablesCommand;
 import dev.casty.journal.tool.command.VerifyDatabaseCommand;
 import dev.casty.journal.tool.command.VerifyDirectoryCommand;
 import dev.casty.journal.tool.console.Progress;

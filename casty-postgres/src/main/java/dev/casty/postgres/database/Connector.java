@@ -33,7 +33,7 @@ public final class Connector {
     private static final long MIN_CONNECT_MILLIS = 35_000;
 
     /** The minimum timeout of a statement that may have to wait for another process's migration. */
-    private static final Duration MIGRATION_TIMEOUT = Migrator.MAX_WAIT.plusSeconds(10);
+    public static final Duration MIGRATION_TIMEOUT = Migrator.MAX_WAIT.plusSeconds(10);
 
     private static final String IS_PRIMARY = "NOT pg_is_in_recovery()";
 
@@ -127,6 +127,7 @@ public final class Connector {
             terminateAbandoned(connection);
             migrate(connection, migration);
             privileges.verify(connection);
+            connection.use(TableFormat.read(connection));
             if (known == null) {
                 identity = TableIdentity.read(connection).orElse(null);
             }

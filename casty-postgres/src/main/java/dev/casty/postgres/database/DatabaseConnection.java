@@ -34,6 +34,7 @@ public final class DatabaseConnection implements ConnectionHolder {
     private final Map<String, PreparedStatement> standalone = new HashMap<>();
     private final Map<String, PreparedStatement> transactional = new HashMap<>();
     private Tables tables;
+    private TableFormat format = TableFormat.TAILS;
     private Duration timeout;
     private Backend backend = new Backend(ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE), 0, "epoch");
     private boolean cachesPlans = true;
@@ -100,6 +101,19 @@ public final class DatabaseConnection implements ConnectionHolder {
 
     void use(Tables resolved) {
         tables = resolved;
+    }
+
+    void use(TableFormat current) {
+        format = current;
+    }
+
+    /** Returns the format that the tables had when this connection last looked. See {@link TableFormat#run}. */
+    public TableFormat format() {
+        return format;
+    }
+
+    boolean isInTransaction() {
+        return isInTransaction;
     }
 
     boolean cachesPlans() {

@@ -36,7 +36,7 @@ public final class Migrator {
     }
 
     /**
-     * Returns the version of the tables, or 0 if there are none.
+     * Returns the version of the tables apart from {@link Schema#TAILS}, which no program needs, or 0 if there are none.
      *
      * @throws JournalException if the version is newer than this release
      */
@@ -44,7 +44,8 @@ public final class Migrator {
         if (!exists("version")) {
             return 0;
         }
-        int version = (int) connection.queryLong("SELECT max(version) FROM {version} WHERE version < " + ADDITIONS);
+        int version = (int) connection.queryLong(
+                "SELECT max(version) FROM {version} WHERE version <> " + Schema.TAILS + " AND version < " + ADDITIONS);
         if (version > Schema.LATEST) {
             throw new JournalException("the tables " + tables.describe() + " have version " + version
                     + ", but this release of Casty supports only versions up to " + Schema.LATEST
@@ -67,7 +68,7 @@ public final class Migrator {
             throw new JournalException(manualMigration(version, needed, "Automatic migration is turned off"));
         }
         try {
-            migrateWithRetries(needed);
+            withRetries(() -> migrate(needed));
             LOG.info(
                     "The tables {} in the database {} {} version {}",
                     tables.describe(),
@@ -75,7 +76,7 @@ public final class Migrator {
                             .query("SELECT current_database()", row -> row.getString(1))
                             .getFirst(),
                     version == 0 ? "didn't exist, and were created with" : "were migrated to",
-                    needed);
+                    version == 0 ? Schema.LATEST : needed);
         } catch (SQLException e) {
             if (SqlErrorKind.isPermissionDenied(e)) {
                 var reason = "Its user may not change them (" + SqlErrorKind.describe(e) + ")";
@@ -89,6 +90,41 @@ public final class Migrator {
             }
             throw e;
         }
+    }
+
+    /**
+     * Applies {@link Schema#TAILS} to existing tables, and returns false if they have it already. Several processes may
+     * call this concurrently.
+     *
+     * @throws JournalException if the user may not change the tables, or they remain locked
+     */
+    public boolean upgrade() throws SQLException {
+        try {
+            return withRetries(this::applyUpgrade);
+        } catch (SQLException e) {
+            var failure = "the tables " + tables.describe() + " were not upgraded, because ";
+            if (SqlErrorKind.isPermissionDenied(e)) {
+                throw new JournalException(
+                        failure + "this user may not change them (" + SqlErrorKind.describe(e) + "). Connect as their"
+                                + " owner, or run PostgresJournal.upgradeScript() or the file " + Schema.UPGRADE,
+                        e);
+            } else if (SqlErrorKind.isLockConflict(e)) {
+                throw new JournalException(
+                        failure + "another session, such as a backup or a long query, has held a lock on them for "
+                                + MAX_WAIT.toSeconds() + " s. Try again when it has finished",
+                        e);
+            }
+            throw e;
+        }
+    }
+
+    private boolean applyUpgrade() throws SQLException {
+        if (TableFormat.read(connection) == TableFormat.TAILS) {
+            return false;
+        }
+        connection.execute(tables.expand("LOCK TABLE {actor}, {entry} IN SHARE UPDATE EXCLUSIVE MODE"));
+        connection.execute(new Schema(tables).upgrade());
+        return true;
     }
 
     /**
@@ -147,12 +183,17 @@ public final class Migrator {
                 + (version == 0 ? ". If the tables are in another schema, set schema(...)" : "");
     }
 
-    private void migrateWithRetries(int needed) throws SQLException {
+    /** Runs a migration in a transaction that excludes other migrations, and retries it after a lock conflict. */
+    private <T> T withRetries(DatabaseConnection.Work<T> migration) throws SQLException {
         long deadline = System.nanoTime() + MAX_WAIT.toNanos();
         while (true) {
             try {
-                connection.inTransaction(() -> migrate(needed, deadline));
-                return;
+                return connection.inTransaction(() -> {
+                    long leftMillis = Math.max(1, (deadline - System.nanoTime()) / 1_000_000);
+                    connection.execute("SET LOCAL lock_timeout = " + leftMillis);
+                    lockSchema();
+                    return migration.run();
+                });
             } catch (SQLException e) {
                 if (!SqlErrorKind.isLockConflict(e) || System.nanoTime() - deadline > 0) {
                     throw e;
@@ -162,9 +203,7 @@ public final class Migrator {
         }
     }
 
-    private int migrate(int needed, long deadline) throws SQLException {
-        connection.execute("SET LOCAL lock_timeout = " + Math.max(1, (deadline - System.nanoTime()) / 1_000_000));
-        lockSchema();
+    private int migrate(int needed) throws SQLException {
         int version = version();
         if (version >= needed) {
             return version;

@@ -18,13 +18,22 @@ public final class Schema {
     /** The version that {@code @Queryable} actors need. */
     public static final int STATES = 2;
 
-    static final int LATEST = STATES;
+    /**
+     * The version with {@link TableFormat#TAILS}. New tables get it at once, and existing ones only on request, because
+     * it shuts out earlier releases. It doesn't imply {@link #STATES}, whose table would need further privileges.
+     */
+    public static final int TAILS = 3;
+
+    static final int LATEST = TAILS;
 
     private static final String FOLDER = "db/casty-postgres/";
     private static final List<String> FILES = List.of("V0.1__casty_actors.sql", "V0.2__casty_states.sql");
 
     /** In its own folder, so that it reaches only the migration histories of applications that use the outbox. */
     static final String OUTBOX = "db/casty-outbox/R__casty_outbox.sql";
+
+    /** In its own folder, because a migration tool must not apply it just because a new release is deployed. */
+    static final String UPGRADE = "db/casty-upgrade/casty_version_3.sql";
 
     private final Tables tables;
 
@@ -41,12 +50,17 @@ public final class Schema {
         return "CREATE SCHEMA IF NOT EXISTS " + Tables.quote(tables.schema()) + ";\n";
     }
 
-    /** Returns the statements that migrate tables of the given version to the latest one. */
+    /** Returns the statements that create the tables, or that add what any program may need to existing ones. */
     public String script(int version) {
         if (version < 0 || version > LATEST) {
             throw new IllegalArgumentException("version must be from 0 to " + LATEST + ", but was " + version);
         }
-        return steps(version, LATEST);
+        return steps(version, STATES);
+    }
+
+    /** Returns the statements that apply {@link #TAILS} to existing tables. */
+    public String upgrade() {
+        return read(UPGRADE);
     }
 
     /** Returns the statements that create the outbox table, which is independent of the table version. */
@@ -55,9 +69,10 @@ public final class Schema {
     }
 
     String steps(int from, int to) {
-        return IntStream.range(from, to)
+        var steps = IntStream.range(from, to)
                 .mapToObj(step -> read(FOLDER + FILES.get(step)))
                 .collect(Collectors.joining());
+        return from == 0 ? steps + upgrade() : steps;
     }
 
     private String read(String file) {

@@ -10,6 +10,7 @@ import dev.casty.postgres.database.Purpose;
 import dev.casty.postgres.database.Schema;
 import dev.casty.postgres.database.SearchPath;
 import dev.casty.postgres.database.SqlErrorKind;
+import dev.casty.postgres.database.TableFormat;
 import dev.casty.postgres.journal.batch.KeyColumn;
 import dev.casty.postgres.journal.lease.Generations;
 import dev.casty.postgres.journal.lease.WriterLease;
@@ -20,9 +21,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Creates the connections of an open journal, at startup and after failures. Thread-safe. */
 final class JournalConnections {
+    private static final Logger LOG = LoggerFactory.getLogger(JournalConnections.class);
+
     /** The minimum timeout while the lease is acquired, when a statement may have to wait for another process. */
     private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(30);
 
@@ -97,8 +102,18 @@ final class JournalConnections {
                 : WriterLease.acquireExclusive(connection, options.lease());
         if (!options.isTool()) {
             SearchPath.recordOwner(connection, database.tables());
+            suggestUpgrade(connection);
         }
         return session;
+    }
+
+    private static void suggestUpgrade(DatabaseConnection connection) {
+        if (connection.format() == TableFormat.ENTRY_ROWS) {
+            LOG.info(
+                    "The tables {} still have the format of earlier releases. Once you rule out a rollback, upgrade"
+                            + " them for cheaper commits, with upgradeTables() or casty-journal upgrade-tables",
+                    connection.tables().describe());
+        }
     }
 
     /** Opens a connection for queries or registers. */

@@ -45,7 +45,7 @@ public final class PostgresLog implements OpenJournal {
     /** With the default timeout, a load waits 20 ms for a commit. A longer timeout suggests a slower database. */
     private static final int RIDES_PER_TIMEOUT = 500;
 
-    /** Each change rewrites the last row of its actor anyway, so a small state is compacted after a few changes. */
+    /** Each change rewrites the latest entries of its actor anyway, so a small state is compacted after a few changes. */
     private static final int SNAPSHOT_THRESHOLD_BYTES = 512;
 
     private final JournalMetrics metrics = new JournalMetrics();

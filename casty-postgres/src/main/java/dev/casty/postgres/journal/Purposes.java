@@ -21,6 +21,9 @@ final class Purposes {
             .requiring("entry", SELECT, INSERT)
             .requiring("writer", SELECT, INSERT, UPDATE, DELETE);
 
+    /** The user must also own the tables, which only the attempt shows. */
+    static final Purpose UPGRADE = Purpose.onPrimary().requiring("writer", SELECT, UPDATE);
+
     /** A snapshot is consistent on a standby too, where it costs the primary nothing. */
     static final Purpose SNAPSHOT =
             Purpose.onAnyServer().requiring("actor", SELECT).requiring("entry", SELECT);

@@ -142,6 +142,11 @@ public final class StateTables {
         return TableImport.begin(database, LEASE);
     }
 
+    /** Upgrades the tables to the latest version, and returns false if there is nothing to upgrade. */
+    public boolean upgrade() {
+        return TableUpgrade.run(database, LEASE);
+    }
+
     /** Returns the names and the address of the tables, without the user and the password. */
     @Override
     public String toString() {

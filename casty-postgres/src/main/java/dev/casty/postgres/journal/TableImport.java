@@ -13,6 +13,7 @@ import dev.casty.postgres.journal.batch.BatchStatement;
 import dev.casty.postgres.journal.batch.EntryRun;
 import dev.casty.postgres.journal.batch.PendingEntry;
 import dev.casty.postgres.journal.batch.RunColumns;
+import dev.casty.postgres.journal.batch.RunSql;
 import dev.casty.postgres.journal.lease.WriterLease;
 import dev.casty.postgres.journal.lease.WriterSession;
 import java.sql.SQLException;
@@ -32,16 +33,7 @@ public final class TableImport implements AutoCloseable {
     private static final long MAX_BYTES = 4 << 20;
     private static final String DUPLICATE = "23505";
 
-    private static final String WRITE = """
-        WITH given AS MATERIALIZED (SELECT * FROM %s), actor AS (
-            INSERT INTO {actor} (key, range, sequence, changed_at, wake_at)
-            SELECT key, nullif(range, -1), sequence, now(),
-                timestamptz 'epoch' + nullif(wake, 0) * interval '1 millisecond'
-            FROM given RETURNING 1
-        )
-        INSERT INTO {entry} (key, sequence, piece, pieces, snapshot, entries, payload)
-        SELECT key, sequence, 0, pieces, snapshot, entries, payload FROM (SELECT count(*) FROM actor) AS first, given
-        """.formatted(BatchStatement.RUNS);
+    private static final String CREATED = "WITH created AS MATERIALIZED (SELECT * FROM " + BatchStatement.RUNS + ")";
 
     private final DatabaseConnection connection;
     private final WriterSession session;
@@ -144,7 +136,8 @@ public final class TableImport implements AutoCloseable {
 
     private void write() throws SQLException {
         var columns = new RunColumns(pending);
-        connection.update(WRITE, columns.parameters().toArray());
+        var statement = CREATED + RunSql.of(connection.format()).create() + "SELECT count(*) FROM created_actor";
+        connection.queryLong(statement, columns.parameters().toArray());
         columns.writeRemainingPieces(connection);
     }
 

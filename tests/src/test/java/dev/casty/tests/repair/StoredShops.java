@@ -16,19 +16,21 @@ final class StoredShops {
 
     private static final int BATCH_SIZE = 50_000;
 
-    private static final String ACTORS = """
-        INSERT INTO casty_actor (key, range, sequence, changed_at, wake_at)
-        SELECT copy.key, copy.range, sequence, changed_at, wake_at
-        FROM unnest(?::text[], ?::integer[]) AS copy (key, range), casty_actor WHERE casty_actor.key = ?
-        """;
-
     /** Gives each copy a delivery sequence of its own, or the receiver would take its message for a duplicate. */
+    private static final String WITH_OWN_SEQUENCE =
+            "decode(replace(encode(%s, 'hex'), lpad(?, 16, '0'), '4' || left(md5(copy.key), 15)), 'hex')";
+
+    private static final String ACTORS = """
+        INSERT INTO casty_actor (key, range, sequence, changed_at, wake_at, tail_entries, tail_snapshot, tail)
+        SELECT copy.key, copy.range, sequence, changed_at, wake_at, tail_entries, tail_snapshot, %s
+        FROM unnest(?::text[], ?::integer[]) AS copy (key, range), casty_actor WHERE casty_actor.key = ?
+        """.formatted(WITH_OWN_SEQUENCE.formatted("tail"));
+
     private static final String ENTRIES = """
         INSERT INTO casty_entry
-        SELECT copy.key, sequence, piece, pieces, snapshot, entries,
-            decode(replace(encode(payload, 'hex'), lpad(?, 16, '0'), '4' || left(md5(copy.key), 15)), 'hex')
+        SELECT copy.key, sequence, piece, piece_count, snapshot, entries, %s
         FROM unnest(?::text[]) AS copy (key), casty_entry WHERE casty_entry.key = ?
-        """;
+        """.formatted(WITH_OWN_SEQUENCE.formatted("payload"));
 
     private StoredShops() {}
 
@@ -55,7 +57,7 @@ final class StoredShops {
                 var ranges = Stream.of(keys)
                         .mapToInt(each -> ReplicatedName.parse(each).shard().range())
                         .toArray();
-                execute(actors, keys, ranges, PREFIX + original);
+                execute(actors, sequence, keys, ranges, PREFIX + original);
                 execute(entries, sequence, keys, PREFIX + original);
             }
             vacuum.execute();

@@ -61,7 +61,10 @@ public final class BatchWrite {
 
     private Outcome write() throws SQLException {
         return connection
-                .query(BatchStatement.of(!claims.isEmpty(), clears, states), this::outcome, parameters())
+                .query(
+                        BatchStatement.of(RunSql.of(connection.format()), !claims.isEmpty(), clears, states),
+                        this::outcome,
+                        parameters())
                 .getFirst();
     }
 

@@ -1,10 +1,10 @@
 package dev.casty.postgres.journal.batch;
 
-import dev.casty.journal.SharedJournal;
 import dev.casty.journal.Claim;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.QueryableState;
+import dev.casty.journal.SharedJournal;
 import dev.casty.journal.SupersededException;
 import dev.casty.journal.WakeTime;
 import java.util.ArrayList;

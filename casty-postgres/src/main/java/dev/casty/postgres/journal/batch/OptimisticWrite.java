@@ -21,7 +21,7 @@ public final class OptimisticWrite {
     /** The SQLSTATE with which {@link #ALL_CHANGED} aborts the transaction. */
     private static final String DIVISION_BY_ZERO = "22012";
 
-    /** The SQLSTATE with which {@link #CREATED} fails if an actor has a row, even that of a deleted state. */
+    /** The SQLSTATE with which {@link RunSql#create} fails if an actor has a row, even that of a deleted state. */
     private static final String UNIQUE_VIOLATION = "23505";
 
     /** The ranges stay locked until the commit, and are locked in order to avoid deadlocks. */
@@ -29,33 +29,9 @@ public final class OptimisticWrite {
         AND ARRAY (SELECT token FROM {fence} WHERE range = ANY (?::integer[]) ORDER BY range FOR SHARE) = ?::bigint[]
         """;
 
-    private static final String CREATED = """
-        , created AS MATERIALIZED (
-            SELECT %s FROM batch
-        ), created_actor AS (
-            INSERT INTO {actor} (key, range, sequence, changed_at, deleted_at, wake_at)
-            SELECT key, nullif(range, -1), sequence, now(), CASE WHEN entries = 0 THEN now() END,
-                timestamptz 'epoch' + nullif(wake, 0) * interval '1 millisecond'
-            FROM created
-        ), created_entry AS (
-            INSERT INTO {entry} (key, sequence, piece, pieces, snapshot, entries, payload)
-            SELECT key, sequence, 0, 1, snapshot, entries, payload FROM created WHERE entries > 0
-        )
-        """.formatted(RunColumns.SELECT_LIST);
-
-    /**
-     * With a plain equality, a plan that was made for a table of a few rows may scan the whole index, and would keep
-     * doing so as the table grows. {@code ANY} leaves the planner no choice but to look up each key.
-     */
-    private static final String CHANGED = """
-        , accepted AS (
-            UPDATE {actor} a SET sequence = g.sequence, changed_at = now(),
-                deleted_at = CASE WHEN g.entries = 0 THEN now() END,
-                wake_at = timestamptz 'epoch' + nullif(g.wake, 0) * interval '1 millisecond'
-            FROM (SELECT %s FROM batch) g WHERE a.key = ANY (ARRAY [g.key]) AND a.sequence = g.expected
-            RETURNING g.key, g.sequence, g.clears, g.snapshot, g.entries, g.pieces, g.payload
-        )
-        """.formatted(RunColumns.SELECT_LIST);
+    private static final String CREATED =
+            ", created AS MATERIALIZED (SELECT " + RunColumns.SELECT_LIST + " FROM batch)";
+    private static final String CHANGED = "(SELECT " + RunColumns.SELECT_LIST + " FROM batch)";
 
     private static final String ALL_CHANGED = "1 / ((SELECT count(*) FROM accepted) = ?)::integer";
 
@@ -63,15 +39,15 @@ public final class OptimisticWrite {
     private final Map<Shape, String> statements = new HashMap<>();
 
     /** The parts that a batch needs. Its statement returns a row if the lease, the counter and the tokens match. */
-    private record Shape(boolean claims, boolean creates, boolean changes, boolean clears, String states) {
+    private record Shape(RunSql runs, boolean claims, boolean creates, boolean changes, boolean clears, String states) {
         String sql() {
             return String.join(
                     "\n",
                     "WITH " + BatchCounter.ADVANCE,
                     claims ? TOKENS_MATCH : "",
                     "RETURNING 1)",
-                    creates ? CREATED : "",
-                    changes ? CHANGED + BatchStatement.entries(clears) : "",
+                    creates ? CREATED + runs.create() : "",
+                    changes ? runs.update(CHANGED) + runs.entries(clears) : "",
                     states,
                     "SELECT " + (changes ? ALL_CHANGED : "1") + " FROM batch");
         }
@@ -103,7 +79,13 @@ public final class OptimisticWrite {
             }
         }
         var claims = new ClaimColumns(runs);
-        var shape = new Shape(!claims.isEmpty(), !created.isEmpty(), !changed.isEmpty(), clears, states.sql());
+        var shape = new Shape(
+                RunSql.of(connection.format()),
+                !claims.isEmpty(),
+                !created.isEmpty(),
+                !changed.isEmpty(),
+                clears,
+                states.sql());
 
         var parameters = new ArrayList<>(counter);
         parameters.addAll(claims.parameters());

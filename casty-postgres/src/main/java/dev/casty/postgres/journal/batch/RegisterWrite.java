@@ -1,6 +1,8 @@
 package dev.casty.postgres.journal.batch;
 
+
 import dev.casty.postgres.database.DatabaseConnection;
+import dev.casty.postgres.database.TableFormat;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
@@ -10,34 +12,40 @@ import java.util.Set;
  * one node succeeds. A statement has one entry per key, and locks the rows in key order.
  */
 public final class RegisterWrite {
-    private static final String WRITE = """
+    private static final String GIVEN = """
         WITH given AS MATERIALIZED (
-            SELECT * FROM unnest(?::text[], ?::bigint[], ?::boolean[], ?::boolean[], ?::integer[], ?::bytea[], ?::bigint[])
+            SELECT *, -1 AS range, sequence - 1 AS expected, 1 AS pieces
+            FROM unnest(?::text[], ?::bigint[], ?::boolean[], ?::boolean[], ?::integer[], ?::bytea[], ?::bigint[])
                 AS g (key, sequence, clears, snapshot, entries, payload, wake)
-        ), actor AS (
-            INSERT INTO {actor} AS a (key, sequence, changed_at, deleted_at, wake_at)
-            SELECT g.key, g.sequence, now(), CASE WHEN g.entries = 0 THEN now() END,
-                timestamptz 'epoch' + nullif(g.wake, 0) * interval '1 millisecond'
-            FROM given g WHERE g.sequence = 1 OR (SELECT true FROM {actor} k WHERE k.key = g.key) ORDER BY g.key
-            ON CONFLICT (key) DO UPDATE SET sequence = excluded.sequence, changed_at = excluded.changed_at,
-                deleted_at = excluded.deleted_at, wake_at = excluded.wake_at
-                WHERE a.sequence = excluded.sequence - 1 OR excluded.sequence = 1 AND a.deleted_at IS NOT NULL
-            RETURNING a.key
-        ), cleared AS (
-            DELETE FROM {entry} e USING actor a, given g
-            WHERE g.key = a.key AND g.clears AND e.key = ANY (ARRAY [g.key]) RETURNING 1
-        ), entry AS (
-            INSERT INTO {entry} (key, sequence, piece, pieces, snapshot, entries, payload)
-            SELECT g.key, g.sequence, 0, 1, g.snapshot, g.entries, g.payload
-            FROM (SELECT count(*) FROM cleared) first, actor a JOIN given g ON g.key = a.key WHERE g.entries > 0
         )
-        SELECT key FROM actor
         """;
+
+    /** The statement's snapshot must have the previous entry too, because the rows of entries are found through it. */
+    private static final String CANDIDATES = """
+        given g WHERE g.sequence = 1 OR (SELECT k.sequence FROM {actor} k WHERE k.key = g.key) = g.expected
+        ORDER BY g.key
+        """;
+
+    private static final String FOLLOWS =
+            "a.sequence = excluded.sequence - 1 OR excluded.sequence = 1 AND a.deleted_at IS NOT NULL";
+
+    private static final String TO_ENTRY_ROWS = statement(TableFormat.ENTRY_ROWS);
+    private static final String TO_TAILS = statement(TableFormat.TAILS);
 
     private RegisterWrite() {}
 
+    private static String statement(TableFormat format) {
+        var runs = RunSql.of(format);
+        return GIVEN + runs.upsert(CANDIDATES, FOLLOWS) + runs.entries(true) + "SELECT key FROM actor";
+    }
+
     /** Returns the keys that were written. The other runs don't follow the last entry of their key. */
     public static Set<String> execute(DatabaseConnection connection, List<EntryRun> runs) throws SQLException {
+        return TableFormat.run(connection, format -> execute(connection, format == TableFormat.TAILS ? TO_TAILS : TO_ENTRY_ROWS, runs));
+    }
+
+    private static Set<String> execute(DatabaseConnection connection, String statement, List<EntryRun> runs)
+            throws SQLException {
         int size = runs.size();
         var clears = new boolean[size];
         var snapshots = new boolean[size];
@@ -46,7 +54,7 @@ public final class RegisterWrite {
             snapshots[i] = runs.get(i).isSnapshot();
         }
         return Set.copyOf(connection.query(
-                WRITE,
+                statement,
                 row -> row.getString(1),
                 runs.stream().map(EntryRun::key).toArray(String[]::new),
                 runs.stream().mapToLong(EntryRun::sequence).toArray(),

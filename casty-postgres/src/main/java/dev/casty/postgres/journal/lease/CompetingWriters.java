@@ -35,6 +35,8 @@ final class CompetingWriters {
 
     private final DatabaseConnection connection;
     private final String rows;
+    private final String problem;
+    private final String advice;
 
     private record Observation(
             long id,
@@ -50,8 +52,20 @@ final class CompetingWriters {
 
     /** Watches the rows that match an SQL condition. */
     CompetingWriters(DatabaseConnection connection, String rows) {
+        this(
+                connection,
+                rows,
+                "is open already",
+                "Stop that process, or give each system its own schema or prefix. Only the nodes of one cluster can"
+                        + " share tables");
+    }
+
+    /** Like the other constructor, with the parts of the message about a process that is alive. */
+    CompetingWriters(DatabaseConnection connection, String rows, String problem, String advice) {
         this.connection = connection;
         this.rows = rows;
+        this.problem = problem;
+        this.advice = advice;
     }
 
     private List<Observation> observe() throws SQLException {
@@ -81,9 +95,8 @@ final class CompetingWriters {
     }
 
     private JournalException conflict(Observation other) {
-        return new JournalException("the journal " + connection.tables().describe() + " is open already: " + other.name
-                + " writes to it, and was last seen at " + other.seenAt + ". Stop that process, or give each system"
-                + " its own schema or prefix. Only the nodes of one cluster can share tables");
+        return new JournalException("the journal " + connection.tables().describe() + " " + problem + ": " + other.name
+                + " writes to it, and was last seen at " + other.seenAt + ". " + advice);
     }
 
     /**

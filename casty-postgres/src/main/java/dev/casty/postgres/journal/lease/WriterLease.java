@@ -31,6 +31,9 @@ public final class WriterLease {
     private static final String EXCLUSIVE_ROW = "id = 0";
     private static final String NODE_ROWS = "id > 0";
 
+    /** See {@link #newHolder}. */
+    private static final String EARLIER_RELEASES = "substr(holder::text, 15, 1) <> '8'";
+
     /** Node ids are random, because a sequence would repeat them after a restore or after logical replication. */
     private static final long MIN_NODE_ID = 1 << 24;
 
@@ -62,7 +65,7 @@ public final class WriterLease {
     private final @Nullable Generations generations;
 
     private final BatchCounter counter;
-    private final UUID holder = UUID.randomUUID();
+    private final UUID holder = newHolder();
     private final String name = "process " + ProcessHandle.current().pid() + " on " + host();
 
     private volatile long session;
@@ -79,6 +82,15 @@ public final class WriterLease {
         this.duration = duration;
         this.generations = generations;
         counter = new BatchCounter(id);
+    }
+
+    /**
+     * Returns a random UUID of version 8, which shows that its process supports table version 3. Earlier releases use
+     * version 4. A column for this purpose would need a migration before the first rolling upgrade.
+     */
+    private static UUID newHolder() {
+        var random = UUID.randomUUID();
+        return new UUID((random.getMostSignificantBits() & ~0xF000L) | 0x8000L, random.getLeastSignificantBits());
     }
 
     private static String host() {
@@ -123,6 +135,20 @@ public final class WriterLease {
         }
         lease.requireNoExclusiveWriter(connection);
         return session;
+    }
+
+    /**
+     * Revokes the leases of earlier releases, after waiting until their processes have been silent for a whole lease.
+     *
+     * @throws JournalException if one of them is alive
+     */
+    public static void evictEarlierReleases(DatabaseConnection connection, Duration duration) throws SQLException {
+        new CompetingWriters(
+                        connection,
+                        EARLIER_RELEASES,
+                        "can't be upgraded while an earlier release of Casty uses it",
+                        "Upgrade or stop every such process, and try again")
+                .awaitAbsence(duration);
     }
 
     private void requireNoExclusiveWriter(DatabaseConnection connection) throws SQLException {

@@ -3,9 +3,11 @@ package dev.casty.postgres.journal.lease;
 import dev.casty.journal.QueryableStates;
 import dev.casty.postgres.database.ConnectionHolder;
 import dev.casty.postgres.database.DatabaseConnection;
+import dev.casty.postgres.database.TableFormat;
 import dev.casty.postgres.journal.batch.BatchWrite;
 import dev.casty.postgres.journal.batch.EntryRun;
 import dev.casty.postgres.journal.batch.OptimisticWrite;
+import dev.casty.postgres.journal.batch.StateRows;
 import dev.casty.postgres.journal.batch.StateTable;
 import dev.casty.postgres.journal.query.LoadBatch;
 import java.sql.SQLException;
@@ -60,7 +62,11 @@ public final class WriterSession implements ConnectionHolder {
     public BatchWrite.Outcome write(List<EntryRun> runs, QueryableStates queryable, LoadBatch loads)
             throws SQLException {
         var rows = states.rowsFor(runs, queryable, connection);
-        if (fastPath.execute(runs, rows, lease.nextBatch(), loads.takeQuery())) {
+        return TableFormat.run(connection, format -> write(runs, rows, loads));
+    }
+
+    private BatchWrite.Outcome write(List<EntryRun> runs, StateRows rows, LoadBatch loads) throws SQLException {
+        if (fastPath.execute(runs, rows, lease.nextBatch(), loads.takeQuery(connection.format()))) {
             loads.committed();
             return BatchWrite.Outcome.WRITTEN;
         }

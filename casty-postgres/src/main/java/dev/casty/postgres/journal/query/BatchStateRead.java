@@ -5,6 +5,7 @@ import dev.casty.journal.JournalException;
 import dev.casty.journal.Stored;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.Piggyback;
+import dev.casty.postgres.database.TableFormat;
 import dev.casty.postgres.journal.batch.PayloadChunks;
 import dev.casty.postgres.journal.batch.Payloads;
 import java.io.ByteArrayOutputStream;
@@ -36,17 +37,27 @@ public final class BatchStateRead implements Piggyback {
             SELECT k.place, a.sequence AS last, e.*,
                 sum(e.bytes) OVER (ORDER BY k.place ROWS UNBOUNDED PRECEDING) AS total
             FROM unnest(?::text[]) WITH ORDINALITY AS k (key, place)
-            CROSS JOIN LATERAL (SELECT sequence FROM {actor} WHERE key = k.key OFFSET 0) a
+            CROSS JOIN LATERAL (SELECT * FROM {actor} WHERE key = k.key OFFSET 0) a
             LEFT JOIN LATERAL (
-                SELECT sequence, pieces, snapshot, entries, payload,
-                    octet_length(payload)::bigint * greatest(pieces, 1) + %d AS bytes
-                FROM {entry} WHERE key = k.key AND piece = 0 OFFSET 0) e ON true) sized
+                SELECT *, octet_length(payload)::bigint * greatest(pieces, 1) + %d AS bytes FROM (
+                    SELECT sequence, %s AS pieces, snapshot, entries, payload
+                    FROM {entry} WHERE key = k.key AND piece = 0 %s) stored OFFSET 0) e ON true) sized
         WHERE coalesce(total, 0) - coalesce(bytes, 0) <= ?
-        """.formatted(ROW_BYTES);
+        """;
+
+    /** A tail is read as the last row of its actor. If it is the whole state, there are no others to look up. */
+    private static final String AND_TAIL = """
+        AND a.tail_snapshot IS NULL
+        UNION ALL SELECT a.sequence, 1, a.tail_snapshot, a.tail_entries, a.tail WHERE a.tail IS NOT NULL
+        """;
+
+    private static final String READ_ENTRY_ROWS = READ.formatted(ROW_BYTES, TableFormat.ENTRY_ROWS.piecesColumn(), "");
+    private static final String READ_WITH_TAILS = READ.formatted(ROW_BYTES, TableFormat.TAILS.piecesColumn(), AND_TAIL);
 
     private static final String READ_PIECES =
             "SELECT payload FROM {entry} WHERE key = ? AND sequence = ? AND piece BETWEEN ? AND ? ORDER BY piece";
 
+    private final TableFormat format;
     private final List<String> keys;
     private final long maxBytes;
     private final long[] sequences;
@@ -58,7 +69,8 @@ public final class BatchStateRead implements Piggyback {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Row(String key, long sequence, int pieces, boolean snapshot, int entries, byte[] payload) {}
 
-    BatchStateRead(List<String> keys, long maxBytes) {
+    BatchStateRead(TableFormat format, List<String> keys, long maxBytes) {
+        this.format = format;
         this.keys = keys;
         this.maxBytes = maxBytes;
         sequences = new long[keys.size()];
@@ -77,8 +89,11 @@ public final class BatchStateRead implements Piggyback {
 
     private static List<Stored> read(DatabaseConnection connection, List<String> keys, long maxBytes)
             throws SQLException {
-        var read = new BatchStateRead(keys, maxBytes);
-        connection.query(read);
+        var read = TableFormat.run(connection, format -> {
+            var query = new BatchStateRead(format, keys, maxBytes);
+            connection.query(query);
+            return query;
+        });
         var states = new ArrayList<Stored>(read.complete);
         for (int i = 0; i < read.complete; i++) {
             for (var row : read.rowsOf(i).entrySet()) {
@@ -91,7 +106,7 @@ public final class BatchStateRead implements Piggyback {
 
     @Override
     public String sql() {
-        return READ;
+        return format == TableFormat.TAILS ? READ_WITH_TAILS : READ_ENTRY_ROWS;
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.casty.postgres.journal.query;
 
 import dev.casty.journal.JournalException;
 import dev.casty.postgres.database.Piggyback;
+import dev.casty.postgres.database.TableFormat;
 import dev.casty.postgres.journal.query.RidingLoads.Load;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -26,11 +27,11 @@ public final class LoadBatch {
     }
 
     /** Returns the query to send with the batch, or null if there are no loads or they have been sent before. */
-    public @Nullable Piggyback takeQuery() {
+    public @Nullable Piggyback takeQuery(TableFormat format) {
         read = isSent || loads.isEmpty()
                 ? null
                 : new BatchStateRead(
-                        loads.stream().limit(MAX_LOADS).map(Load::key).toList(), MAX_BYTES);
+                        format, loads.stream().limit(MAX_LOADS).map(Load::key).toList(), MAX_BYTES);
         isSent = true;
         return read;
     }
