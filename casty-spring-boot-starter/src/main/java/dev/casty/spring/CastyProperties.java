@@ -113,7 +113,9 @@ record CastyProperties(
      * @param url JDBC URL of the database, including the user and password. By default, the application's DataSource is
      *     used.
      * @param schema Schema that contains Casty's tables. Defaults to the first schema in the user's search path.
-     * @param migrate Whether Casty creates and upgrades its tables. Disable this if Flyway or Liquibase does so.
+     * @param migrate Whether Casty creates the tables that it needs. Disable this if Flyway or Liquibase does so.
+     * @param upgradeTables Whether to switch tables of an earlier release to the latest format at startup, which makes
+     *     commits cheaper and rules out a rollback to that release.
      * @param outbox Whether to provide the TransactionalOutbox bean, create its table and relay its messages.
      */
     record Postgres(
@@ -121,6 +123,7 @@ record CastyProperties(
             @Nullable String url,
             @Nullable String schema,
             @DefaultValue("true") boolean migrate,
+            @DefaultValue("false") boolean upgradeTables,
             @DefaultValue("false") boolean outbox) {}
 
     /**

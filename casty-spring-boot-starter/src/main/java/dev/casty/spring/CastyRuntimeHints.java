@@ -19,6 +19,7 @@ final class CastyRuntimeHints implements RuntimeHintsRegistrar {
         hints.resources()
                 .registerPattern("META-INF/casty/*/*")
                 .registerPattern("db/casty-postgres/*")
+                .registerPattern("db/casty-upgrade/*")
                 .registerPattern("db/casty-outbox/*")
                 .registerPattern("dev/casty/dashboard/page/*")
                 .registerPattern("META-INF/resources/webjars/preact/*/dist/preact.module.js");

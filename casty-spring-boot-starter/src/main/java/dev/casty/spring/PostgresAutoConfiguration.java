@@ -28,6 +28,8 @@ import org.springframework.context.annotation.Bean;
 @ConditionalOnBooleanProperty("casty.postgres.enabled")
 @EnableConfigurationProperties(CastyProperties.class)
 public final class PostgresAutoConfiguration {
+    private static final Logger LOG = LoggerFactory.getLogger(PostgresAutoConfiguration.class);
+
     PostgresAutoConfiguration() {}
 
     @Bean
@@ -46,6 +48,22 @@ public final class PostgresAutoConfiguration {
         var journal =
                 url == null ? PostgresJournal.of(dedicated.derivedFrom(database.getObject())) : PostgresJournal.at(url);
         var schema = settings.schema();
-        return (schema == null ? journal : journal.schema(schema)).migrate(settings.migrate());
+        var configured = (schema == null ? journal : journal.schema(schema)).migrate(settings.migrate());
+        if (settings.upgradeTables() && !TrainingRun.isActive()) {
+            upgradeTables(configured);
+        }
+        return configured;
+    }
+
+    /** The application works on the old tables too, so a running backup or an old instance must not keep it down. */
+    private static void upgradeTables(PostgresJournal journal) {
+        try {
+            journal.upgradeTables();
+        } catch (JournalException e) {
+            LOG.warn(
+                    "casty.postgres.upgrade-tables is true, but {}. The application starts on the tables as they are,"
+                            + " and the next startup tries again",
+                    e.getMessage());
+        }
     }
 }

@@ -101,6 +101,51 @@ class PostgresTest {
                 });
     }
 
+    /** Creates the tables as Flyway does from {@code db/casty-postgres}. */
+    private static void createOldTables(String schema) throws SQLException {
+        var journal = PostgresJournal.at(server.url()).schema(schema);
+        execute(journal.script().replace(journal.upgradeScript(), ""));
+    }
+
+    private static boolean areUpgraded(String schema) throws SQLException {
+        try (var connection = DriverManager.getConnection(server.url());
+                var statement = connection.createStatement();
+                var rows = statement.executeQuery("SELECT FROM " + schema + ".casty_version WHERE version = 3")) {
+            return rows.next();
+        }
+    }
+
+    @Test
+    void oldTablesAreUpgradedOnlyOnRequest() throws SQLException {
+        createOldTables("old");
+        var application = contexts.withPropertyValues("casty.postgres.schema=old");
+
+        application.run(context -> assertThat(context).hasNotFailed());
+        assertThat(areUpgraded("old")).isFalse();
+
+        application
+                .withPropertyValues("casty.postgres.upgrade-tables=true")
+                .run(context -> assertThat(context).hasNotFailed());
+        assertThat(areUpgraded("old")).isTrue();
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void theApplicationStartsAlthoughTheUpgradeIsRefused(CapturedOutput output) throws SQLException {
+        createOldTables("managed");
+        execute("CREATE ROLE app LOGIN; GRANT USAGE ON SCHEMA managed TO app;"
+                + " GRANT ALL ON ALL TABLES IN SCHEMA managed TO app");
+
+        contexts.withPropertyValues(
+                        "casty.postgres.url=" + server.url().replaceFirst("user=[^&]*", "user=app"),
+                        "casty.postgres.schema=managed",
+                        "casty.postgres.upgrade-tables=true")
+                .run(context -> assertThat(context).hasSingleBean(ActorSystem.class));
+
+        assertThat(output).contains("casty.postgres.upgrade-tables is true, but", "this user may not change them");
+        assertThat(areUpgraded("managed")).isFalse();
+    }
+
     @Test
     void automaticMigrationCanBeTurnedOff() {
         contexts.withPropertyValues("casty.postgres.schema=empty", "casty.postgres.migrate=false")

@@ -47,6 +47,8 @@ final class CommandParser {
             "rename-cluster URL FROM TO",
             "URL is the database that the nodes share, FROM is the cluster id that its tables record, and TO is the new"
                     + " id");
+    private static final Syntax UPGRADE_TABLES =
+            new Syntax("upgrade-tables URL --yes", "URL is the database, with a user who owns the tables");
 
     private final List<StateForm> forms;
     private final Progress progress;
@@ -72,6 +74,7 @@ final class CommandParser {
         add("drop DIR... PATH ID --yes [--all-nodes]", in -> deadLetter(in, Action.DROP));
         add(new Syntax("rescue FOUNDERS DIR... [--yes]", RESCUE_HINT), this::rescue);
         add(RENAME_CLUSTER, this::renameCluster);
+        add(UPGRADE_TABLES, this::upgradeTables);
         commands.put("help", args -> Help::usage);
     }
 
@@ -143,6 +146,13 @@ final class CommandParser {
             return new RenameClusterCommand(database, in.get(1), in.get(2));
         }
         throw RENAME_CLUSTER.usageWithHint();
+    }
+
+    private Command upgradeTables(Parsed in) {
+        if (location(in) instanceof DatabaseLocation database) {
+            return new UpgradeTablesCommand(database, in.has(YES));
+        }
+        throw UPGRADE_TABLES.usageWithHint();
     }
 
     private static Path file(String name) {

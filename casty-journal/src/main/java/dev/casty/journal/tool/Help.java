@@ -36,6 +36,7 @@ final class Help {
               --yes                 performs the rescue; the default is a dry run
           rename-cluster URL FROM TO
                                     assigns the tables of the cluster FROM, or a copy of them, to the cluster id TO
+          upgrade-tables URL --yes  switches the tables to the latest format, which earlier releases of Casty can't use
           live COMMAND URL ...      inspects and repairs a running system through its dashboard; see `live --help`
           help, --version
 

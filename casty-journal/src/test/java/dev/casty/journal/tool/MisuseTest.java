@@ -23,7 +23,7 @@ class MisuseTest {
     @Test
     void anUnknownCommandIsRejected() {
         var commands = "list, show, verify, explain, copy, export, import, delete, dead-letters, resend, drop, rescue,"
-                + " rename-cluster, help";
+                + " rename-cluster, upgrade-tables, help";
         assertRefused("which command? One of " + commands + "; `casty-journal help` explains them");
         assertRefused("there is no command 'lits' (did you mean list?); there are " + commands, "lits");
         assertRefused("there is no command 'eat'; there are " + commands, "eat", "x", "y");

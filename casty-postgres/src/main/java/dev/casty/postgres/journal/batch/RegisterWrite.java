@@ -1,6 +1,5 @@
 package dev.casty.postgres.journal.batch;
 
-
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.TableFormat;
 import java.sql.SQLException;
@@ -41,7 +40,9 @@ public final class RegisterWrite {
 
     /** Returns the keys that were written. The other runs don't follow the last entry of their key. */
     public static Set<String> execute(DatabaseConnection connection, List<EntryRun> runs) throws SQLException {
-        return TableFormat.run(connection, format -> execute(connection, format == TableFormat.TAILS ? TO_TAILS : TO_ENTRY_ROWS, runs));
+        return TableFormat.run(
+                connection,
+                format -> execute(connection, format == TableFormat.TAILS ? TO_TAILS : TO_ENTRY_ROWS, runs));
     }
 
     private static Set<String> execute(DatabaseConnection connection, String statement, List<EntryRun> runs)
