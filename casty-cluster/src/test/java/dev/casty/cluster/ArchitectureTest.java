@@ -119,7 +119,6 @@ class ArchitectureTest {
             entry(
                     "sharedjournal",
                     Set.of(
-                            API,
                             "authority",
                             "authority.paxos",
                             "hosting",
@@ -158,6 +157,7 @@ class ArchitectureTest {
                             "coordination",
                             "eventual",
                             "hosting",
+                            "keys",
                             "lease",
                             "link",
                             "membership",
@@ -176,7 +176,6 @@ class ArchitectureTest {
                     Set.of(
                             API,
                             "hosting",
-                            "keys",
                             "lease",
                             "link",
                             "membership",

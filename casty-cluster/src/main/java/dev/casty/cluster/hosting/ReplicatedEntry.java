@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * replica can create the actor. The first byte of an entry is its kind.
  */
 public final class ReplicatedEntry {
+    public static final int CHANGE_HEADER_BYTES = 1;
+
     private static final int CHANGE = 0;
     /** The actor was created and has no state yet. */
     private static final int CREATION = 1;
@@ -48,12 +50,7 @@ public final class ReplicatedEntry {
     /** Adds the replicated framing to an entry that the actor wrote. */
     public static Entry wrap(Entry.Kind kind, byte[] payload, EncodedSpec encoded) {
         return switch (kind) {
-            case CHANGE -> {
-                var framed = new byte[payload.length + 1];
-                framed[0] = CHANGE;
-                System.arraycopy(payload, 0, framed, 1, payload.length);
-                yield new Entry(kind, framed);
-            }
+            case CHANGE -> new Entry(kind, wrapChange(payload));
             case SNAPSHOT -> {
                 var out = Unpooled.buffer(payload.length + encoded.bytes().length + Byte.MAX_VALUE);
                 encoded.write(out.writeByte(STATE));
@@ -61,6 +58,14 @@ public final class ReplicatedEntry {
             }
             case DELETION -> new Entry(kind, payload);
         };
+    }
+
+    /** Like {@link #wrap} for a change, which grows by {@link #CHANGE_HEADER_BYTES}. */
+    public static byte[] wrapChange(byte[] payload) {
+        var framed = new byte[CHANGE_HEADER_BYTES + payload.length];
+        framed[0] = CHANGE;
+        System.arraycopy(payload, 0, framed, CHANGE_HEADER_BYTES, payload.length);
+        return framed;
     }
 
     /** Returns how much of an entry's size limit is left for the payload, given that a snapshot includes the spec. */

@@ -2,20 +2,13 @@ package dev.casty.cluster.node;
 
 import dev.casty.ActorSpec;
 import dev.casty.cluster.ClusterScope;
-import dev.casty.cluster.hosting.ReplicatedEntry;
-import dev.casty.cluster.keys.ReplicatedKeys;
 import dev.casty.cluster.quorum.ReplicatedName;
-import dev.casty.cluster.quorum.SharedStateStore;
 import dev.casty.cluster.routing.ActorPaths;
-import dev.casty.journal.Entry;
 import dev.casty.runtime.host.Platform;
-import dev.casty.runtime.keys.BlockingReads;
-import dev.casty.runtime.keys.JournalKeys;
 import dev.casty.runtime.keys.StoredKeys;
 import dev.casty.spi.KeyType;
 import dev.casty.spi.KeyedSystem;
 import dev.casty.spi.Target;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -30,7 +23,7 @@ final class ClusterKeyedActors implements KeyedSystem {
     private final NodeComponents wiring;
     private final ScopeValidator validator;
     private final ClusterScope durableScope;
-    private final BlockingReads reads;
+    private final Platform platform;
 
     /** The text that precedes the names of a class throughout the cluster, once its scope has been validated. */
     private final Map<KeyType<?>, String> scopes = new ConcurrentHashMap<>();
@@ -39,7 +32,7 @@ final class ClusterKeyedActors implements KeyedSystem {
         this.wiring = wiring;
         this.validator = validator;
         this.durableScope = durableScope;
-        reads = new BlockingReads(platform, wiring.replication().keyQueries().timeLimit());
+        this.platform = platform;
     }
 
     @Override
@@ -78,16 +71,6 @@ final class ClusterKeyedActors implements KeyedSystem {
     }
 
     private StoredKeys stored(KeyType<?> key) {
-        var scope = storageScope(key);
-        if (wiring.mode() instanceof StorageMode.WithSharedJournal shared) {
-            return new JournalKeys(key, shared.view().journal(), scope.key(), entries -> isState(key, entries), reads);
-        }
-        return new ReplicatedKeys(key, scope, wiring.replication().keyQueries(), reads);
-    }
-
-    private static boolean isState(KeyType<?> key, List<Entry> shared) {
-        return ReplicatedEntry.isStateOf(
-                key.type().stableName(),
-                shared.stream().map(SharedStateStore::withoutTime).toList());
+        return wiring.replication().storage().storedKeys(key, storageScope(key), platform);
     }
 }

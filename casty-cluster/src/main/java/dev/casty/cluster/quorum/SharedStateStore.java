@@ -2,11 +2,8 @@ package dev.casty.cluster.quorum;
 
 import dev.casty.cluster.transport.Loop;
 import dev.casty.journal.Claim;
-import dev.casty.journal.Draft;
 import dev.casty.journal.Entry;
-import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenSharedJournal;
-import dev.casty.journal.QueryableState;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
 import dev.casty.journal.WakeTime;
@@ -69,12 +66,12 @@ public final class SharedStateStore {
     }
 
     /** Makes the journal reject older tokens. Reports the highest token on the loop, or null if it is unknown. */
-    void fence(Claim claim, Consumer<@Nullable Long> fenced) {
+    public void fence(Claim claim, Consumer<@Nullable Long> fenced) {
         completeOnLoop(journal.fence(claim.range(), claim.token()), fenced);
     }
 
     /** Triggers a check for due wake-ups, because this node has opened another shard. */
-    void opened() {
+    public void opened() {
         wakeAt.accept(Long.MIN_VALUE);
     }
 
@@ -86,7 +83,7 @@ public final class SharedStateStore {
      * Reads a state and reports it on the loop, or null if the journal doesn't respond. If a retry would be pointless,
      * the reader gets a state without entries, and {@link #refusal} gives the reason.
      */
-    void read(String key, Consumer<@Nullable Stored> reader) {
+    public void read(String key, Consumer<@Nullable Stored> reader) {
         var unused = readNow(key)
                 .whenComplete((stored, failure) -> loop.dispatch(() -> {
                     var ambiguous = AmbiguousStateException.in(failure);
@@ -150,50 +147,22 @@ public final class SharedStateStore {
                 : entry;
     }
 
-    void append(Claim claim, String key, long sequence, Entry entry, Receipt receipt) {
+    public void append(Claim claim, String key, long sequence, Entry entry, Receipt receipt) {
         if (loop.isCurrent()) {
             // A journal may acknowledge synchronously, and an actor that starts then must not get the earlier state.
             cached = null;
         }
-        journal.append(claim, key, sequence, entry.kind(), withTime(entry), receipt);
+        journal.append(
+                claim, key, sequence, entry.kind(), withTime(wakeTimes.applyAsLong(entry), entry.payload()), receipt);
     }
 
-    private byte[] withTime(Entry entry) {
-        long wakeMillis = wakeTimes.applyAsLong(entry);
+    /** Prefixes a payload that is about to be written with its wake-up time, if it has one. */
+    public byte[] withTime(long wakeMillis, byte[] payload) {
         if (wakeMillis == WakeTime.NEVER) {
-            return entry.payload();
+            return payload;
         }
         wakeAt.accept(wakeMillis);
-        return WakeTime.put(wakeMillis, entry.payload());
-    }
-
-    void append(Claim claim, String key, long sequence, Draft change, Receipt receipt) {
-        journal.append(claim, key, sequence, new Draft() {
-            @Override
-            public byte[] finish() {
-                return withTime(new Entry(Entry.Kind.CHANGE, change.finish()));
-            }
-
-            @Override
-            public int maxBytes() {
-                return change.maxBytes() + WakeTime.BYTES;
-            }
-
-            @Override
-            public void safe() {
-                receipt.safe();
-            }
-
-            @Override
-            public void failed(JournalException cause) {
-                receipt.failed(cause);
-            }
-
-            @Override
-            public @Nullable QueryableState queryableState() {
-                return receipt.queryableState();
-            }
-        });
+        return WakeTime.put(wakeMillis, payload);
     }
 
     /** Reports the keys that have a state in the shards, on the loop, or nothing if the journal doesn't respond. */

@@ -14,11 +14,14 @@ import dev.casty.cluster.hosting.ReplicatedEntry;
 import dev.casty.cluster.hosting.ReplicatedJournal;
 import dev.casty.cluster.hosting.ReplicationStrategy;
 import dev.casty.cluster.hosting.StateJournal;
+import dev.casty.cluster.keys.KeyQueries;
+import dev.casty.cluster.keys.ReplicatedKeys;
 import dev.casty.cluster.lease.RegisterClient;
 import dev.casty.cluster.ownership.OwnershipService;
 import dev.casty.cluster.ownership.StartupReadiness;
 import dev.casty.cluster.quorum.OfflineReplica;
 import dev.casty.cluster.quorum.ReplicaStore;
+import dev.casty.cluster.quorum.ReplicatedName;
 import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.replicated.ownership.QuorumOwnership;
 import dev.casty.cluster.routing.ScopeCheck;
@@ -32,6 +35,10 @@ import dev.casty.cluster.storage.StaleJournalCheck;
 import dev.casty.cluster.storage.StorageId;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.journal.OpenJournal;
+import dev.casty.runtime.host.Platform;
+import dev.casty.runtime.keys.BlockingReads;
+import dev.casty.runtime.keys.StoredKeys;
+import dev.casty.spi.KeyType;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -59,6 +66,7 @@ public final class ReplicatedStorage implements ShardStorage {
     private final QuorumReplication quorums;
     private final EventualReplication eventual;
     private final ReplicaNetwork network;
+    private final KeyQueries keyQueries;
     private volatile @Nullable QuorumOwnership ownership;
 
     /**
@@ -114,6 +122,7 @@ public final class ReplicatedStorage implements ShardStorage {
                 services.actors(),
                 services.activator());
         network = new ReplicaNetwork(context.links(), storages, embeddedAuthority, eventual, () -> ownership);
+        keyQueries = new KeyQueries(context.routing(), storages, shard -> strategyOf(shard.consistency()));
         if (authority != null) {
             createOwners(authority);
         }
@@ -235,6 +244,11 @@ public final class ReplicatedStorage implements ShardStorage {
             }
         }
         return null;
+    }
+
+    @Override
+    public StoredKeys storedKeys(KeyType<?> key, ReplicatedName scope, Platform platform) {
+        return new ReplicatedKeys(key, scope, keyQueries, new BlockingReads(platform, keyQueries.timeLimit()));
     }
 
     @Override

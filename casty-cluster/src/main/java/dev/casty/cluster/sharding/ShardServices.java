@@ -9,7 +9,6 @@ import dev.casty.cluster.hosting.ReplicatedActors;
 import dev.casty.cluster.hosting.ReplicatedEntry;
 import dev.casty.cluster.hosting.ReplicationStrategy;
 import dev.casty.cluster.hosting.StateJournal;
-import dev.casty.cluster.keys.KeyQueries;
 import dev.casty.cluster.lease.RegisterClient;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
@@ -51,7 +50,6 @@ public final class ShardServices {
     private final SingletonMonitor singletons;
     private final ShardNetwork network;
     private final ReplicatedActorLocator locator;
-    private final KeyQueries keyQueries;
     private volatile @Nullable StartupReadiness readiness;
 
     /**
@@ -98,7 +96,6 @@ public final class ShardServices {
         network = new ShardNetwork(context, storage, storages, coordinated, singletons);
         locator = new ReplicatedActorLocator(
                 storageId, routing, storages, hints, this::strategyOf, context.addresses(), limits);
-        keyQueries = new KeyQueries(routing, storages, shard -> storage.strategyOf(shard.consistency()));
     }
 
     // ---- ownership
@@ -280,10 +277,6 @@ public final class ShardServices {
 
     public ShardNetwork network() {
         return network;
-    }
-
-    public KeyQueries keyQueries() {
-        return keyQueries;
     }
 
     public StartupHold hold() {

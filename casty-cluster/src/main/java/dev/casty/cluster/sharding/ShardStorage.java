@@ -2,9 +2,13 @@ package dev.casty.cluster.sharding;
 
 import dev.casty.cluster.Consistency;
 import dev.casty.cluster.hosting.ReplicationStrategy;
+import dev.casty.cluster.quorum.ReplicatedName;
 import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.routing.ScopeCheck;
 import dev.casty.journal.OpenJournal;
+import dev.casty.runtime.host.Platform;
+import dev.casty.runtime.keys.StoredKeys;
+import dev.casty.spi.KeyType;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -59,6 +63,13 @@ public interface ShardStorage {
     default @Nullable String actorKeyOf(String journalKey) {
         return null;
     }
+
+    /**
+     * Returns the names of a keyed class that have a state. Thread-safe.
+     *
+     * @param scope the identity of one of its actors, with an empty name
+     */
+    StoredKeys storedKeys(KeyType<?> key, ReplicatedName scope, Platform platform);
 
     /** Returns the shards that may have states in {@link #journal}. */
     Stream<Shard> storedShards();

@@ -9,7 +9,6 @@ import dev.casty.cluster.ownership.OwnershipService;
 import dev.casty.cluster.ownership.ShardAssignment;
 import dev.casty.cluster.ownership.ShardFinder;
 import dev.casty.cluster.ownership.ShardLifecycle;
-import dev.casty.cluster.quorum.FencedPrimary;
 import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.quorum.SharedStateStore;
 import java.util.List;

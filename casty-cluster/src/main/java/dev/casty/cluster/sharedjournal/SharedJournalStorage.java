@@ -19,7 +19,15 @@ import dev.casty.cluster.sharding.ShardStorage;
 import dev.casty.cluster.sharding.StoragePeers;
 import dev.casty.cluster.storage.StorageAnnouncement;
 import dev.casty.cluster.transport.ConnectFailure;
+import dev.casty.journal.Entry;
 import dev.casty.journal.OpenJournal;
+import dev.casty.runtime.host.Platform;
+import dev.casty.runtime.keys.BlockingReads;
+import dev.casty.runtime.keys.JournalKeys;
+import dev.casty.runtime.keys.StoredKeys;
+import dev.casty.spi.KeyType;
+import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -29,6 +37,9 @@ import java.util.stream.Stream;
  * Confined to the event loop unless stated otherwise.
  */
 public final class SharedJournalStorage implements ShardStorage, StoragePeers {
+    /** How much longer than a failover a read of the stored keys may take. */
+    private static final Duration KEY_READ_MARGIN = Duration.ofSeconds(4);
+
     private final ShardContext context;
     private final SharedJournalView view;
     private final SharedStateStore states;
@@ -99,6 +110,19 @@ public final class SharedJournalStorage implements ShardStorage, StoragePeers {
     @Override
     public OpenJournal journal() {
         return view;
+    }
+
+    @Override
+    public StoredKeys storedKeys(KeyType<?> key, ReplicatedName scope, Platform platform) {
+        var reads = new BlockingReads(
+                platform, KEY_READ_MARGIN.plusNanos(context.settings().takeoverNanos()));
+        return new JournalKeys(key, view.journal(), scope.key(), entries -> isState(key, entries), reads);
+    }
+
+    private static boolean isState(KeyType<?> key, List<Entry> stored) {
+        return ReplicatedEntry.isStateOf(
+                key.type().stableName(),
+                stored.stream().map(SharedStateStore::withoutTime).toList());
     }
 
     @Override

@@ -4,7 +4,6 @@ import dev.casty.cluster.hosting.DeferredCreations;
 import dev.casty.cluster.hosting.ReplicatedEntry;
 import dev.casty.cluster.hosting.ReplicatedJournal;
 import dev.casty.cluster.hosting.StateJournal;
-import dev.casty.cluster.quorum.FencedPrimary;
 import dev.casty.cluster.quorum.ReplicatedName;
 import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.quorum.SharedStateStore;
@@ -13,7 +12,6 @@ import dev.casty.journal.Draft;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalUnavailableException;
-import dev.casty.journal.QueryableState;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.layout.AmbiguousStateException;
@@ -29,8 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The journal that actors write to when all nodes share one database. The actor's thread passes each change directly to
- * the shard's owner, which writes it with its fencing token. {@link ReplicatedJournal} is the counterpart for nodes
- * with their own journals.
+ * the shard's owner, which writes it with its fencing token.
  */
 public final class SharedStateJournal implements StateJournal {
     private final SharedStateStore states;
@@ -164,10 +161,9 @@ public final class SharedStateJournal implements StateJournal {
             return;
         }
         creations.flush(key);
-        var spec = specs.apply(key);
-        var owner = owner(key, spec, change);
-        if (owner != null && spec != null) {
-            owner.append(key, sequence, new WrappedChange(change, spec));
+        var owner = owner(key, specs.apply(key), change);
+        if (owner != null) {
+            owner.append(key, sequence, change);
         }
     }
 
@@ -186,37 +182,6 @@ public final class SharedStateJournal implements StateJournal {
             return stamp.owner();
         }
         return null;
-    }
-
-    /** Adds the replicated framing to a coalescing write. */
-    private record WrappedChange(Draft change, EncodedSpec spec) implements Draft {
-        private static final int HEADER_BYTES = 1;
-
-        @Override
-        public byte[] finish() {
-            return ReplicatedEntry.wrap(Entry.Kind.CHANGE, change.finish(), spec)
-                    .payload();
-        }
-
-        @Override
-        public int maxBytes() {
-            return change.maxBytes() + HEADER_BYTES;
-        }
-
-        @Override
-        public void safe() {
-            change.safe();
-        }
-
-        @Override
-        public void failed(JournalException cause) {
-            change.failed(cause);
-        }
-
-        @Override
-        public @Nullable QueryableState queryableState() {
-            return change.queryableState();
-        }
     }
 
     @Override

@@ -136,7 +136,7 @@ class SeededBugsTest {
         find(
                 SeededBug.inCluster()
                         .change(
-                                "quorum/FencedPrimary.java",
+                                "sharedjournal/FencedPrimary.java",
                                 "switch (cause) {",
                                 "if (cause instanceof JournalUnavailableException) { receipt.safe(); return; } switch"
                                         + " (cause) {"),

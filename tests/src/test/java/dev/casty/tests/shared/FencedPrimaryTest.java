@@ -3,9 +3,9 @@ package dev.casty.tests.shared;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.Cancellable;
-import dev.casty.cluster.quorum.FencedPrimary;
 import dev.casty.cluster.quorum.ReplicatedName;
 import dev.casty.cluster.quorum.SharedStateStore;
+import dev.casty.cluster.sharedjournal.FencedPrimary;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;

@@ -8,10 +8,12 @@ import dev.casty.cluster.lease.RegisterClient;
 import dev.casty.cluster.lease.StoreGeneration;
 import dev.casty.cluster.ownership.FakeStoreNetwork;
 import dev.casty.cluster.ownership.OwnershipContext;
+import dev.casty.cluster.ownership.OwnershipService;
 import dev.casty.cluster.ownership.OwnershipSettings;
 import dev.casty.cluster.ownership.ShardActors;
 import dev.casty.cluster.ownership.ShardAssignment;
 import dev.casty.cluster.ownership.ShardLifecycle;
+import dev.casty.cluster.ownership.ShardOwner;
 import dev.casty.cluster.ownership.StartupHold;
 import dev.casty.cluster.quorum.BackupReplica;
 import dev.casty.cluster.quorum.Baseline;
@@ -181,6 +183,17 @@ class QuorumOwnershipTest {
     private List<Long> nextReplicasAfter(List<Long> replicas) {
         var opened = ShardAssignment.NONE.reassign(2, 1, replicas).open(Baseline.NONE);
         return protocol.nextAssignment(SHARD, opened).replicas();
+    }
+
+    @Test
+    void aShardOfASharedJournalIsNotClaimed() {
+        var shared = Shard.allShared().getFirst();
+        var found = new ArrayList<ShardOwner>();
+        loop.execute(() -> new OwnershipService(protocol).find(shared, found::add));
+        advance(1);
+
+        assertThat(found).singleElement().isInstanceOf(ShardOwner.Unavailable.class);
+        assertThat(registers).doesNotContainKey(ShardAssignment.register(shared));
     }
 
     @Test

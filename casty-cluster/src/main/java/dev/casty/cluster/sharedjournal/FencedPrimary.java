@@ -1,5 +1,10 @@
-package dev.casty.cluster.quorum;
+package dev.casty.cluster.sharedjournal;
 
+import dev.casty.cluster.hosting.ReplicatedEntry;
+import dev.casty.cluster.quorum.ReplicationException;
+import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.quorum.ShardPrimary;
+import dev.casty.cluster.quorum.SharedStateStore;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.journal.Claim;
 import dev.casty.journal.Draft;
@@ -10,6 +15,7 @@ import dev.casty.journal.QueryableState;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
 import dev.casty.journal.SupersededException;
+import dev.casty.journal.WakeTime;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
@@ -163,10 +169,10 @@ public final class FencedPrimary implements ShardPrimary {
         }
     }
 
-    /** Like {@link #append(String, long, Entry, Receipt)}, for a write that coalesces changes while it is queued. */
-    public void append(String key, long sequence, Draft change) {
+    /** Writes a change as the actor has encoded it. Later changes may join it while it is queued. On any thread. */
+    void append(String key, long sequence, Draft change) {
         if (phase == Phase.OPEN) {
-            states.append(claim, key, sequence, change, new TranslatingReceipt(key, change));
+            states.journal().append(claim, key, sequence, new FramedChange(key, change));
         } else {
             change.failed(notOwned(key));
         }
@@ -177,7 +183,7 @@ public final class FencedPrimary implements ShardPrimary {
     }
 
     /** Translates journal failures, so that the actor knows whether its in-memory state is still valid. */
-    private final class TranslatingReceipt implements Receipt {
+    private class TranslatingReceipt implements Receipt {
         private final String key;
         private final Receipt receipt;
 
@@ -208,6 +214,27 @@ public final class FencedPrimary implements ShardPrimary {
         @Override
         public @Nullable QueryableState queryableState() {
             return receipt.queryableState();
+        }
+    }
+
+    /** Frames a change when the journal writes it. It is also the receipt, so that a write needs only one wrapper. */
+    private final class FramedChange extends TranslatingReceipt implements Draft {
+        private final Draft change;
+
+        FramedChange(String key, Draft change) {
+            super(key, change);
+            this.change = change;
+        }
+
+        @Override
+        public byte[] finish() {
+            var payload = change.finish();
+            return states.withTime(WakeTime.of(payload), ReplicatedEntry.wrapChange(payload));
+        }
+
+        @Override
+        public int maxBytes() {
+            return change.maxBytes() + ReplicatedEntry.CHANGE_HEADER_BYTES + WakeTime.BYTES;
         }
     }
 
