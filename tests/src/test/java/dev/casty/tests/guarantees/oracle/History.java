@@ -60,7 +60,9 @@ final class History {
         }
         attempts = all(Attempt.class).stream().collect(groupingBy(Attempt::effect));
         calls = all(Called.class).stream().collect(groupingBy(Called::effect));
-        deadLetters = all(DeadLetter.class);
+        deadLetters = all(DeadLetter.class).stream()
+                .filter(each -> !each.isLateReply())
+                .toList();
         all(Inspected.class).forEach(each -> inspections.put(each.actor(), each));
         commits = new Commits(trace, effects);
     }

@@ -94,6 +94,18 @@ class PromisesTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"COMPENSATION, true,", "PLAIN, false, DELIVERY_LOST"})
+    void theLateReplyToAWithdrawnAttemptNeitherEndsAnEffectNorExcusesItsLoss(
+            Command.Terms terms, boolean isHandled, Kind expected) {
+        var effect = commit(terms);
+        trace.add(at -> new DeadLetter(at, "asker", effect.id()));
+        int head = isHandled ? trace.handle(effect, 0) : 0;
+        trace.settle();
+
+        assertViolation(head, expected);
+    }
+
+    @ParameterizedTest
     @CsvSource({"3, 3,", "3, 2, RETRY_LIMIT_CHANGED", "1, 1,", "1, 3, RETRY_LIMIT_CHANGED"})
     void aDeliveryKeepsTheLimitOfTheReleaseThatCreatedIt(int limit, int failures, Kind expected) {
         var effect = commit(Command.Terms.PLAIN);

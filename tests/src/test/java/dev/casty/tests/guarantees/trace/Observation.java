@@ -118,7 +118,12 @@ public sealed interface Observation {
     record Started(Moment at, String actor, int head) implements Observation {}
 
     /** A dead letter was reported. The effect is 0 if the report names only the class of the message. */
-    record DeadLetter(Moment at, String receiver, int effect) implements Observation {}
+    record DeadLetter(Moment at, String receiver, int effect) implements Observation {
+        /** Whether this is only the reply to an attempt that its sender has withdrawn, which doesn't end the effect. */
+        public boolean isLateReply() {
+            return receiver.equals("asker");
+        }
+    }
 
     /**
      * The result handler of a call ran. This does not mean that it was committed.
