@@ -70,14 +70,11 @@ public final class QueryableStates {
      * @throws CodecException if the actor's class is not part of this application, or the entries can't be decoded
      */
     public @Nullable QueryableState of(String key, Stored stored) {
-        var state = new StoredState();
         var entries = entries(key, stored.entries());
         if (ReservedFields.isTombstone(entries)) {
             return null;
         }
-        for (var entry : entries) {
-            state.add(entry.payload());
-        }
+        var state = StoredState.of(entries);
         var type = state.type().isEmpty() ? null : types.require(state.type()).state();
         return type == null || type.queryable() == null
                 ? null
@@ -96,6 +93,6 @@ public final class QueryableStates {
     }
 
     private static byte[] value(StoredState state, String field) {
-        return state.fields().containsKey(field) ? state.value(field) : NOTHING;
+        return state.fields().contains(field) ? state.value(field) : NOTHING;
     }
 }

@@ -24,11 +24,8 @@ public final class PlainEntries {
 
     /** Returns the actor's type, or null if no entry names it. */
     public static @Nullable String type(List<Entry> entries) {
-        var state = new StoredState();
-        for (var each = entries.iterator(); each.hasNext() && state.type().isEmpty(); ) {
-            state.add(each.next().payload());
-        }
-        return state.type().isEmpty() ? null : state.type();
+        var type = StoredState.typeOf(entries);
+        return type.isEmpty() ? null : type;
     }
 
     /**

@@ -8,7 +8,7 @@ import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.view.MembershipView;
 import dev.casty.runtime.host.MarkedFeature;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -107,7 +107,14 @@ final class MixedVersions {
 
     /** Returns a warning for each feature in use that some member lacks. */
     List<Reason> warnings() {
-        var warnings = new ArrayList<Reason>();
+        return gaps().entrySet().stream()
+                .map(each -> Reason.warning(each.getKey(), each.getValue()))
+                .toList();
+    }
+
+    /** Returns the text of each warning, and since when this node has used the feature. */
+    private Map<String, Instant> gaps() {
+        var gaps = new LinkedHashMap<String, Instant>();
         var members = announced();
         new TreeMap<>(needs).forEach((need, since) -> {
             var lacking = members.entrySet().stream()
@@ -115,15 +122,15 @@ final class MixedVersions {
                     .map(Map.Entry::getKey)
                     .toList();
             if (!lacking.isEmpty()) {
-                warnings.add(Reason.warning("the version of Casty on " + lacking + " " + need.consequence, since));
+                gaps.put("the version of Casty on " + lacking + " " + need.consequence, since);
             }
         });
-        return warnings;
+        return gaps;
     }
 
     /** Logs the warnings that are new. Called periodically on the event loop. */
     void logChanges() {
-        var current = warnings().stream().map(Reason::text).toList();
+        var current = List.copyOf(gaps().keySet());
         current.stream()
                 .filter(each -> !logged.contains(each))
                 .forEach(each -> LOG.warn("{} is in a mixed cluster: {}", self.address(), each));

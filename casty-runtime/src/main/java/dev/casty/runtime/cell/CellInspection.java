@@ -6,7 +6,6 @@ import dev.casty.inspect.ActorSummary;
 import dev.casty.inspect.StateField;
 import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.inspection.StateDisplay;
-import dev.casty.runtime.inspection.StoredEvents;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +60,7 @@ public record CellInspection(
                 timers == null ? List.of() : timers.report(),
                 type == null || instance == null
                         ? List.of()
-                        : StoredEvents.addTo(
+                        : StateDisplay.withEvents(
                                 StateDisplay.of(type, instance, actor.type().sensitive()),
                                 persistence == null ? null : persistence.state().partsIfAny()),
                 stateNoteOf(actor, instance));

@@ -26,11 +26,10 @@ public final class OfflineDeletion {
      * @throws dev.casty.codec.CodecException if it is malformed
      */
     public OfflineDeletion(String path, List<Entry> entries) {
-        var state = new StoredState();
-        entries.forEach(each -> state.add(each.payload()));
+        var state = StoredState.of(entries);
         this.path = path;
         type = state.type();
-        parts = StateParts.read(entries);
+        parts = state.parts().decodeAll();
     }
 
     public boolean isTombstone() {

@@ -4,74 +4,44 @@ import dev.casty.codec.CodecException;
 import dev.casty.inspect.PendingWork;
 import dev.casty.inspect.PendingWork.Delivery;
 import dev.casty.inspect.PendingWork.Reminder;
-import dev.casty.journal.Entry;
-import dev.casty.runtime.inspection.StoredDeliveries.Message;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
+import java.util.function.Function;
 
-/** Builds an actor's {@link PendingWork} (reminders, deliveries and dead letters) from its journal entries. */
+/** Builds an actor's {@link PendingWork} (reminders, deliveries and dead letters) from its stored state. */
 final class PendingWorkReader {
     /** The limit applies to each kind of work separately. */
     private static final int MAX_SHOWN = 100;
 
     private PendingWorkReader() {}
 
-    /**
-     * Returns the work that is pending after the last entry.
-     *
-     * @param state the state reconstructed from the same entries
-     */
-    static PendingWork of(List<Entry> entries, StoredState state) {
-        var reminders = new StoredReminders();
-        List<Message> pendingDeliveries = List.of();
-        List<Message> deadLetters = List.of();
+    static PendingWork of(StoredParts parts) {
         try {
-            entries.forEach(each -> reminders.add(each.payload()));
-            var written = state.fields().get(StoredDeliveries.KEY);
-            if (written != null) {
-                var deliveries = StoredDeliveries.read(written);
-                pendingDeliveries = deliveries.pending();
-                deadLetters = deliveries.deadLetters();
-            }
+            var reminders = parts.reminders();
+            var deliveries = parts.deliveries();
+            var deadLetters = parts.deadLetters();
+            return new PendingWork(
+                    first(reminders, PendingWorkReader::reminder),
+                    first(deliveries, PendingWorkReader::delivery),
+                    first(deadLetters, PendingWorkReader::delivery),
+                    omitted(reminders) + omitted(deliveries) + omitted(deadLetters));
         } catch (CodecException e) {
             return PendingWork.NONE; // the history's steps report the error
         }
-        var pending = reminders.pending();
-        return new PendingWork(
-                pending.stream()
-                        .limit(MAX_SHOWN)
-                        .map(PendingWorkReader::reminder)
-                        .toList(),
-                pendingDeliveries.stream()
-                        .limit(MAX_SHOWN)
-                        .map(PendingWorkReader::delivery)
-                        .toList(),
-                deadLetters.stream()
-                        .limit(MAX_SHOWN)
-                        .map(PendingWorkReader::delivery)
-                        .toList(),
-                omitted(pending) + omitted(pendingDeliveries) + omitted(deadLetters));
+    }
+
+    private static <S, T> List<T> first(List<S> all, Function<S, T> describe) {
+        return all.stream().limit(MAX_SHOWN).map(describe).toList();
     }
 
     private static long omitted(List<?> all) {
         return Math.max(0, all.size() - MAX_SHOWN);
     }
 
-    private static Reminder reminder(StoredReminders.Pending each) {
-        return new Reminder(
-                each.name(),
-                withoutPackage(each.type()),
-                Instant.ofEpochMilli(each.dueMillis()),
-                each.intervalMillis() == 0 ? null : Duration.ofMillis(each.intervalMillis()));
+    private static Reminder reminder(StoredParts.PendingReminder each) {
+        return new Reminder(each.message().id(), each.message().simpleName(), each.due(), each.interval());
     }
 
-    /** Formats a class name like the message names elsewhere in the inspector. */
-    private static String withoutPackage(String type) {
-        return type.substring(type.lastIndexOf('.') + 1).replace('$', '.');
-    }
-
-    private static Delivery delivery(Message each) {
-        return new Delivery(each.id(), each.receiver(), withoutPackage(each.type()), each.reason());
+    private static Delivery delivery(StoredParts.Delivery each) {
+        return new Delivery(each.message().id(), each.receiver(), each.message().simpleName(), each.reason());
     }
 }

@@ -4,8 +4,8 @@ import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.journal.Entry;
 import dev.casty.journal.WakeTime;
+import dev.casty.runtime.durable.format.EntryWriter;
 import dev.casty.runtime.durable.format.FormatGuard;
-import dev.casty.runtime.durable.parts.StateParts;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.Arrays;
@@ -17,17 +17,15 @@ import java.util.Set;
  * Their values are arrays, to which each entry appends its new elements.
  */
 public final class ReservedFields {
-    /** The key of the tombstone. */
-    public static final String TOMBSTONE = "@tombstone";
-
-    /** The key of the stashed deliveries and replies. */
-    public static final String INBOX = "@inbox";
-
     /** The outbox, the deduplication table, the stashed deliveries, the tombstone, requests, calls and events. */
-    public static final Set<String> KEYS =
-            Set.of("@deliveries", "@arrivals", INBOX, TOMBSTONE, "@requests", "@calls", StoredEvents.KEY);
-
-    private static final String VERSION = "@version";
+    public static final Set<String> KEYS = Set.of(
+            EntryWriter.OUTBOX,
+            EntryWriter.MARKS,
+            EntryWriter.STASH,
+            EntryWriter.TOMBSTONE,
+            EntryWriter.REQUESTS,
+            EntryWriter.CALLS,
+            EntryWriter.EVENTS);
 
     private ReservedFields() {}
 
@@ -40,14 +38,14 @@ public final class ReservedFields {
     public static boolean isTombstone(List<Entry> entries) {
         return !entries.isEmpty()
                 && FormatGuard.isIn(entries.getFirst().payload())
-                && StateParts.read(entries.subList(0, 1)).isDeleted();
+                && StoredState.of(entries.subList(0, 1)).isTombstone();
     }
 
     /** Adds the wake time and the format markers that an exported snapshot needs for its parts and its version. */
     public static byte[] withPrefix(byte[] exported) {
-        var snapshot = withVersionMarker(exported);
-        return StateParts.read(List.of(new Entry(Entry.Kind.SNAPSHOT, snapshot)))
-                .withPrefix(snapshot);
+        var state = new StoredState();
+        state.add(exported);
+        return state.parts().decodeAll().withPrefix(withVersionMarker(exported, state));
     }
 
     /** Returns an entry without its wake time and the format marker that follows it. */
@@ -62,26 +60,13 @@ public final class ReservedFields {
         return Arrays.copyOfRange(payload, in.offset(), payload.length);
     }
 
-    private static byte[] withVersionMarker(byte[] snapshot) {
-        var state = new StoredState();
-        state.add(snapshot);
-        var version = state.fields().get(VERSION);
-        if (version == null) {
+    private static byte[] withVersionMarker(byte[] snapshot, StoredState state) {
+        var version = state.base(EntryWriter.VERSION);
+        if (version.length == 0) {
             return snapshot;
         }
         var out = Unpooled.buffer().writeBytes(snapshot);
         FormatGuard.writeVersion(new Packer(out), new Unpacker(Unpooled.wrappedBuffer(version)).unpackInt());
-        return ByteBufUtil.getBytes(out);
-    }
-
-    /** Concatenates two serialized arrays. */
-    static byte[] concat(byte[] before, byte[] more) {
-        var first = new Unpacker(Unpooled.wrappedBuffer(before));
-        var second = new Unpacker(Unpooled.wrappedBuffer(more));
-        var out = Unpooled.buffer();
-        new Packer(out).packArrayHeader(first.unpackArrayHeader() + second.unpackArrayHeader());
-        out.writeBytes(before, first.offset(), before.length - first.offset());
-        out.writeBytes(more, second.offset(), more.length - second.offset());
         return ByteBufUtil.getBytes(out);
     }
 }

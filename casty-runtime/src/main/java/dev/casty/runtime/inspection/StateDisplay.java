@@ -8,6 +8,8 @@ import dev.casty.inspect.StateHistory.Step;
 import dev.casty.inspect.Value;
 import dev.casty.journal.Entry;
 import dev.casty.journal.Stored;
+import dev.casty.runtime.durable.format.EntryWriter;
+import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.signature.Signatures;
 import dev.casty.spi.StateType;
 import io.netty.buffer.ByteBufUtil;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Converts an actor's live fields, or its history in the journal, to values that an inspector can display. */
@@ -28,6 +31,7 @@ public final class StateDisplay {
     private static final int PADDING_BYTES = 16 * 1024 * 1024;
 
     private static final int MAX_STEPS = 200;
+    private static final int MAX_EVENTS = 20;
 
     private StateDisplay() {}
 
@@ -40,6 +44,20 @@ public final class StateDisplay {
             fields.add(field(name, type.signature(field), hidden, out -> type.write(actor, number, out)));
         }
         return fields;
+    }
+
+    /** Returns the fields, followed by the positions and classes of the newest events. Their contents may be sensitive. */
+    public static List<StateField> withEvents(List<StateField> fields, @Nullable StateParts parts) {
+        if (parts == null || !parts.hasEvents() || parts.events().window().size() == 0) {
+            return fields;
+        }
+        var window = parts.events().window();
+        int omitted = Math.max(0, window.size() - MAX_EVENTS);
+        var newest = StoredParts.eventsOf(window, omitted).stream()
+                .map(each -> new Value.Entry(new Value.Literal(each.id()), new Value.Literal(each.simpleName())))
+                .toList();
+        var events = new StateField(EntryWriter.EVENTS, "", new Value.Entries(newest.reversed(), omitted));
+        return Stream.concat(fields.stream(), Stream.of(events)).toList();
     }
 
     private static StateField field(String name, String signature, Set<String> hidden, Consumer<Packer> writing) {
@@ -98,7 +116,7 @@ public final class StateDisplay {
                 state.type(),
                 List.copyOf(steps),
                 stored.entries().size() - steps.size(),
-                PendingWorkReader.of(stored.entries(), state));
+                PendingWorkReader.of(state.parts()));
     }
 
     private static Step step(
@@ -106,14 +124,21 @@ public final class StateDisplay {
         boolean isSnapshot = entry.kind() == Entry.Kind.SNAPSHOT;
         int bytes = entry.payload().length;
         try {
-            var names = state.add(entry.payload());
-            var known = sensitive.apply(state.type());
-            var hidden = known == null ? Set.copyOf(names) : known;
-            var changed = names.stream().map(name -> field(name, state, hidden)).toList();
-            return new Step(number, isSnapshot, bytes, changed, "");
+            var names = state.add(entry.payload()).fields();
+            return new Step(number, isSnapshot, bytes, fields(state, names, sensitive.apply(state.type())), "");
         } catch (CodecException e) {
             return new Step(number, isSnapshot, bytes, List.of(), "the entry can't be read: " + e.getMessage());
         }
+    }
+
+    /**
+     * Returns the current values of a stored state's fields or behaviors.
+     *
+     * @param sensitive the names to redact; null if the class is unknown, which redacts all values
+     */
+    public static List<StateField> fields(StoredState state, Set<String> names, @Nullable Set<String> sensitive) {
+        var hidden = sensitive == null ? names : sensitive;
+        return names.stream().map(name -> field(name, state, hidden)).toList();
     }
 
     private static StateField field(String name, StoredState state, Set<String> hidden) {

@@ -2,8 +2,9 @@ package dev.casty.runtime.inspection;
 
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Unpacker;
+import dev.casty.journal.Entry;
+import dev.casty.runtime.durable.format.EntryWriter;
 import dev.casty.runtime.durable.format.FormatGuard;
-import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.signature.Signatures;
 import dev.casty.runtime.tracked.RawEdits;
 import io.netty.buffer.Unpooled;
@@ -19,73 +20,113 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Reconstructs an actor's state from its journal entries, without the actor's class. Each entry maps field names to new
- * values or to edits of a collection. A running actor uses {@link dev.casty.runtime.durable.fields.StateTracker} instead.
+ * An actor's state, reconstructed from its journal entries without the actor's class. This is the one read model of the
+ * inspector and its dashboard, of repairs and of {@code casty-journal}. A running actor uses
+ * {@link dev.casty.runtime.durable.fields.StateTracker} instead.
+ *
+ * <p>Each entry maps field names to new values or to edits of a collection, and adds elements to the {@link StoredParts}.
+ * The state refers to the entries instead of copying them, so they must not change. Not thread-safe.
  */
 public final class StoredState {
     /** The key of the behavior stack, which is stored from bottom to top. */
-    public static final String BEHAVIORS = "@behaviors";
-
-    /** The placeholder for a field whose edits survive but whose base value is lost. */
-    public static final byte[] LOST = {}; // no real value is empty
-
-    private static final String TYPE = "@type";
-    private static final String EDITS = "@edits";
-    /** The key of the type signatures of an entry's values. That of a {@code @SaveState} method is among the edits. */
-    private static final String SIGNATURES = "@";
-
-    private static final String WAKE_TIME = "";
+    public static final String BEHAVIORS = EntryWriter.BEHAVIORS;
 
     /** The key of the stored spec, from which the actor is reactivated. */
-    public static final String SPEC = "@recipe";
+    public static final String SPEC = EntryWriter.ACTIVATION_RECORD;
 
-    /** The key of the added and canceled reminders, which are not treated as a field. */
-    public static final String REMINDERS = "@reminders";
+    /** The key of the added and canceled reminders. */
+    public static final String REMINDERS = EntryWriter.REMINDERS;
 
+    private static final String WAKE_TIME = "";
     private static final byte[] NO_BEHAVIORS = {(byte) 0x90};
+
+    /** The placeholder for a field whose edits survive but whose base value is lost. No real value is empty. */
+    private static final EntrySlice LOST = EntrySlice.of(new byte[0]);
+
+    private final StoredParts parts = new StoredParts();
+
+    /** The fields and the {@linkplain ReservedFields#KEYS reserved keys}, in the order in which they were first written. */
+    private final Set<String> keys = new LinkedHashSet<>();
+
+    /** The last full value of each field. */
+    private final Map<String, EntrySlice> fields = new LinkedHashMap<>();
+
+    /** The type signatures of the fields and behaviors, where the entries have them. */
+    private final Map<String, String> signatures = new HashMap<>();
+
+    /** The collection edits since each field's last full value. */
+    private final Map<String, List<EntrySlice>> edits = new HashMap<>();
 
     private String type = "";
     private byte[] behaviors = NO_BEHAVIORS;
-    /** The last full value of each field. */
-    private final Map<String, byte[]> fields = new LinkedHashMap<>();
-    /** The type signatures of the fields and behaviors, where the entries have them. */
-    private final Map<String, String> signatures = new HashMap<>();
-    /** The collection edits since each field's last full value. */
-    private final Map<String, ByteArrayOutputStream> edits = new HashMap<>();
+
+    /**
+     * The keys that an entry has written.
+     *
+     * @param fields the fields that it wrote or edited, and {@link #BEHAVIORS}
+     * @param parts the keys of the parts to which it added elements
+     */
+    public record Written(Set<String> fields, Set<String> parts) {}
+
+    /**
+     * Reads an actor's entries.
+     *
+     * @throws CodecException if one is malformed
+     */
+    public static StoredState of(List<Entry> entries) {
+        var state = new StoredState();
+        entries.forEach(each -> state.add(each.payload()));
+        return state;
+    }
+
+    /** Returns the {@link #type}, reading only as many entries as that takes. */
+    public static String typeOf(List<Entry> entries) {
+        var state = new StoredState();
+        for (var each = entries.iterator(); each.hasNext() && state.type.isEmpty(); ) {
+            state.add(each.next().payload());
+        }
+        return state.type;
+    }
+
+    /** Formats a stored class name as inspectors show it. */
+    public static String withoutPackage(String name) {
+        return name.substring(name.lastIndexOf('.') + 1).replace('$', '.');
+    }
 
     /**
      * Applies the next entry. A snapshot may be followed by changes in the same payload.
      *
-     * @return the names of the fields that the entry wrote or edited
      * @throws CodecException if the entry is malformed; everything before the error remains applied
      */
-    public Set<String> add(byte[] entry) {
+    public Written add(byte[] entry) {
         var in = new Unpacker(Unpooled.wrappedBuffer(entry));
-        var changed = new LinkedHashSet<String>();
+        var written = new Written(new LinkedHashSet<>(), new LinkedHashSet<>());
         do {
-            addNext(in, entry, changed);
+            addMap(in, entry, written);
         } while (in.hasRemaining());
-        return changed;
+        return written;
     }
 
-    private void addNext(Unpacker in, byte[] entry, Set<String> changed) {
+    private void addMap(Unpacker in, byte[] entry, Written written) {
         var values = new ArrayList<String>();
-        var written = "";
+        var types = "";
         for (int left = in.unpackMapHeader(); left > 0; left--) {
             var key = in.unpackKey();
             switch (key) {
-                case TYPE -> addType(in.unpackString());
-                case WAKE_TIME, FormatGuard.KEY, SPEC, REMINDERS -> in.skip();
+                case EntryWriter.TYPE -> addType(in.unpackString());
+                case WAKE_TIME, FormatGuard.KEY -> in.skip();
                 case BEHAVIORS -> {
-                    behaviors = value(in, entry);
+                    behaviors = EntrySlice.next(in, entry).bytes();
                     values.add(key);
                 }
-                case SIGNATURES -> written = in.unpackString();
-                case EDITS -> written += addEdits(in, entry, changed);
+                case EntryWriter.SIGNATURES -> types = in.unpackString();
+                case EntryWriter.EDITS -> types += addEdits(in, entry, written.fields());
+                case SPEC, REMINDERS -> addPart(key, EntrySlice.next(in, entry), written);
                 default -> {
-                    var value = value(in, entry);
+                    var value = EntrySlice.next(in, entry);
+                    keys.add(key);
                     if (ReservedFields.KEYS.contains(key)) {
-                        fields.merge(key, value, ReservedFields::concat);
+                        addPart(key, value, written);
                     } else {
                         fields.put(key, value);
                         edits.remove(key);
@@ -94,10 +135,15 @@ public final class StoredState {
                 }
             }
         }
-        changed.addAll(values);
-        if (!written.isEmpty()) {
-            addSignatures(values, Signatures.split(written));
+        written.fields().addAll(values);
+        if (!types.isEmpty()) {
+            addSignatures(values, Signatures.split(types));
         }
+    }
+
+    private void addPart(String key, EntrySlice elements, Written written) {
+        parts.add(key, elements);
+        written.parts().add(key);
     }
 
     /** Ignores format markers, which are disguised as class names so that older versions reject the entry. */
@@ -107,7 +153,7 @@ public final class StoredState {
 
     private void addSignatures(List<String> names, List<String> written) {
         if (names.size() != written.size()) {
-            throw new CodecException("\"" + SIGNATURES + "\" has the types of " + written.size()
+            throw new CodecException("\"" + EntryWriter.SIGNATURES + "\" has the types of " + written.size()
                     + " values, but the entry has " + names.size());
         }
         for (int i = 0; i < names.size(); i++) {
@@ -115,26 +161,21 @@ public final class StoredState {
         }
     }
 
-    /** Applies an entry's edits, and returns the signatures among them or an empty string. */
+    /** Applies an entry's edits, and returns the signatures among them, as of a {@code @SaveState} method, or "". */
     private String addEdits(Unpacker in, byte[] entry, Set<String> changed) {
         var written = "";
         for (int left = in.unpackMapHeader(); left > 0; left--) {
             var field = in.unpackKey();
-            if (field.equals(SIGNATURES)) {
+            if (field.equals(EntryWriter.SIGNATURES)) {
                 written = in.unpackString();
                 continue;
             }
+            keys.add(field);
             fields.putIfAbsent(field, LOST);
-            edits.computeIfAbsent(field, any -> new ByteArrayOutputStream()).writeBytes(value(in, entry));
+            edits.computeIfAbsent(field, any -> new ArrayList<>()).add(EntrySlice.next(in, entry));
             changed.add(field);
         }
         return written;
-    }
-
-    private static byte[] value(Unpacker in, byte[] entry) {
-        int start = in.offset();
-        in.skip();
-        return Arrays.copyOfRange(entry, start, in.offset());
     }
 
     /** Returns the name of the actor's class, or an empty string if no entry names it. */
@@ -144,9 +185,11 @@ public final class StoredState {
 
     /** Whether the entries are the tombstone of a deleted state. */
     public boolean isTombstone() {
-        var tombstone = fields.get(ReservedFields.TOMBSTONE);
-        return tombstone != null
-                && StateParts.read(ReservedFields.TOMBSTONE, tombstone).isDeleted();
+        return parts.isTombstone();
+    }
+
+    public StoredParts parts() {
+        return parts;
     }
 
     /** Returns the type signature of a field or of the behaviors. */
@@ -167,15 +210,26 @@ public final class StoredState {
         return !Arrays.equals(behaviors, NO_BEHAVIORS);
     }
 
-    /** Returns the last full value of each field, or {@link #LOST}, in the order in which they were first written. */
-    public Map<String, byte[]> fields() {
-        return Collections.unmodifiableMap(fields);
+    /** Returns the names of the fields, in the order in which they were first written. */
+    public Set<String> fields() {
+        return Collections.unmodifiableSet(fields.keySet());
+    }
+
+    /** Like {@link #fields}, and with the {@linkplain ReservedFields#KEYS reserved keys} that the state has. */
+    public Set<String> keys() {
+        return Collections.unmodifiableSet(keys);
+    }
+
+    /** Returns the last full value of a field, or an empty array if that is lost. */
+    public byte[] base(String field) {
+        return fields.getOrDefault(field, LOST).bytes();
     }
 
     /** Returns the edits to a field since its last full value. */
     public byte[] edits(String field) {
-        var pendingEdits = edits.get(field);
-        return pendingEdits == null ? new byte[0] : pendingEdits.toByteArray();
+        var all = new ByteArrayOutputStream();
+        edits.getOrDefault(field, List.of()).forEach(each -> all.writeBytes(each.bytes()));
+        return all.toByteArray();
     }
 
     /**
@@ -184,16 +238,14 @@ public final class StoredState {
      * @throws CodecException if the base value is lost, or the edits can't be applied without the actor's class
      */
     public byte[] value(String field) {
-        var base = fields.getOrDefault(field, LOST);
+        var base = base(field);
         if (base.length == 0) {
             throw new CodecException("its base value is lost, and only edits remain");
-        }
-        var pendingEdits = edits(field);
-        if (pendingEdits.length == 0) {
+        } else if (!edits.containsKey(field)) {
             return base;
         }
-        var value = RawEdits.apply(base, pendingEdits);
-        fields.put(field, value);
+        var value = RawEdits.apply(base, edits(field));
+        fields.put(field, EntrySlice.of(value));
         edits.remove(field);
         return value;
     }

@@ -4,7 +4,7 @@ import dev.casty.journal.Entry;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.inspection.ReadWindow;
 import dev.casty.runtime.inspection.ReservedFields;
-import dev.casty.runtime.repair.ActorClasses;
+import dev.casty.runtime.inspection.StoredState;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.KeyType;
 import java.util.List;
@@ -35,7 +35,7 @@ public record JournalKeys(
     }
 
     private static boolean isStateOf(ActorType<?, ?> type, List<Entry> entries) {
-        return !ReservedFields.isTombstone(entries) && type.stableName().equals(ActorClasses.storedName(entries));
+        return !ReservedFields.isTombstone(entries) && type.stableName().equals(StoredState.typeOf(entries));
     }
 
     @Override

@@ -10,8 +10,8 @@ import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.CellRepairs;
 import dev.casty.runtime.cell.Environment;
 import dev.casty.runtime.durable.format.StateEncoder;
-import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.inspection.ReadWindow;
+import dev.casty.runtime.inspection.StoredState;
 import dev.casty.runtime.repair.ActorClasses;
 import dev.casty.runtime.repair.ActorRepair;
 import dev.casty.runtime.repair.ActorRepair.Outcome;
@@ -143,8 +143,9 @@ record ActorAccess(
     }
 
     private byte[] change(ActorRepair repair, List<Entry> entries, CompletableFuture<Outcome> result) {
+        var state = StoredState.of(entries);
         var repairs = new PartRepairs(
-                StateParts.read(entries),
+                state.parts().decodeAll(),
                 PartRepairs.Listener.NONE,
                 environment.eventBus(),
                 environment.clock().wallMillis());
@@ -153,7 +154,7 @@ record ActorAccess(
         if (outcome.repaired() == 0) {
             return new byte[0];
         }
-        boolean canRun = classes.problem(ActorClasses.storedName(entries)).isEmpty()
+        boolean canRun = classes.problem(state.type()).isEmpty()
                 && changes().whyStranded(repair.path()).isEmpty();
         environment.effects().repaired(repair.path());
         return repairs.toEntry(

@@ -6,7 +6,7 @@ import dev.casty.codec.Unpacker;
 import dev.casty.inspect.StoredActorPage.Match;
 import dev.casty.journal.Entry;
 import dev.casty.runtime.inspection.ReservedFields;
-import dev.casty.runtime.repair.ActorClasses;
+import dev.casty.runtime.inspection.StoredState;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -98,7 +98,7 @@ record NodeSearch(ActorAccess actors) {
     /** A clustered actor that was only read has an entry that names no class. */
     private Optional<Match> match(String path, List<Entry> entries) {
         try {
-            var type = ActorClasses.storedName(entries);
+            var type = StoredState.typeOf(entries);
             return type.isEmpty() || ReservedFields.isTombstone(entries)
                     ? Optional.empty()
                     : Optional.of(new Match(path, actors.classes().displayName(type), actors.node()));

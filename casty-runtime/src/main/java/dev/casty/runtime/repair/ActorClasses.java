@@ -1,11 +1,9 @@
 package dev.casty.runtime.repair;
 
 import dev.casty.codec.CodecException;
-import dev.casty.journal.Entry;
 import dev.casty.runtime.inspection.StoredState;
 import dev.casty.runtime.spec.TypeIndex;
 import dev.casty.spi.ActorType;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -40,19 +38,6 @@ public final class ActorClasses {
 
     public String displayName(String stableName) {
         var type = find(stableName);
-        return type == null ? withoutPackage(stableName) : type.name();
-    }
-
-    public static String withoutPackage(String name) {
-        return name.substring(name.lastIndexOf('.') + 1).replace('$', '.');
-    }
-
-    /** Returns the stable name of the class that wrote a state, or an empty string. */
-    public static String storedName(List<Entry> entries) {
-        var state = new StoredState();
-        for (var each = entries.iterator(); each.hasNext() && state.type().isEmpty(); ) {
-            state.add(each.next().payload());
-        }
-        return state.type();
+        return type == null ? StoredState.withoutPackage(stableName) : type.name();
     }
 }

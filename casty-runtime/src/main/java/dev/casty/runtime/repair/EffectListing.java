@@ -1,6 +1,5 @@
 package dev.casty.runtime.repair;
 
-import dev.casty.codec.Unpacker;
 import dev.casty.inspect.EffectReport;
 import dev.casty.inspect.EffectReport.Kind;
 import dev.casty.inspect.EffectReport.Status;
@@ -15,11 +14,11 @@ import dev.casty.runtime.durable.parts.RequestTable.Request;
 import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.host.DeliveryTerms;
 import dev.casty.runtime.host.Descriptions;
-import dev.casty.runtime.inspection.StoredDeliveries;
+import dev.casty.runtime.inspection.StoredAddress;
+import dev.casty.runtime.inspection.StoredState;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.MessageCodecs;
 import dev.casty.stream.Emitted;
-import io.netty.buffer.Unpooled;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -67,11 +66,12 @@ public final class EffectListing {
 
     /** Lists the effects in a stored state. {@code whyStranded} is empty unless the actor's reactivation has failed. */
     public List<EffectReport> ofStored(List<Entry> entries, String whyStranded, long nowMillis) {
-        var parts = StateParts.read(entries);
+        var state = StoredState.of(entries);
+        var parts = state.parts().decodeAll();
         if (!parts.hasEffects()) {
             return found;
         }
-        var stableName = ActorClasses.storedName(entries);
+        var stableName = state.type();
         var last = entries.getLast().payload();
         var stamp = EntryStamp.of(last);
         type = classes.find(stableName);
@@ -207,11 +207,10 @@ public final class EffectListing {
     }
 
     private static Receiver receiverAt(byte[] address) {
-        var in = new Unpacker(Unpooled.wrappedBuffer(address));
-        in.unpackArrayHeader();
-        var name = StoredDeliveries.path(address);
+        var stored = StoredAddress.read(address);
+        var name = stored.path();
         // The address of a clustered actor without replicas is its bare name.
-        return new Receiver(name.contains("/") ? name : "cluster:/" + name, in.unpackString());
+        return new Receiver(name.contains("/") ? name : "cluster:/" + name, stored.type());
     }
 
     private Kind kindOf(OutboxEntry entry, Receiver receiver) {

@@ -209,9 +209,7 @@ final class Reactivator {
     }
 
     private ActorType<?, ?> typeOf(Stored stored) {
-        var state = new StoredState();
-        stored.entries().forEach(each -> state.add(each.payload()));
-        return environment.types().require(state.type());
+        return environment.types().require(StoredState.of(stored.entries()).type());
     }
 
     /** An idle keyed actor stores no spec. The spawner creates it from its name, in place of a placeholder. */

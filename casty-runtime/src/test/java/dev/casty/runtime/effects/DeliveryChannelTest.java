@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.runtime.durable.parts.DeliverySequence;
 import dev.casty.runtime.durable.parts.Outbox;
+import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.durable.parts.StoredMessage;
 import java.util.List;
 import java.util.Objects;
@@ -11,7 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class DeliveryChannelTest {
-    private final Outbox outbox = Outbox.read(new byte[] {(byte) 0x90});
+    private final Outbox outbox = new StateParts().outbox();
     private final DeliverySequence sequence = outbox.open(7, new byte[0], null);
     private final DeliveryChannel channel = new DeliveryChannel(2);
     private final PendingDelivery first = committed(sequence);

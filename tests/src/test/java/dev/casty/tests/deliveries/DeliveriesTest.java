@@ -147,7 +147,7 @@ class DeliveriesTest {
     private static Collection<Long> endsOfChannels(Stored stored) {
         var state = new StoredState();
         stored.entries().forEach(entry -> state.add(entry.payload()));
-        var in = new Unpacker(Unpooled.wrappedBuffer(state.fields().get("@arrivals")));
+        var in = new Unpacker(Unpooled.wrappedBuffer(state.parts().serialize("@arrivals")));
         var ends = new HashMap<Long, Long>();
         for (int left = in.unpackArrayHeader(); left > 0; left--) {
             in.unpackArrayHeader();

@@ -173,7 +173,7 @@ class DeliveryBackpressureTest {
         try (var open = journal.open()) {
             var state = new StoredState();
             open.read(path).entries().forEach(entry -> state.add(entry.payload()));
-            return Outbox.read(state.fields().get("@deliveries"));
+            return state.parts().decodeAll().outbox();
         }
     }
 }

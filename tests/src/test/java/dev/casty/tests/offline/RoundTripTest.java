@@ -30,6 +30,7 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -221,7 +222,7 @@ class RoundTripTest {
         entries.forEach(each -> state.add(each.payload()));
         var values = new TreeMap<>(
                 Map.of(EntryWriter.TYPE, state.type(), EntryWriter.BEHAVIORS, hex.formatHex(state.behaviors())));
-        state.fields().keySet().stream()
+        state.fields().stream()
                 .filter(name -> !name.startsWith("@"))
                 .forEach(name -> values.put(name, state.signature(name) + hex.formatHex(state.value(name))));
         var parts = StateParts.read(entries);
@@ -236,7 +237,8 @@ class RoundTripTest {
         }
         // A snapshot omits the orphaned sequences that a drop has finished, so the stored tombstone is compared.
         values.put(
-                EntryWriter.TOMBSTONE, hex.formatHex(state.fields().getOrDefault(EntryWriter.TOMBSTONE, new byte[0])));
+                EntryWriter.TOMBSTONE,
+                hex.formatHex(Objects.requireNonNullElse(state.parts().serialize(EntryWriter.TOMBSTONE), new byte[0])));
         return values;
     }
 

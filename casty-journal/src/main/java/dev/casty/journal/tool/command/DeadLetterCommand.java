@@ -10,9 +10,11 @@ import dev.casty.journal.tool.state.ActorState;
 import dev.casty.journal.tool.state.ReplayResult;
 import dev.casty.journal.tool.state.StoredActor;
 import dev.casty.journal.tool.state.StoredActors;
-import dev.casty.runtime.inspection.StoredDeliveries;
+import dev.casty.runtime.inspection.DeadLetterEdit;
+import dev.casty.runtime.inspection.StoredParts.Delivery;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.util.List;
 
 /**
  * Resends or drops a dead letter. A resent message is delivered when its sender's system next runs.
@@ -54,29 +56,27 @@ public record DeadLetterCommand(EditTarget target, String path, String id, Actio
             throw new UsageException(action.failurePrefix + ": the state of " + Text.printable(path)
                     + " can't be read: " + result.reason());
         }
-        var deliveries = state.deliveries();
-        var letter = letter(deliveries);
+        var letter = letter(state.parts().deadLetters());
         if (action == Action.RESEND) {
-            return deliveries.resend(id);
+            return DeadLetterEdit.resend(state.parts(), id);
         } else if (!confirmed) {
-            throw new UsageException(
-                    action.failurePrefix + ": this would permanently drop the " + Text.printable(letter.type())
-                            + " for " + Text.printable(letter.receiver()) + ". Check it with `show`, then add --yes");
+            throw new UsageException(action.failurePrefix + ": this would permanently drop the "
+                    + Text.printable(letter.message().type()) + " for " + Text.printable(letter.receiver())
+                    + ". Check it with `show`, then add --yes");
         }
-        return deliveries.drop(id);
+        return DeadLetterEdit.drop(state.parts(), id);
     }
 
-    private StoredDeliveries.Message letter(StoredDeliveries deliveries) {
-        var refused = deliveries.deadLetters();
+    private Delivery letter(List<Delivery> refused) {
         return refused.stream()
-                .filter(each -> each.id().equals(id))
+                .filter(each -> each.message().id().equals(id))
                 .findFirst()
                 .orElseThrow(() -> new UsageException(action.failurePrefix + ": " + Text.printable(path)
                         + " has no dead letter with the id " + Text.printable(id)
                         + Suggestions.hint(
                                 id,
                                 refused.stream()
-                                        .map(StoredDeliveries.Message::id)
+                                        .map(each -> each.message().id())
                                         .toList())
                         + "; `casty-journal dead-letters " + target.first() + "` lists them"));
     }

@@ -12,7 +12,6 @@ import dev.casty.journal.tool.state.ExportedState;
 import dev.casty.journal.tool.state.ReplayResult;
 import dev.casty.journal.tool.state.StoredActor;
 import dev.casty.journal.tool.state.StoredActors;
-import dev.casty.runtime.inspection.StoredDeliveries;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.CharacterCodingException;
@@ -103,9 +102,9 @@ public record ImportCommand(JournalLocation location, Path file, boolean confirm
     }
 
     private static Set<String> messageIds(ActorState state) {
-        var all = state.deliveries();
-        return Stream.concat(all.pending().stream(), all.deadLetters().stream())
-                .map(StoredDeliveries.Message::id)
+        var all = state.parts();
+        return Stream.concat(all.deliveries().stream(), all.deadLetters().stream())
+                .map(each -> each.message().id())
                 .collect(Collectors.toSet());
     }
 }

@@ -7,7 +7,7 @@ import dev.casty.journal.tool.state.ActorState;
 import dev.casty.journal.tool.state.ReplayResult;
 import dev.casty.journal.tool.state.StoredActor;
 import dev.casty.journal.tool.state.StoredActors;
-import dev.casty.runtime.inspection.StoredDeliveries.Message;
+import dev.casty.runtime.inspection.StoredParts.Delivery;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
@@ -33,9 +33,9 @@ public record ListDeadLettersCommand(JournalLocation location) implements Comman
         }
     }
 
-    private static List<Message> letters(StoredActor actor, ActorState state, PrintStream out) {
+    private static List<Delivery> letters(StoredActor actor, ActorState state, PrintStream out) {
         try {
-            return state.deliveries().deadLetters();
+            return state.parts().deadLetters();
         } catch (CodecException e) {
             out.println("what " + Text.printable(actor.path()) + " has delivered can't be read: "
                     + Text.printable(e.getMessage()));
@@ -43,9 +43,9 @@ public record ListDeadLettersCommand(JournalLocation location) implements Comman
         }
     }
 
-    private static void print(StoredActor actor, Message letter, PrintStream out) {
-        out.println(Text.printable(actor.path()) + " " + letter.id() + ": " + Text.printable(letter.type()) + " for "
-                + Text.printable(letter.receiver()));
+    private static void print(StoredActor actor, Delivery letter, PrintStream out) {
+        out.println(Text.printable(actor.path()) + " " + letter.message().id() + ": "
+                + Text.printable(letter.message().type()) + " for " + Text.printable(letter.receiver()));
         out.println("  " + Text.printable(letter.reason()));
     }
 }

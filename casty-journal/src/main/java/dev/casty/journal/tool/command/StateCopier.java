@@ -81,7 +81,7 @@ final class StateCopier {
                     .read(converted.key(), converted.entries())
                     .forEach(each -> state.add(each.payload()));
             reminders += state.reminderCount();
-            deliveries += state.deliveries().pending().size();
+            deliveries += state.parts().deliveries().size();
         }
         actors++;
     }

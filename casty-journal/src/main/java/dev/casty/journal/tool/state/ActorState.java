@@ -6,10 +6,7 @@ import dev.casty.codec.ValueType;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.value.MessagePackFormatter;
 import dev.casty.journal.tool.value.PrintLimits;
-import dev.casty.runtime.inspection.ReservedFields;
-import dev.casty.runtime.inspection.StoredDeliveries;
-import dev.casty.runtime.inspection.StoredEvents;
-import dev.casty.runtime.inspection.StoredRequests;
+import dev.casty.runtime.inspection.StoredParts;
 import dev.casty.runtime.inspection.StoredState;
 import dev.casty.runtime.signature.Signatures;
 import dev.casty.runtime.tracked.RawEdits;
@@ -18,6 +15,7 @@ import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** An actor's fields, reminders and deliveries, reconstructed from its journal entries for printing and export. */
@@ -25,15 +23,17 @@ public final class ActorState {
     private static final String TYPE = "@type";
     private static final String EDITS = "@edits";
     private static final String SIGNATURES = "@";
+    /** The deduplication marks, which are printed like a field. */
+    private static final String MARKS = "@arrivals";
+
     private static final String SAVED_STATE = "@state";
 
     private final StoredState state = new StoredState();
-    private final PendingReminders reminders = new PendingReminders();
 
     /** Applies the next entry; see {@link StoredState#add}. */
     public void add(byte[] entry) {
         state.add(entry);
-        reminders.add(entry);
+        reminderCount(); // decodes the reminders, so that a malformed one is reported with its entry
     }
 
     /** Returns the name of the actor's class, or an empty string if no entry names it. */
@@ -47,18 +47,18 @@ public final class ActorState {
 
     /** Returns the number of pending reminders. */
     public int reminderCount() {
-        return reminders.count();
+        return state.parts().reminderCount();
     }
 
-    /** Returns the pending deliveries and dead letters. */
-    public StoredDeliveries deliveries() {
-        return PendingDeliveries.of(state);
+    public StoredParts parts() {
+        return state.parts();
     }
 
     /** Returns the MessagePack type of each field, omitting fields whose base value is lost. */
     public Map<String, ValueType> fieldTypes() {
         var kinds = new LinkedHashMap<String, ValueType>();
-        state.fields().forEach((name, base) -> {
+        state.keys().forEach(name -> {
+            var base = serialized(name);
             if (base.length > 0) {
                 kinds.put(name, new Unpacker(Unpooled.wrappedBuffer(base)).nextType());
             }
@@ -78,16 +78,14 @@ public final class ActorState {
         }
         var fields = state.fields();
         if (state.hasSignatures()) {
-            var all = fields.keySet().stream()
-                    .filter(each -> !ReservedFields.KEYS.contains(each))
-                    .map(state::signature)
-                    .collect(Collectors.joining());
+            var all = fields.stream().map(state::signature).collect(Collectors.joining());
             snapshot.putSignatures(
                     SIGNATURES,
                     all + (state.hasBehaviors() ? state.signature(StoredState.BEHAVIORS) : ""),
-                    fields.containsKey(SAVED_STATE));
+                    fields.contains(SAVED_STATE));
         }
-        fields.forEach((name, base) -> {
+        state.keys().forEach(name -> {
+            var base = serialized(name);
             if (base.length == 0) {
                 throw new CodecException("the base value of the field " + name + " is lost, and only edits remain");
             }
@@ -97,7 +95,12 @@ public final class ActorState {
         if (state.hasBehaviors()) {
             snapshot.put(StoredState.BEHAVIORS, state.behaviors(), new byte[0]);
         }
-        reminders.putInto(snapshot);
+        for (var key : List.of(StoredState.REMINDERS, StoredState.SPEC)) {
+            var part = state.parts().serialize(key);
+            if (part != null) {
+                snapshot.put(key, part, new byte[0]);
+            }
+        }
         return snapshot.toBytes();
     }
 
@@ -108,33 +111,22 @@ public final class ActorState {
             out.println("  "
                     + MessagePackFormatter.format(state.behaviors(), limits).text(2));
         }
-        var fields = new LinkedHashMap<>(state.fields());
-        fields.remove(StoredDeliveries.KEY);
-        fields.remove(ReservedFields.INBOX);
-        fields.remove(ReservedFields.TOMBSTONE);
-        fields.keySet().removeAll(StoredRequests.KEYS);
-        fields.remove(StoredEvents.KEY);
+        var fields = state.keys().stream()
+                .filter(each -> state.fields().contains(each) || each.equals(MARKS))
+                .toList();
         out.println(
                 state.isTombstone() ? "deleted; this is its tombstone" : fields.isEmpty() ? "no fields" : "fields:");
-        fields.forEach((name, base) -> {
+        for (var name : fields) {
             var signature = state.signature(name);
             var label = signature.equals(Signatures.UNKNOWN) ? "" : " (" + Signatures.label(signature) + ")";
             out.print("  " + Text.printable(name + label) + ": ");
-            print(base, state.edits(name), out, limits);
-        });
-        reminders.print(out, limits);
-        PendingDeliveries.print(deliveries(), out, limits);
-        PendingDeliveries.printStashed(state, out, limits);
-        KeptEvents.print(state, out, limits);
-        print("open calls:", StoredRequests.calls(state), out);
-        print("remembered requests:", StoredRequests.requests(state), out);
+            print(serialized(name), state.edits(name), out, limits);
+        }
+        new PartsPrinter(out, limits).print(state.parts());
     }
 
-    private static void print(String title, List<String> lines, PrintStream out) {
-        if (!lines.isEmpty()) {
-            out.println(title);
-            lines.forEach(each -> out.println("  " + Text.printable(each)));
-        }
+    private byte[] serialized(String key) {
+        return Objects.requireNonNullElseGet(state.parts().serialize(key), () -> state.base(key));
     }
 
     private static void print(byte[] base, byte[] edits, PrintStream out, PrintLimits limits) {

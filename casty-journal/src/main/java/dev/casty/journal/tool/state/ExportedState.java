@@ -91,16 +91,18 @@ public record ExportedState(String path, byte[] snapshot) {
 
     private static void check(byte[] state) {
         var parsed = new ActorState();
+        Set<String> keys;
         try {
             if (new Unpacker(Unpooled.wrappedBuffer(state)).nextType() != ValueType.MAP) {
                 throw new UsageException("\"state\" must be a map {..} from field names to values");
             }
             parsed.add(state);
+            keys = parsed.fieldTypes().keySet();
             MessagePackFormatter.format(state, PrintLimits.FULL);
         } catch (CodecException e) {
             throw new UsageException("\"state\" is not a valid actor state: " + Text.printable(e.getMessage()));
         }
-        var keys = parsed.fieldTypes().keySet();
+
         // An actor that has only refused a call has stored neither fields nor its class.
         if (parsed.type().isEmpty() && (keys.isEmpty() || !ReservedFields.KEYS.containsAll(keys))) {
             throw new UsageException("\"state\" lacks \"@type\", the class of the actor");

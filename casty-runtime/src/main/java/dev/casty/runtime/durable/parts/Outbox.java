@@ -4,7 +4,6 @@ import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.durable.format.StateEncoder;
-import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -44,16 +43,6 @@ public final class Outbox implements StatePart {
     private record Edit(Consumer<Packer> element, Runnable undo) {}
 
     Outbox() {}
-
-    /** Rebuilds an outbox from an array of stored elements. */
-    public static Outbox read(byte[] elements) {
-        var outbox = new Outbox();
-        var in = new Unpacker(Unpooled.wrappedBuffer(elements));
-        for (int left = in.unpackArrayHeader(); left > 0; left--) {
-            outbox.load(in);
-        }
-        return outbox;
-    }
 
     /** Returns the open sequences, oldest first. */
     public Collection<DeliverySequence> sequences() {

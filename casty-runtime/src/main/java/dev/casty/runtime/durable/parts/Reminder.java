@@ -96,7 +96,7 @@ public record Reminder(
     }
 
     /** Reads the parts that follow the name. */
-    public static Reminder read(String name, Unpacker in, long number) {
+    static Reminder read(String name, Unpacker in, long number) {
         long dueMillis = in.unpackLong();
         long intervalMillis = in.unpackLong();
         var stored = StoredMessage.readWithTerms(in);

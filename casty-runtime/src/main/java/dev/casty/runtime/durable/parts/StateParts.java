@@ -32,7 +32,7 @@ public final class StateParts {
 
     public StateParts() {}
 
-    /** Reads the parts from an actor's entries without the actor's class. */
+    /** Reads only the parts from an actor's entries, to reactivate it or to merge two of its versions. */
     public static StateParts read(List<Entry> entries) {
         var parts = new StateParts();
         for (var entry : entries) {
@@ -45,13 +45,6 @@ public final class StateParts {
                 }
             }
         }
-        return parts;
-    }
-
-    /** Reads a single part from the array of its elements. */
-    public static StateParts read(String key, byte[] elements) {
-        var parts = new StateParts();
-        parts.load(key, new Unpacker(Unpooled.wrappedBuffer(elements)));
         return parts;
     }
 

@@ -16,7 +16,7 @@ class EntryStampTest {
 
         assertThat(EntryStamp.of(stamped)).isEqualTo(stamp);
         assertThat(EntryStamp.of(ENTRY)).isNull();
-        assertThat(new StoredState().add(stamped)).containsExactly("n");
+        assertThat(new StoredState().add(stamped).fields()).containsExactly("n");
     }
 
     @Test

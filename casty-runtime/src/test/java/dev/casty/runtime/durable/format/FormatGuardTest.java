@@ -40,7 +40,7 @@ class FormatGuardTest {
         assertThat(guarded).endsWith(EMPTY_MAP);
         assertThat(text(guarded)).contains(name);
         assertThat(FormatGuard.isMarker(name)).isTrue();
-        assertThat(new StoredState().add(guarded)).isEmpty();
+        assertThat(new StoredState().add(guarded).fields()).isEmpty();
     }
 
     @Test
@@ -60,7 +60,7 @@ class FormatGuardTest {
         assertThat(FormatGuard.isIn(guarded)).isTrue();
         assertThat(text(guarded))
                 .containsSubsequence("(Casty with compensations and calls without a deadline)", "@guard");
-        assertThat(new StoredState().add(guarded)).isEmpty();
+        assertThat(new StoredState().add(guarded).fields()).isEmpty();
     }
 
     @Test

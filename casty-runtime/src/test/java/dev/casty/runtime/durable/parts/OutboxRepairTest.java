@@ -3,7 +3,10 @@ package dev.casty.runtime.durable.parts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.codec.Surroundings;
+import dev.casty.codec.Unpacker;
+import dev.casty.runtime.durable.format.EntryWriter;
 import dev.casty.runtime.durable.format.StateEncoder;
+import io.netty.buffer.Unpooled;
 import java.time.Instant;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -16,7 +19,10 @@ class OutboxRepairTest {
     private final String dead = outbox.addDeadLetter(sequence, MESSAGE, "declined");
 
     private Outbox recovered() {
-        return Outbox.read(Objects.requireNonNull(outbox.snapshot(new StateEncoder(new Surroundings() {}))));
+        var snapshot = Objects.requireNonNull(outbox.snapshot(new StateEncoder(new Surroundings() {})));
+        var parts = new StateParts();
+        parts.load(EntryWriter.OUTBOX, new Unpacker(Unpooled.wrappedBuffer(snapshot)));
+        return parts.outbox();
     }
 
     private OutboxEntry resendIn(Outbox version) {

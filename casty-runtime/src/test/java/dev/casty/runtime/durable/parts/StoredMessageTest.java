@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Surroundings;
 import dev.casty.codec.Unpacker;
+import dev.casty.runtime.durable.format.EntryWriter;
 import dev.casty.runtime.durable.format.StateEncoder;
 import dev.casty.runtime.host.DeliveryTerms;
 import dev.casty.runtime.host.DeliveryTerms.Kind;
@@ -68,8 +69,11 @@ class StoredMessageTest {
 
         assertThat(parts.changes(encoder).needsNewestMarker()).isEqualTo(isNew);
         assertThat(parts.snapshot(encoder).needsNewestMarker()).isEqualTo(isNew);
-        assertThat(Outbox.read(parts.outbox().snapshot(encoder)).needsNewestMarker())
-                .isEqualTo(isNew);
+        var recovered = new StateParts();
+        recovered.load(
+                EntryWriter.OUTBOX,
+                new Unpacker(Unpooled.wrappedBuffer(parts.outbox().snapshot(encoder))));
+        assertThat(recovered.outbox().needsNewestMarker()).isEqualTo(isNew);
 
         parts.outbox().confirm(entry);
         assertThat(parts.snapshot(encoder).needsNewestMarker()).isFalse();
