@@ -37,8 +37,7 @@ public final class ActorLookups<T> implements ActorLocator {
     private static final long RETRY_NANOS = 50_000_000;
 
     private final Loop loop;
-    private final Addresses addresses;
-    private final MessageLimits limits;
+    private final SpecEncoder specs;
     private final long timeoutNanos;
     private final Strategy strategy;
     /** Oldest first. All have the same timeout, so one timer serves them all. */
@@ -71,8 +70,7 @@ public final class ActorLookups<T> implements ActorLocator {
 
     public ActorLookups(Loop loop, Addresses addresses, MessageLimits limits, long timeoutNanos, Strategy strategy) {
         this.loop = loop;
-        this.addresses = addresses;
-        this.limits = limits;
+        specs = new SpecEncoder(addresses, limits.maxMessageBytes());
         this.timeoutNanos = timeoutNanos;
         this.strategy = strategy;
     }
@@ -93,7 +91,7 @@ public final class ActorLookups<T> implements ActorLocator {
         }
         EncodedSpec encoded;
         try {
-            encoded = spec == null ? null : EncodedSpec.of(spec, addresses, limits.maxMessageBytes());
+            encoded = spec == null ? null : specs.encode(spec);
         } catch (CodecException e) {
             var text = "the spec of " + target.path() + " can't be sent to another node: " + e.getMessage();
             fail(target, () -> new UnknownTypeException(text));

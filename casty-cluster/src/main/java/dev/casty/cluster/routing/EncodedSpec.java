@@ -7,15 +7,12 @@ import static dev.casty.cluster.wire.Primitives.writeString;
 import dev.casty.ActorSpec;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.wire.PayloadCodec;
-import dev.casty.codec.CodecException;
-import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.runtime.spec.EncodedArguments;
 import dev.casty.runtime.spec.PlanCodec;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Addresses;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.time.Duration;
 import java.util.Arrays;
@@ -38,32 +35,9 @@ public record EncodedSpec(String type, byte[] bytes, boolean bound) {
     /** The passivation timeout comes first. It is omitted if unset, so that older nodes can read the spec. */
     static final int PARTS_WITH_PASSIVATION = PARTS + 1;
 
-    /**
-     * Serializes a spec.
-     *
-     * @throws CodecException if its arguments are not serializable, or are too large for a message
-     */
+    /** Serializes a single spec; see {@link SpecEncoder#encode}. */
     public static EncodedSpec of(ActorSpec<?> spec, Addresses addresses, int maxBytes) {
-        var out = Unpooled.buffer();
-        var packer = new Packer(out, addresses);
-        var idle = spec.scope() instanceof ClusterScope scope
-                ? scope.passivateAfter().or(spec::passivateAfter).orElse(Duration.ZERO)
-                : Duration.ZERO;
-        if (idle.isZero()) {
-            packer.packArrayHeader(PARTS);
-        } else {
-            packer.packArrayHeader(PARTS_WITH_PASSIVATION);
-            PlanCodec.writeDuration(packer, idle);
-        }
-        PlanCodec.write(packer, spec.plan());
-        int arguments = out.writerIndex();
-        spec.arguments().write(packer);
-        ArgumentTypes.write(spec.type(), out, arguments);
-        if (out.readableBytes() > maxBytes) {
-            throw new CodecException("its arguments take " + out.readableBytes() + " bytes, but the limit is "
-                    + maxBytes + ". Pass less data to the constructor, or raise maxMessageBytes on all nodes");
-        }
-        return new EncodedSpec(spec.type().stableName(), ByteBufUtil.getBytes(out), spec.durable() || isPinned(spec));
+        return new SpecEncoder(addresses, maxBytes).encode(spec);
     }
 
     /** Returns whether the actor must run on the node that spawns it. */

@@ -123,14 +123,34 @@ final class Route {
         if (!buffer().add(element)) {
             return BufferResult.FULL;
         }
-        scheduleFlush();
+        if (needsLookup(element)) {
+            startLookup(); // Its result flushes the buffer.
+        } else {
+            scheduleFlush();
+        }
         return BufferResult.BUFFERED;
     }
 
-    /** Like {@link #buffer}, but called on the loop, so it flushes immediately. Returns false if there is no space. */
-    synchronized boolean passOn(Object element, int bytes) {
-        boolean isAdded = buffer().addForwarded(element, bytes, loop().nanoTime() + target.context.handoverNanos());
-        flush();
+    private boolean needsLookup(Object element) {
+        return location == null && !(element instanceof Barrier);
+    }
+
+    /**
+     * Like {@link #buffer}, but called on the loop, so it flushes or starts the lookup immediately. Returns false if
+     * there is no space.
+     */
+    boolean passOn(Object element, int bytes) {
+        boolean isAdded;
+        boolean startsLookup;
+        synchronized (this) {
+            isAdded = buffer().addForwarded(element, bytes, loop().nanoTime() + target.context.handoverNanos());
+            startsLookup = isAdded && !locating && needsLookup(element);
+            locating |= startsLookup;
+            flush();
+        }
+        if (startsLookup) {
+            target.locate(); // Without the lock, because it may start the actor.
+        }
         return isAdded;
     }
 
