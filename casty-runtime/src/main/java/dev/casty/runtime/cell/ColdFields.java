@@ -64,7 +64,7 @@ final class ColdFields {
     /** Created when a non-durable actor receives its first delivery. */
     @Nullable
     TransientReceiver transientReceiver;
-    /** Set before the cell is published, if the runtime has created it from stored data. */
+    /** Set before the cell is published, if the runtime has created it from stored data. A keyed actor drops it once it has started. */
     @Nullable
     Reactivation reactivation;
 

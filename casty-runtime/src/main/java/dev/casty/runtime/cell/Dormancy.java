@@ -168,10 +168,10 @@ final class Dormancy {
     /** A passivated cell is always adopted, since its next activation uses the spec of the latest spawn. */
     static boolean adopt(Cell cell, ActorSpec<?> spec) {
         var cold = cell.coldIfAny();
-        return cold == null
-                || cold.reactivation == null
+        var reactivation = cold == null ? null : cold.reactivation;
+        return reactivation == null
                 || cell.isKeyed()
-                || cold.reactivation.adopt(spec, cell.surroundings())
+                || reactivation.adopt(spec, cell.surroundings())
                 || cell.is(CellState.PASSIVATED);
     }
 

@@ -85,6 +85,9 @@ final class Lifecycle {
             if (cold.passivation != null) {
                 cold.passivation.startTimer();
             }
+            if (cold.reactivation != null && cell.isKeyed()) {
+                cold.reactivation = null; // No spawn replaces a keyed actor, so it has nothing left to decide.
+            }
             Supervisor.clearFailure(cell);
             CellEffects.start(cell);
         }

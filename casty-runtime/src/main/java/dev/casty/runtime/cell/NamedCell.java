@@ -222,7 +222,8 @@ abstract class NamedCell extends ReceivingCell implements Target, EffectHolder {
     /** Whether the cell only does the bookkeeping for an actor that is not running. */
     public final boolean isPlaceholder() {
         var fields = cold;
-        return fields != null && fields.reactivation != null && fields.reactivation.isPlaceholder();
+        var reactivation = fields == null ? null : fields.reactivation;
+        return reactivation != null && reactivation.isPlaceholder();
     }
 
     /** Whether another cell may replace this one or an ancestor, so that its unfinished work must be tracked. */

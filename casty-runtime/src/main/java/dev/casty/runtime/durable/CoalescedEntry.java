@@ -101,7 +101,7 @@ final class CoalescedEntry implements Draft {
 
     @Override
     public void safe() {
-        appender.onDurable(sequence, close());
+        appender.onDurable(this, sequence, close());
     }
 
     @Override

@@ -29,16 +29,16 @@ final class CrossThreadEffects {
     private volatile boolean ended;
     /** Whether the handler is blocked in an ask, with all earlier changes durable. */
     private volatile boolean blocked;
-    /** Effects submitted before this step may depend on changes that the journal rejected. */
-    private volatile long firstValidStep;
-    /** The cause of that rejection. */
-    private volatile @Nullable JournalException rejection;
-    /** The step of the last handler that failed. */
-    private long failedStep;
+    /** The journal's last rejection. Effects submitted before its step may depend on the rejected changes. */
+    private volatile @Nullable Failure<JournalException> rejection;
 
-    private @Nullable Throwable handlerFailure;
+    /** The last failure of a handler. */
+    private @Nullable Failure<Throwable> handlerFailure;
 
-    private final Queue<Submission> submitted = new ConcurrentLinkedQueue<>();
+    /** Created on first use, because most actors produce all their effects in their own turns. */
+    private volatile @Nullable Queue<Submission> submitted;
+
+    private record Failure<T extends Throwable>(long step, T cause) {}
 
     /** An effect and the step in which it was submitted. Not a record, because it is compared by identity. */
     private static final class Submission {
@@ -81,8 +81,7 @@ final class CrossThreadEffects {
 
     /** Records that the running handler has failed. */
     void fail(Throwable cause) {
-        failedStep = step;
-        handlerFailure = cause;
+        handlerFailure = new Failure<>(step, cause);
     }
 
     void setBlocked(boolean isBlocked) {
@@ -91,9 +90,8 @@ final class CrossThreadEffects {
 
     /** Records that the journal has rejected changes, which invalidates all effects submitted so far. */
     void onWriteRejected(JournalException cause) {
-        rejection = cause;
         nextStep(2);
-        firstValidStep = step;
+        rejection = new Failure<>(step, cause);
     }
 
     /** Records that the actor has stopped or been passivated, visibly to every thread that submits an effect later. */
@@ -122,16 +120,18 @@ final class CrossThreadEffects {
             return;
         }
         var submission = new Submission(now, effect);
-        submitted.add(submission);
+        var known = submitted;
+        var queue = known != null ? known : createQueue();
+        queue.add(submission);
         boolean wasBlocked = blocked;
         if (!wasBlocked && !ended) {
             notifyActor.run();
-        } else if (submitted.remove(submission)) {
+        } else if (queue.remove(submission)) {
             // The actor is blocked or has ended, so this thread decides.
             var lost = ownershipLoss();
             if (lost != null) {
                 effect.refuse(EffectQueue.WRITE_FAILED, lost);
-            } else if (submission.step >= firstValidStep
+            } else if (isValid(submission)
                     && (wasBlocked || appender.lastChange() <= appender.lastDurable())) {
                 effect.release();
             } else {
@@ -140,10 +140,27 @@ final class CrossThreadEffects {
         }
     }
 
+    private synchronized Queue<Submission> createQueue() {
+        var queue = submitted;
+        if (queue == null) {
+            queue = new ConcurrentLinkedQueue<>();
+            submitted = queue;
+        }
+        return queue;
+    }
+
+    private boolean isValid(Submission submission) {
+        var last = rejection;
+        return last == null || submission.step >= last.step();
+    }
+
     /** Moves the submitted effects to the actor's queue, and rejects those that are no longer valid. */
     void drainTo(EffectQueue queue) {
-        for (var each = submitted.poll(); each != null; each = submitted.poll()) {
-            admit(each, queue);
+        var source = submitted;
+        if (source != null) {
+            for (var each = source.poll(); each != null; each = source.poll()) {
+                admit(each, queue);
+            }
         }
     }
 
@@ -152,10 +169,10 @@ final class CrossThreadEffects {
         var lost = ownershipLoss();
         if (lost != null) {
             each.effect.refuse(EffectQueue.WRITE_FAILED, lost);
-        } else if (each.step < firstValidStep) {
+        } else if (!isValid(each)) {
             each.effect.refuse(EffectQueue.WRITE_FAILED, cause());
-        } else if (each.step == failedStep && failure != null) {
-            each.effect.refuse(EffectQueue.HANDLER_FAILED, failure);
+        } else if (failure != null && each.step == failure.step()) {
+            each.effect.refuse(EffectQueue.HANDLER_FAILED, failure.cause());
         } else {
             queue.add(appender.lastChange(), each.effect);
         }
@@ -163,6 +180,6 @@ final class CrossThreadEffects {
 
     private JournalException cause() {
         var latest = appender.failure();
-        return Objects.requireNonNull(latest == null ? rejection : latest, "refusal");
+        return latest != null ? latest : Objects.requireNonNull(rejection, "rejection").cause();
     }
 }

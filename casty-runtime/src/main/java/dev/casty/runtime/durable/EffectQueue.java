@@ -4,7 +4,9 @@ import dev.casty.runtime.host.DeferredEffect;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Queues one actor's effects, in order, until they can be released. Confined to the actor's thread.
@@ -22,21 +24,47 @@ final class EffectQueue {
     /** Larger batches are released on the actor's thread, so that they don't delay the journal's other callbacks. */
     private static final int MAX_SIMPLE_EFFECTS = 64;
 
-    /** Starts small, because most actors are idle. */
-    private final Queue<DeferredEffect> current = new ArrayDeque<>(1);
+    // The queues are created on first use, because most actors only reply, and their replies wait with their changes.
 
-    private final Queue<Waiting> waiting = new ArrayDeque<>(1);
+    /** The running handler's first effect. */
+    private @Nullable DeferredEffect first;
+    /** Its further effects. */
+    private @Nullable Queue<DeferredEffect> further;
+
+    private @Nullable Queue<Waiting> waiting;
 
     /** An effect, and the change that must be durable first. */
     private record Waiting(long change, DeferredEffect effect) {}
 
     /** Adds an effect of the running handler. */
     void add(DeferredEffect effect) {
-        current.add(effect);
+        if (first == null) {
+            first = effect;
+            return;
+        }
+        if (further == null) {
+            further = new ArrayDeque<>(1);
+        }
+        further.add(effect);
+    }
+
+    private @Nullable DeferredEffect pollCurrent() {
+        var effect = first;
+        if (effect != null) {
+            first = further == null ? null : further.poll();
+        }
+        return effect;
+    }
+
+    private int currentSize() {
+        return first == null ? 0 : further == null ? 1 : 1 + further.size();
     }
 
     /** Adds an effect that waits for the latest change. */
     void add(long change, DeferredEffect effect) {
+        if (waiting == null) {
+            waiting = new ArrayDeque<>(1);
+        }
         waiting.add(new Waiting(change, effect));
     }
 
@@ -45,39 +73,37 @@ final class EffectQueue {
      * DeferredEffect#mayReleaseOnAnyThread need no turn} of the actor, and no earlier effect is waiting. Otherwise returns an empty list.
      */
     List<DeferredEffect> takeSimple() {
-        if (!waiting.isEmpty() || current.isEmpty() || current.size() > MAX_SIMPLE_EFFECTS) {
+        var head = first;
+        if (head == null || !isEmpty() || currentSize() > MAX_SIMPLE_EFFECTS || !head.mayReleaseOnAnyThread()) {
             return List.of();
         }
-        for (var effect : current) {
+        var rest = further;
+        if (rest == null || rest.isEmpty()) {
+            first = null;
+            return List.of(head);
+        }
+        for (var effect : rest) {
             if (!effect.mayReleaseOnAnyThread()) {
                 return List.of();
             }
         }
-        var simple = current.size() == 1 ? List.of(current.remove()) : repliesFirst();
-        current.clear();
-        return simple;
+        return takeRepliesFirst();
     }
 
     /** In this order, an actor that gets both a confirmation and a message processes them in one turn. */
-    private List<DeferredEffect> repliesFirst() {
-        var all = new ArrayList<DeferredEffect>(current.size());
-        for (var effect : current) {
-            if (effect.isReply()) {
-                all.add(effect);
-            }
-        }
-        for (var effect : current) {
-            if (!effect.isReply()) {
-                all.add(effect);
-            }
+    private List<DeferredEffect> takeRepliesFirst() {
+        var all = new ArrayList<DeferredEffect>(currentSize());
+        int replies = 0;
+        for (var effect = pollCurrent(); effect != null; effect = pollCurrent()) {
+            all.add(effect.isReply() ? replies++ : all.size(), effect);
         }
         return all;
     }
 
     /** Ends the running handler. Its effects wait for {@code change}, unless that is already durable. */
     void endHandler(long change, long durable) {
-        boolean immediately = waiting.isEmpty() && change <= durable;
-        for (var effect = current.poll(); effect != null; effect = current.poll()) {
+        boolean immediately = isEmpty() && change <= durable;
+        for (var effect = pollCurrent(); effect != null; effect = pollCurrent()) {
             if (immediately) {
                 effect.releaseOrRefuse();
             } else {
@@ -88,51 +114,50 @@ final class EffectQueue {
 
     /** Releases the effects that may go ahead while the handler blocks. Requires that no earlier effect is waiting. */
     void releaseBeforeBlocking() {
-        for (int left = current.size(); left > 0; left--) {
-            var effect = current.remove();
+        for (int left = currentSize(); left > 0; left--) {
+            var effect = Objects.requireNonNull(pollCurrent(), "effect");
             if (effect.mayReleaseEarly()) {
                 effect.releaseOrRefuse();
             } else {
-                current.add(effect);
+                add(effect);
             }
         }
     }
 
     /** Discards the effects of a handler that has failed. */
     void discard(Throwable cause) {
-        for (var effect = current.poll(); effect != null; effect = current.poll()) {
+        for (var effect = pollCurrent(); effect != null; effect = pollCurrent()) {
             effect.refuse(HANDLER_FAILED, cause);
         }
     }
 
     /** Releases the effects that wait for changes up to the given durable one. */
     void release(long durable) {
-        for (var first = waiting.peek(); first != null && first.change() <= durable; first = waiting.peek()) {
-            waiting.remove();
-            first.effect().releaseOrRefuse();
+        while (waiting != null && hasReleasable(durable)) {
+            waiting.remove().effect().releaseOrRefuse();
         }
     }
 
     /** Discards the waiting effects, because their changes could not be written. */
     void reject(String reason, Throwable cause) {
-        for (var first = waiting.poll(); first != null; first = waiting.poll()) {
-            first.effect().refuse(reason, cause);
+        while (waiting != null && !waiting.isEmpty()) {
+            waiting.remove().effect().refuse(reason, cause);
         }
     }
 
     /** Whether {@link #release} would release an effect. */
     boolean hasReleasable(long durable) {
-        var first = waiting.peek();
-        return first != null && first.change() <= durable;
+        var oldest = waiting == null ? null : waiting.peek();
+        return oldest != null && oldest.change() <= durable;
     }
 
     /** Returns the number of waiting effects. */
     int size() {
-        return waiting.size();
+        return waiting == null ? 0 : waiting.size();
     }
 
     /** Whether no effect is waiting. */
     boolean isEmpty() {
-        return waiting.isEmpty();
+        return waiting == null || waiting.isEmpty();
     }
 }

@@ -10,9 +10,10 @@ import dev.casty.runtime.durable.format.ChangeEntry;
 import dev.casty.runtime.durable.format.EntryStamp;
 import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.runtime.host.StateLostException;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,17 @@ final class JournalAppender {
     /** A larger entry gets no stamp, which would mean copying it. */
     private static final int MAX_STAMPED_BYTES = 1 << 20;
 
+    private static final VarHandle OUTSTANDING_RECEIPTS;
+
+    static {
+        try {
+            OUTSTANDING_RECEIPTS =
+                    MethodHandles.lookup().findVarHandle(JournalAppender.class, "outstandingReceipts", int.class);
+        } catch (ReflectiveOperationException e) {
+            throw new ExceptionInInitializerError(e);
+        }
+    }
+
     private final OpenJournal journal;
     private final Dispatcher dispatcher;
     /** Called after a failure, and after each receipt while notifications are enabled. */
@@ -36,7 +48,7 @@ final class JournalAppender {
     /** The number of the last appended change. A snapshot may follow it. */
     private volatile long lastChange;
     /** The number of outstanding receipts. They are counted because a closing journal may send them out of order. */
-    private final AtomicInteger outstandingReceipts = new AtomicInteger();
+    private volatile int outstandingReceipts;
     /** All entries up to this number are durable. */
     private volatile long lastDurable;
 
@@ -45,7 +57,10 @@ final class JournalAppender {
     private volatile boolean notifiesOfReceipts;
 
     private volatile @Nullable Thread waiter;
-    /** The last entry, if it may still be coalesced. */
+    /**
+     * The last entry, if it may still be coalesced. Its receipt clears the field without synchronization, so that an
+     * idle actor doesn't retain it. If that clears a newer entry instead, the next change merely starts another one.
+     */
     private @Nullable CoalescedEntry latest;
 
     JournalAppender(OpenJournal journal, Dispatcher dispatcher, SettleRequest onReceipt) {
@@ -110,7 +125,7 @@ final class JournalAppender {
 
     private CoalescedEntry newEntry(
             @Nullable ChangeEntry changes, @Nullable QueryableState state, List<DeferredEffect> effects) {
-        outstandingReceipts.incrementAndGet();
+        OUTSTANDING_RECEIPTS.getAndAdd(this, 1);
         return new CoalescedEntry(this, ++lastAppended, changes, messageName(), state, effects);
     }
 
@@ -122,7 +137,8 @@ final class JournalAppender {
     /** Returns the pending changes that the next ones may be coalesced with, or null. */
     @Nullable
     ChangeEntry pendingChanges() {
-        return latest == null ? null : latest.changes();
+        var entry = latest;
+        return entry == null ? null : entry.changes();
     }
 
     /** Makes the next change start a new entry. */
@@ -132,14 +148,18 @@ final class JournalAppender {
 
     /** Replaces the {@linkplain #pendingChanges pending} changes with a superset. Returns false if it is too late. */
     boolean coalesce(ChangeEntry merged, List<DeferredEffect> effects) {
-        return latest != null
-                && latest.changes() != null
-                && latest.coalesce(merged, messageName(), queryableState(merged.queryable()), effects);
+        var entry = latest;
+        return entry != null
+                && entry.changes() != null
+                && entry.coalesce(merged, messageName(), queryableState(merged.queryable()), effects);
     }
 
     // ---- receipts, on any thread
 
-    void onDurable(long sequence, List<DeferredEffect> effects) {
+    void onDurable(CoalescedEntry entry, long sequence, List<DeferredEffect> effects) {
+        if (latest == entry) {
+            latest = null;
+        }
         try {
             effects.forEach(DeferredEffect::releaseOrRefuse);
         } finally {
@@ -171,7 +191,7 @@ final class JournalAppender {
     }
 
     private void received() {
-        outstandingReceipts.decrementAndGet();
+        OUTSTANDING_RECEIPTS.getAndAdd(this, -1);
         var thread = waiter;
         if (thread != null) {
             dispatcher.unpark(thread);
@@ -211,7 +231,7 @@ final class JournalAppender {
 
     /** Whether every appended entry has its receipt. */
     boolean hasAllReceipts() {
-        return outstandingReceipts.get() == 0;
+        return outstandingReceipts == 0;
     }
 
     /** Blocks uninterruptibly until every entry has its receipt, which takes no longer than a write. */

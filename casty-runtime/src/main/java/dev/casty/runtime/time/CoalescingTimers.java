@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,16 +23,19 @@ final class CoalescingTimers {
 
     private final Clock clock;
     private final Scheduler scheduler;
+    private final Consumer<Runnable> runner;
 
     /** The groups that have free slots, by the tick at whose end they are due. */
     private final Map<Long, Group> open = new HashMap<>();
 
-    CoalescingTimers(Clock clock, Scheduler scheduler) {
+    /** Creates timers whose tasks are passed to {@code runner}, which must not throw. */
+    CoalescingTimers(Clock clock, Scheduler scheduler, Consumer<Runnable> runner) {
         this.clock = clock;
         this.scheduler = scheduler;
+        this.runner = runner;
     }
 
-    /** Schedules a task, which must not throw. */
+    
     synchronized Cancellable schedule(long delayNanos, Runnable task) {
         long deadline = clock.nanoTime() + delayNanos;
         long tick = Math.floorDiv(deadline, TICK_NANOS);
@@ -70,7 +74,7 @@ final class CoalescingTimers {
             for (int slot = 0; slot < size; slot++) {
                 var task = remove(slot);
                 if (task != null) {
-                    task.run();
+                    runner.accept(task);
                 }
             }
         }

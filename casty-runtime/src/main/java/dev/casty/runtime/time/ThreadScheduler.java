@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 public final class ThreadScheduler implements Scheduler {
     private final ScheduledThreadPoolExecutor executor;
     private final TimeoutSweeper sweeper = new TimeoutSweeper(System::nanoTime, this);
-    private final CoalescingTimers coalescing = new CoalescingTimers(System::nanoTime, this);
+    private final CoalescingTimers coalescing = new CoalescingTimers(System::nanoTime, this, ThreadScheduler::run);
 
     /** Creates a scheduler whose thread is named after the system. */
     public ThreadScheduler(String system) {
@@ -37,7 +37,7 @@ public final class ThreadScheduler implements Scheduler {
     public Cancellable scheduleApproximately(long delayNanos, Runnable task) {
         return delayNanos < TimeoutSweeper.MIN_TIMEOUT_NANOS
                 ? schedule(delayNanos, task)
-                : coalescing.schedule(delayNanos, () -> run(task));
+                : coalescing.schedule(delayNanos, task);
     }
 
     @Override

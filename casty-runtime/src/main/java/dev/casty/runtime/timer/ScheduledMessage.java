@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A message that enters an actor's mailbox after a delay. This object itself is the mailbox entry, so the message can
  * still be cancelled while it waits there.
  */
-abstract class ScheduledMessage extends Envelope implements Cancellable {
+abstract class ScheduledMessage extends Envelope implements Cancellable, Runnable {
     private final ReceivingCell receiver;
     private final Object message;
     private volatile boolean cancelled;
@@ -29,13 +29,17 @@ abstract class ScheduledMessage extends Envelope implements Cancellable {
     }
 
     final void schedule(long delayNanos) {
-        scheduled = startTimer(receiver.environment().scheduler(), delayNanos, () -> {
-            if (!cancelled) {
-                fire();
-            }
-        });
+        scheduled = startTimer(receiver.environment().scheduler(), delayNanos, this);
         if (cancelled) {
             unschedule();
+        }
+    }
+
+    /** Called by the scheduler. The message is its own task, because every actor that can be passivated has one. */
+    @Override
+    public final void run() {
+        if (!cancelled) {
+            fire();
         }
     }
 

@@ -53,8 +53,8 @@ public final class EditRecorder implements Recorder {
     /** The classes behind {@code List.of} and similar factories, which can't be edited. */
     private static final String IMMUTABLE = "java.util.ImmutableCollections";
 
-    /** Alternating collections and their wrappers, created since the last {@link #reset}. */
-    private final List<Object> wrapped = new ArrayList<>();
+    /** Alternating collections and their wrappers, created since the last {@link #reset}; null if none. */
+    private @Nullable List<Object> wrapped;
 
     private boolean hasForeignCodec;
 
@@ -69,7 +69,7 @@ public final class EditRecorder implements Recorder {
 
     /** Called when all fields have been checked. */
     public void reset() {
-        wrapped.clear();
+        wrapped = null;
     }
 
     @Override
@@ -113,6 +113,9 @@ public final class EditRecorder implements Recorder {
 
     @SuppressWarnings("unchecked") // a wrapper has the same interface and element type as its collection
     private <C> C wrapOnce(C collection, UnaryOperator<C> wrap) {
+        if (wrapped == null) {
+            wrapped = new ArrayList<>();
+        }
         for (var each = wrapped.iterator(); each.hasNext(); ) {
             boolean same = each.next() == collection;
             var wrapper = each.next();

@@ -18,7 +18,7 @@ class CoalescingTimersTest {
     private static final long SECOND_NANOS = 1_000_000_000;
 
     private final ManualTime time = new ManualTime();
-    private final CoalescingTimers timers = new CoalescingTimers(time, time);
+    private final CoalescingTimers timers = new CoalescingTimers(time, time, Runnable::run);
     private final List<Integer> ran = new ArrayList<>();
 
     @Test
