@@ -190,7 +190,7 @@ public final class ReplicaActivator {
             actors.offerSpawn(resident, requested);
         }
         if (resident != null && !resident.cell().isTerminating()) {
-            callback.accept(checkType(request, resident.encoded(), () -> new Outcome.Running(resident.cell())));
+            callback.accept(checkType(request, actors.specOf(resident), () -> new Outcome.Running(resident.cell())));
             return true;
         }
         if (resident != null || actors.isEvicting(shard.shard())) {

@@ -39,7 +39,7 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
     private final HandoverOrdering handovers;
     private final Function<ReplicatedName, ReplicationStrategy> strategies;
     private final StateJournal journal;
-    private final ShardIndex<Resident> residents = new ShardIndex<>(Resident::shard);
+    private final ShardIndex<Resident> residents = new ShardIndex<>();
     /** The spec of the actor that is being created, which may write before it is registered as a resident. */
     private final Map<String, EncodedSpec> starting = new ConcurrentHashMap<>();
 
@@ -74,7 +74,27 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
     }
 
     /** An actor that runs on this node. */
-    record Resident(HostedActor cell, EncodedSpec encoded, NamedTarget target, Shard shard) {}
+    static final class Resident extends ShardIndex.Entry {
+        private final HostedActor cell;
+        private final NamedTarget target;
+        /** Null if the actor's name implies its spec. */
+        private final @Nullable EncodedSpec encoded;
+
+        private Resident(HostedActor cell, @Nullable EncodedSpec encoded, NamedTarget target, Shard shard) {
+            super(shard);
+            this.cell = cell;
+            this.encoded = encoded;
+            this.target = target;
+        }
+
+        HostedActor cell() {
+            return cell;
+        }
+
+        NamedTarget target() {
+            return target;
+        }
+    }
 
     /** Returns the journal that these actors write to. Thread-safe. */
     public StateJournal journal() {
@@ -96,7 +116,8 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
             cell = request.encoded() == null
                     ? factory.reactivate(key, encoded)
                     : factory.create(key, encoded, request.spec());
-            residents.put(key, new Resident(cell, encoded, target, shard));
+            boolean isImplied = request.isImplicit() && request.spec() != null && target.isKeyed();
+            residents.put(key, new Resident(cell, isImplied ? null : encoded, target, shard));
         } finally {
             starting.remove(key);
         }
@@ -154,7 +175,11 @@ public final class ReplicatedActors implements ShardActors, HostedActors {
         // In this order, because an actor becomes a resident before it is removed from starting.
         var spec = starting.get(root);
         var resident = residents.get(root);
-        return resident == null ? spec : resident.encoded();
+        return resident == null ? spec : specOf(resident);
+    }
+
+    EncodedSpec specOf(Resident resident) {
+        return resident.encoded == null ? factory.impliedSpec(resident.target) : resident.encoded;
     }
 
     /** Returns how many actors are remembered as recently created. */

@@ -1,11 +1,11 @@
 package dev.casty.cluster.hosting;
 
 import dev.casty.cluster.quorum.Shard;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,14 +13,22 @@ import org.jspecify.annotations.Nullable;
  * shards move when a node joins or leaves, so there is deliberately no way to iterate over all values. Confined to the
  * event loop unless stated otherwise.
  */
-final class ShardIndex<V> {
-    private final Function<V, Shard> shardOf;
+final class ShardIndex<V extends ShardIndex.Entry> {
     private final Map<String, V> byKey = new ConcurrentHashMap<>();
-    private final Map<Shard, Map<String, V>> byShard = new HashMap<>();
+    private final Map<Shard, List<V>> byShard = new HashMap<>();
 
-    /** Creates an empty index. All values of one key must have the same shard. */
-    ShardIndex(Function<V, Shard> shardOf) {
-        this.shardOf = shardOf;
+    /** A value, which knows its position in its shard's list, so that it needs no second map entry. */
+    abstract static class Entry {
+        private final Shard shard;
+        private int position;
+
+        Entry(Shard shard) {
+            this.shard = shard;
+        }
+
+        final Shard shard() {
+            return shard;
+        }
     }
 
     /** Returns the value of a key, or null. Thread-safe. */
@@ -30,26 +38,40 @@ final class ShardIndex<V> {
     }
 
     void put(String key, V value) {
-        byKey.put(key, value);
-        byShard.computeIfAbsent(shardOf.apply(value), any -> new HashMap<>()).put(key, value);
+        unlist(byKey.put(key, value));
+        var values = byShard.computeIfAbsent(value.shard(), any -> new ArrayList<>());
+        setPosition(value, values.size());
+        values.add(value);
     }
 
     void remove(String key) {
-        var removed = byKey.remove(key);
+        unlist(byKey.remove(key));
+    }
+
+    /** Fills the entry's position with the last value of its shard. */
+    private void unlist(@Nullable Entry removed) {
         if (removed != null) {
-            byShard.computeIfPresent(shardOf.apply(removed), (any, values) -> {
-                values.remove(key);
+            byShard.computeIfPresent(removed.shard, (any, values) -> {
+                var last = values.removeLast();
+                if (last != removed) {
+                    values.set(removed.position, last);
+                    setPosition(last, removed.position);
+                }
                 return values.isEmpty() ? null : values;
             });
         }
     }
 
+    private static void setPosition(Entry entry, int position) {
+        entry.position = position;
+    }
+
     /** Returns a snapshot of a shard's values. */
     List<V> valuesOf(Shard shard) {
-        return List.copyOf(byShard.getOrDefault(shard, Map.of()).values());
+        return List.copyOf(byShard.getOrDefault(shard, List.of()));
     }
 
     int sizeOf(Shard shard) {
-        return byShard.getOrDefault(shard, Map.of()).size();
+        return byShard.getOrDefault(shard, List.of()).size();
     }
 }

@@ -16,6 +16,7 @@ public final class ClusteredActorFactory {
     private final HostedSystem local;
     private final TypeIndex types;
     private final Addresses addresses;
+    private final SpecEncoder specs;
     private final ProgramCompatibility compatibility;
 
     public ClusteredActorFactory(
@@ -23,6 +24,7 @@ public final class ClusteredActorFactory {
         this.local = local;
         this.types = types;
         this.addresses = addresses;
+        specs = new SpecEncoder(addresses, Integer.MAX_VALUE);
         this.compatibility = compatibility;
     }
 
@@ -64,6 +66,13 @@ public final class ClusteredActorFactory {
         var cell = spec.durable() ? local.reactivate(path, spec) : local.spawn(path, spec);
         compatibility.recordCreated(encoded);
         return cell;
+    }
+
+    /** Returns the spec that the name of a keyed durable actor implies. Thread-safe. */
+    public EncodedSpec impliedSpec(NamedTarget target) {
+        return new EncodedSpec(
+                target.type().stableName(),
+                () -> specs.encode(target.keyedSpec()).bytes());
     }
 
     /** Returns whether a running actor can serve a spawn. If not, it was reactivated and has to be replaced. */

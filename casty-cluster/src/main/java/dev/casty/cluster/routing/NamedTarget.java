@@ -221,7 +221,8 @@ public final class NamedTarget extends ClusteredTarget implements ForwardingAddr
         return spec != null || unreportedSpec != null;
     }
 
-    private ActorSpec<?> keyedSpec() {
+    /** Returns the spec that a keyed actor's name implies. */
+    ActorSpec<?> keyedSpec() {
         var key = Objects.requireNonNull(type().key(), "key");
         return key.spec(ActorPaths.withoutScope(path())).scope(ClusterScope.cluster());
     }

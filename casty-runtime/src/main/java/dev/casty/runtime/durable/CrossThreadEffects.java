@@ -131,8 +131,7 @@ final class CrossThreadEffects {
             var lost = ownershipLoss();
             if (lost != null) {
                 effect.refuse(EffectQueue.WRITE_FAILED, lost);
-            } else if (isValid(submission)
-                    && (wasBlocked || appender.lastChange() <= appender.lastDurable())) {
+            } else if (isValid(submission) && (wasBlocked || appender.lastChange() <= appender.lastDurable())) {
                 effect.release();
             } else {
                 effect.refuse(EffectQueue.WRITE_FAILED, cause());
@@ -180,6 +179,8 @@ final class CrossThreadEffects {
 
     private JournalException cause() {
         var latest = appender.failure();
-        return latest != null ? latest : Objects.requireNonNull(rejection, "rejection").cause();
+        return latest != null
+                ? latest
+                : Objects.requireNonNull(rejection, "rejection").cause();
     }
 }

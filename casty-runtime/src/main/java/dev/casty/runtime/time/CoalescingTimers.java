@@ -35,7 +35,6 @@ final class CoalescingTimers {
         this.runner = runner;
     }
 
-    
     synchronized Cancellable schedule(long delayNanos, Runnable task) {
         long deadline = clock.nanoTime() + delayNanos;
         long tick = Math.floorDiv(deadline, TICK_NANOS);
