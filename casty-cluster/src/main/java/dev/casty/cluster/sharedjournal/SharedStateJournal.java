@@ -37,6 +37,8 @@ public final class SharedStateJournal implements StateJournal {
     private final Consumer<String> onDelete;
     private final DeferredCreations creations;
     private final Map<String, ReadStamp> stamps = new ConcurrentHashMap<>();
+    /** The actors of a shard share one stamp for as long as it is current. */
+    private final Map<Shard, ReadStamp> latestStamps = new ConcurrentHashMap<>();
     /**
      * The top-level actors that found no entries and have written none since. Their first entry, which records the
      * spec, was written before they started, so the journal has lost it.
@@ -64,7 +66,13 @@ public final class SharedStateJournal implements StateJournal {
     /** Records the current owner of a state, or returns false if that is not this node. */
     private boolean stamp(String key) {
         if (ownerships.apply(ReplicatedName.parse(key).shard()) instanceof FencedPrimary owner) {
-            stamps.put(key, new ReadStamp(owner, states.generation()));
+            long generation = states.generation();
+            var stamp = latestStamps.get(owner.shard());
+            if (stamp == null || stamp.owner() != owner || stamp.generation() != generation) {
+                stamp = new ReadStamp(owner, generation);
+                latestStamps.put(owner.shard(), stamp);
+            }
+            stamps.put(key, stamp);
             return true;
         }
         return false;
