@@ -3,7 +3,6 @@ package dev.casty.cluster.keys;
 import dev.casty.cluster.hosting.ActivationRequest.Outcome;
 import dev.casty.cluster.hosting.ReplicationStrategy;
 import dev.casty.cluster.link.RequestKind;
-import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.routing.TargetContext;
 import dev.casty.cluster.storage.PeerStorages;
@@ -14,7 +13,6 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /**
  * Sends each {@link KeyQuery} to the owner of its shard, and answers the queries of other nodes. Only the owner is
@@ -29,14 +27,6 @@ public final class KeyQueries {
     private final TargetContext context;
     private final PeerStorages storages;
     private final Function<Shard, ReplicationStrategy> strategies;
-
-    public KeyQueries(
-            TargetContext context,
-            PeerStorages storages,
-            Function<Shard, ReplicationStrategy> strategies,
-            Predicate<Peer> unused) {
-        this(context, storages, strategies);
-    }
 
     public KeyQueries(TargetContext context, PeerStorages storages, Function<Shard, ReplicationStrategy> strategies) {
         this.context = context;
