@@ -28,6 +28,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
+import org.springframework.context.ConfigurableApplicationContext;
 
 /**
  * Compiles the tutorial's project, runs it against PostgreSQL, and replays the requests and the query that its page
@@ -42,14 +43,12 @@ class TutorialTest {
     Path classes;
 
     @Test
-    void theServiceRespondsAsThePageShowsBeforeAndAfterARestart() throws Exception {
+    void theServiceRespondsAsThePageShowsAfterARestartInAClusterAndAlone() throws Exception {
         assumeTrue(
                 PostgresServer.isInstalled() || "required".equals(System.getProperty("casty.test.postgres")),
                 PostgresServer.MISSING);
         var page = Files.readString(PAGE);
-        int restart = page.indexOf("kill -9");
         compile();
-
         var thread = Thread.currentThread();
         var original = thread.getContextClassLoader();
         var classPath = new URL[] {
@@ -59,18 +58,86 @@ class TutorialTest {
         try (var database = PostgresServer.start();
                 var loader = new URLClassLoader(classPath, original)) {
             thread.setContextClassLoader(loader);
-            var application = loader.loadClass("wallets.WalletApplication");
+            follow(page, new Service(loader.loadClass("wallets.WalletApplication"), database));
+        } finally {
+            thread.setContextClassLoader(original);
+        }
+    }
 
-            replay(page.substring(0, restart), application, database);
-            replay(page.substring(restart), application, database);
+    private static void follow(String page, Service service) throws Exception {
+        int restart = page.indexOf("kill -9");
+        int transfer = page.indexOf("## 9.");
+        int cluster = page.indexOf("CASTY_CLUSTER_ENABLED");
+        int alone = page.indexOf("## 10.");
+        var balances = matches("(?m)^SELECT .*", page).getFirst().group();
 
-            assertThat(query(
-                            database, matches("(?m)^SELECT .*", page).getFirst().group()))
+        service.run(1, ports -> replay(page.substring(0, restart), ports));
+        service.run(1, ports -> {
+            replay(page.substring(restart, transfer), ports);
+            assertThat(service.sql(balances))
                     .isEqualTo(matches("(?m)^ (\\w+) +\\| (\\d+)$", page).stream()
                             .map(row -> row.group(1) + " | " + row.group(2))
                             .toList());
-        } finally {
-            thread.setContextClassLoader(original);
+            service.freeze("bob");
+            replay(page.substring(transfer, cluster), ports);
+        });
+        assertThat(service.sql(balances)).as("with a pending credit").containsExactly("ada | 2500", "bob | 2000");
+
+        service.freeze("eve");
+        service.run(3, ports -> replay(page.substring(cluster, alone), ports));
+        assertThat(service.sql(balances)).as("with a pending credit").containsExactly("ada | 2500", "bob | 1500");
+
+        service.freeze("nobody");
+        service.run(1, ports -> replay(page.substring(alone), ports));
+        assertThat(service.sql(balances)).containsExactly("ada | 2500", "bob | 1500", "eve | 1000");
+    }
+
+    private interface Client {
+        void use(List<String> ports) throws Exception;
+    }
+
+    private record Service(Class<?> application, PostgresServer database) {
+        /** Starts instances, which form a cluster if there are several, lets a client use them, and stops them. */
+        void run(int instances, Client client) throws Exception {
+            var contexts = new ArrayList<ConfigurableApplicationContext>();
+            try {
+                while (contexts.size() < instances) {
+                    contexts.add(start(instances > 1));
+                }
+                client.use(contexts.stream()
+                        .map(each -> each.getEnvironment().getRequiredProperty("local.server.port"))
+                        .toList());
+            } finally {
+                contexts.forEach(ConfigurableApplicationContext::close);
+            }
+        }
+
+        private ConfigurableApplicationContext start(boolean isClustered) {
+            var arguments = new ArrayList<>(
+                    List.of("--server.address=127.0.0.1", "--server.port=0", "--casty.postgres.url=" + database.url()));
+            if (isClustered) {
+                arguments.addAll(List.of("--casty.cluster.enabled=true", "--casty.cluster.port=0"));
+            }
+            return SpringApplication.run(application, arguments.toArray(String[]::new));
+        }
+
+        /** Makes the database refuse the changes of one wallet, and of no other, so that a credit stays pending. */
+        void freeze(String owner) throws SQLException {
+            sql("ALTER TABLE casty_actor DROP CONSTRAINT IF EXISTS frozen,"
+                    + " ADD CONSTRAINT frozen CHECK (key <> '/wallet-" + owner + "') NOT VALID");
+        }
+
+        List<String> sql(String text) throws SQLException {
+            try (var connection = DriverManager.getConnection(database.url());
+                    var statement = connection.createStatement()) {
+                var rows = new ArrayList<String>();
+                if (statement.execute(text)) {
+                    for (var result = statement.getResultSet(); result.next(); ) {
+                        rows.add(result.getString(1) + " | " + result.getString(2));
+                    }
+                }
+                return rows;
+            }
         }
     }
 
@@ -88,19 +155,14 @@ class TutorialTest {
         assertThat(status).as(output.toString(StandardCharsets.UTF_8)).isZero();
     }
 
-    /** Starts the service, sends each curl command of the text, and stops the service. */
-    private static void replay(String text, Class<?> application, PostgresServer database) throws Exception {
-        try (var context = SpringApplication.run(
-                        application,
-                        "--server.address=127.0.0.1",
-                        "--server.port=0",
-                        "--casty.postgres.url=" + database.url());
-                var client = HttpClient.newHttpClient()) {
-            var base = "http://127.0.0.1:" + context.getEnvironment().getProperty("local.server.port");
-            var commands = matches("(?m)^\\$ curl (-X POST )?'localhost:8080(.*)'\\n(.*)", text);
+    /** Sends each curl command of the text. The port 8080 stands for the first instance, 8081 for the second. */
+    private static void replay(String text, List<String> ports) throws Exception {
+        try (var client = HttpClient.newHttpClient()) {
+            var commands = matches("(?m)^\\$ curl (-X POST )?'localhost:808(\\d)(.*)'\\n(.*)", text);
             assertThat(commands).hasSameSizeAs(matches("(?m)^\\$ ", text));
             for (var command : commands) {
-                var request = HttpRequest.newBuilder(URI.create(base + command.group(2)));
+                var port = ports.get(Integer.parseInt(command.group(2)));
+                var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + command.group(3)));
                 if (command.group(1) == null) {
                     // A transfer's credit arrives asynchronously.
                     await().atMost(Duration.ofMinutes(1))
@@ -115,19 +177,7 @@ class TutorialTest {
 
     private static void expect(HttpClient client, HttpRequest.Builder request, MatchResult command) throws Exception {
         var response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
-        assertThat(response.body()).as(command.group(2)).isEqualTo(command.group(3));
-    }
-
-    private static List<String> query(PostgresServer database, String sql) throws SQLException {
-        try (var connection = DriverManager.getConnection(database.url());
-                var statement = connection.createStatement();
-                var result = statement.executeQuery(sql)) {
-            var rows = new ArrayList<String>();
-            while (result.next()) {
-                rows.add(result.getString(1) + " | " + result.getString(2));
-            }
-            return rows;
-        }
+        assertThat(response.body()).as(command.group(3)).isEqualTo(command.group(4));
     }
 
     private static List<MatchResult> matches(String pattern, String text) {
