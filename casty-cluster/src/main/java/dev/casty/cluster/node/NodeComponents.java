@@ -46,23 +46,19 @@ import dev.casty.runtime.host.HostedSystem;
 import dev.casty.runtime.host.Platform;
 import dev.casty.runtime.host.SystemConfig;
 import dev.casty.runtime.spec.TypeIndex;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates and connects the components of one node, and runs its periodic housekeeping. {@link PeerEventDispatcher} and
+ * Creates and connects the components of one node. {@link PeerEventDispatcher} and
  * {@link ClusterHost} pass events from other nodes and from local actors to these components.
  */
 final class NodeComponents {
     /** The interval of the directory's anti-entropy comparison, in protocol periods. */
     private static final int PERIODS_TO_COMPARE = 5;
-    /** The most periods until all members know of a registration, by when each has compared several times. */
-    private static final int PERIODS_TO_SPREAD = 50;
 
     private final ActorSystem system;
     private final Transport transport;
@@ -72,9 +68,6 @@ final class NodeComponents {
     private final OwnershipSettings settings;
     private final StorageMode mode;
     private final PeerEventDispatcher peers;
-    /** The peers whose link was removed, but which may still return. */
-    private final Set<Peer> released = new HashSet<>();
-
     private final MembershipView view;
     private final Relays detours;
     private final PeerLinks links;
@@ -382,7 +375,7 @@ final class NodeComponents {
         deadlocks.start();
         replication.start(discovery::whenPermitted);
         discovery.start();
-        loop.schedule(PERIODS_TO_COMPARE * swim.periodNanos(), this::evictOldState);
+        new Housekeeping(this, swim).schedule();
     }
 
     /** Starts the membership protocol with these nodes and the seeds. Runs on the event loop. */
@@ -417,37 +410,5 @@ final class NodeComponents {
             peers.failAsks(link.peer(), self.address() + " was closed in the meantime");
         }
         targets.close();
-    }
-
-    /** Periodically drops the state of peers that will not return, and of actors that stopped long ago. Also logs members that lack a feature. */
-    private void evictOldState() {
-        directory.registrar().expire(PERIODS_TO_SPREAD * swim.periodNanos(), swim.forgetNanos());
-        targets.expungeCollected();
-        links.sweep(view, link -> {
-            if (link.isReachable()) {
-                peers.onPeerDown(link.peer());
-            }
-            released.add(link.peer());
-        });
-        released.removeIf(this::isResolved);
-        versions.logChanges();
-        loop.schedule(PERIODS_TO_COMPARE * swim.periodNanos(), this::evictOldState);
-    }
-
-    /**
-     * Returns whether a peer without a link is a member again or will never return; in the latter case its announcement
-     * is dropped. It must be kept until then, because a peer that doesn't know it was declared dead won't announce
-     * itself again. Another process at the same address proves nothing, since that may be the older one whose death has
-     * not been detected yet.
-     */
-    private boolean isResolved(Peer peer) {
-        if (view.isLive(peer)) {
-            return true;
-        }
-        if (view.remembers(peer)) {
-            return false;
-        }
-        replication.network().forget(peer);
-        return true;
     }
 }

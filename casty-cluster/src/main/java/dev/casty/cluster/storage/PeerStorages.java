@@ -119,10 +119,6 @@ public final class PeerStorages {
         return announcement == null ? 0 : announcement.storageId();
     }
 
-    public List<Peer> others() {
-        return view.others();
-    }
-
     /** Returns whether all live peers have announced their storage ID. */
     public boolean allAnnounced() {
         return view.others().stream().allMatch(announcements::containsKey);
