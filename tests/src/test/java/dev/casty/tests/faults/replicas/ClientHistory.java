@@ -37,6 +37,7 @@ final class ClientHistory implements Site.Listener {
     private final List<Incident> incidents = new ArrayList<>();
     private final Set<String> ready = new HashSet<>();
     private final Set<String> left = new HashSet<>();
+    private final Set<String> shutOut = new HashSet<>();
     private final Map<String, Integer> quiet = new HashMap<>();
     /** The start time of the latest answered ask, per process. */
     private final Map<String, Long> served = new HashMap<>();
@@ -61,7 +62,7 @@ final class ClientHistory implements Site.Listener {
         switch (words.getFirst()) {
             case NodeLog.READY -> ready.add(process);
             case NodeLog.QUIET -> quiet.put(process, Integer.parseInt(words.get(2)));
-            case NodeLog.BROKEN -> violations.add(process + ": " + line);
+            case NodeLog.BROKEN -> unavailable(process, line);
             case ReplicaNode.LEFT -> left.add(process);
             case Client.ASKED -> asked(words);
             case Client.ANSWERED -> {
@@ -81,6 +82,17 @@ final class ClientHistory implements Site.Listener {
             default -> {
                 // An ordinary log line of the process.
             }
+        }
+    }
+
+    /** Allows the asks of a process to fail in any way. The replies that it does get are still checked. */
+    void shutOut(String process) {
+        shutOut.add(process);
+    }
+
+    private void unavailable(String process, String problem) {
+        if (!shutOut.contains(process)) {
+            violations.add(process + ": " + problem);
         }
     }
 
@@ -122,8 +134,7 @@ final class ClientHistory implements Site.Listener {
         long took = end - asked.began() - Incident.pausedNanos(incidents, process, asked.began(), end);
         var work = asked.input() instanceof Guestbook.SignSlowly slow ? slow.work() : Duration.ZERO;
         if (took > MAX_ASK_TIME.plus(work).toNanos()) {
-            violations.add(
-                    "%s: %s has ended after %d ms".formatted(process, asked, TimeUnit.NANOSECONDS.toMillis(took)));
+            unavailable(process, "%s has ended after %d ms".formatted(asked, TimeUnit.NANOSECONDS.toMillis(took)));
         }
         var ended = new Operation<>(asked.key(), asked.input(), outcome, asked.began(), end);
         operations.put(words.get(2), ended);

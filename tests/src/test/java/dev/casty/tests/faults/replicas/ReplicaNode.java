@@ -1,5 +1,6 @@
 package dev.casty.tests.faults.replicas;
 
+import dev.casty.journal.Journal;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.journal.FileJournal;
 import dev.casty.tests.faults.NodeLog;
@@ -24,23 +25,22 @@ final class ReplicaNode {
     private ReplicaNode() {}
 
     /**
-     * Takes the process name, the node number, the {@link Pace}, the journal directory, the duration of the slow
-     * handler, and the hosts of all nodes, which are the founders.
+     * Takes the process name, the node number, the {@link Pace}, the journal directory or a JDBC URL, the duration of
+     * the slow handler, and the hosts of all nodes, which are the founders unless they share a database.
      */
-    public static void main(String[] args) throws IOException, InterruptedException {
+    public static void main(String[] args) throws IOException, InterruptedException, ReflectiveOperationException {
         var hosts = List.of(args).subList(5, args.length);
         var addresses = hosts.stream().map(each -> each + ":" + PORT).toArray(String[]::new);
-        var config = Pace.valueOf(args[2])
+        var builder = Pace.valueOf(args[2])
                 .builder()
                 .bindHost(hosts.get(Integer.parseInt(args[1])))
                 .port(PORT)
-                .seeds(addresses)
-                .founders(addresses)
-                .journal(FileJournal.at(Path.of(args[3])))
                 .joinTimeout(Duration.ofSeconds(60))
-                .insecure()
-                .build();
-        try (var system = ClusterSystem.start(config)) {
+                .insecure();
+        var config = args[3].startsWith("jdbc:")
+                ? builder.journal(postgresJournal(args[3]))
+                : builder.seeds(addresses).founders(addresses).journal(FileJournal.at(Path.of(args[3])));
+        try (var system = ClusterSystem.start(config.build())) {
             Readiness.await(system);
             var clients = new Clients(system, args[0], Duration.parse(args[4]));
             NodeLog.write(NodeLog.READY, system.address());
@@ -49,6 +49,12 @@ final class ReplicaNode {
             clients.end();
         }
         NodeLog.write(LEFT);
+    }
+
+    /** Uses reflection because this class is also compiled against a release that has no casty-postgres. */
+    private static Journal postgresJournal(String url) throws ReflectiveOperationException {
+        var type = Class.forName("dev.casty.postgres.PostgresJournal");
+        return (Journal) type.getMethod("at", String.class).invoke(null, url);
     }
 
     private static void executeCommands(Clients clients) throws IOException {

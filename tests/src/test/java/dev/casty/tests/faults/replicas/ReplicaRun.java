@@ -1,5 +1,6 @@
 package dev.casty.tests.faults.replicas;
 
+import java.util.function.IntFunction;
 import dev.casty.testkit.history.Linearizability;
 import dev.casty.testkit.history.Report;
 import dev.casty.tests.faults.Faults;
@@ -38,6 +39,7 @@ final class ReplicaRun implements Faults.Cluster {
     private final TreeSet<String> kept = new TreeSet<>();
     private final List<String> violations = new ArrayList<>();
     private String classPath = System.getProperty("java.class.path");
+    private IntFunction<String> journals;
     private int round;
     private long answered;
 
@@ -53,6 +55,7 @@ final class ReplicaRun implements Faults.Cluster {
         this.folder = folder;
         this.nodes = nodes;
         this.pace = pace;
+        journals = number -> folder.resolve("journal-" + number).toString();
         site = new Site(lab, folder, new Program(), answers);
     }
 
@@ -70,7 +73,7 @@ final class ReplicaRun implements Faults.Cluster {
 
         @Override
         public List<String> arguments(String process, int number) {
-            var journal = folder.resolve("journal-" + number).toString();
+            var journal = journals.apply(number);
             var arguments = new ArrayList<>(List.of(process, "" + number, pace.name(), journal, work.toString()));
             IntStream.range(0, nodes).mapToObj(lab::host).forEach(arguments::add);
             return arguments;
@@ -80,6 +83,12 @@ final class ReplicaRun implements Faults.Cluster {
     /** Sets the version for processes that start from now on. */
     ReplicaRun version(String newClassPath) {
         classPath = newClassPath;
+        return this;
+    }
+
+    /** Lets the processes share a database instead of keeping replicas. */
+    ReplicaRun database(String url) {
+        journals = number -> url;
         return this;
     }
 
@@ -122,7 +131,12 @@ final class ReplicaRun implements Faults.Cluster {
      * @param between how long the clients run before each stop
      */
     RoundResult rollingRestart(Duration between) {
-        for (int node = 0; node < nodes; node++) {
+        return rollingRestart(between, nodes);
+    }
+
+    /** Like {@link #rollingRestart(Duration)}, for the given number of processes from the first. */
+    RoundResult rollingRestart(Duration between, int count) {
+        for (int node = 0; node < count; node++) {
             hold(between);
             var name = site.nameOf(node);
             site.stop(node);
@@ -141,6 +155,32 @@ final class ReplicaRun implements Faults.Cluster {
             violations.add("a handler did not end before its node did: " + tally);
         }
         return tally;
+    }
+
+    /**
+     * Pauses a process across an action that shuts it out, lets it resume, and then replaces it. The other processes
+     * must be served both while it is paused and after it has resumed.
+     *
+     * @param length how long the clients run in each of these two phases
+     */
+    RoundResult shutOutWhilePaused(int node, Runnable action, Duration length) {
+        var name = site.nameOf(node);
+        var pause = new Fault.Pause(node);
+        pause.begin(site);
+        answers.shutOut(name);
+        action.run();
+        serveOthers(name, length);
+        pause.end(site);
+        serveOthers(name, length);
+        restart(node);
+        awaitService(System.nanoTime());
+        return checkRound();
+    }
+
+    private void serveOthers(String process, Duration length) {
+        hold(length);
+        long since = System.nanoTime();
+        awaitAll("but " + process + " are served", each -> each.equals(process) || answers.isServed(each, since));
     }
 
     /** Kills all processes under load and starts replacements with the same journals. */
