@@ -1,5 +1,8 @@
 package dev.casty.postgres.database;
 
+import java.time.OffsetDateTime;
+import java.time.Instant;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Optional;
 
@@ -7,32 +10,39 @@ import java.util.Optional;
  * Distinguishes a journal's tables from identical ones elsewhere, by the name of their database and the time of their
  * creation. Both survive a failover, an upgrade of the server and the restore of a dump, unlike the server's own ids.
  *
- * @param fingerprint a number that combines both, so that no name has to appear in SQL text
+ * @param databaseHash a hash of the name, so that the name doesn't have to appear in SQL text
  * @param description both, for messages
  */
-record TableIdentity(long fingerprint, String description) {
-    private static final String FINGERPRINT =
-            "hashtext(current_database()) + (extract(epoch FROM since) * 1000000)::bigint";
-
+record TableIdentity(int databaseHash, Instant created, String description) {
     private static final String READ = """
-        SELECT %s, 'the database ' || current_database() || ' with tables created at '
-            || date_trunc('second', since AT TIME ZONE 'UTC') || ' UTC'
+        SELECT hashtext(current_database()), since,
+            'the database ' || current_database() || ' with tables created at '
+                || date_trunc('second', since AT TIME ZONE 'UTC') || ' UTC'
         FROM {version} WHERE version = 1
-        """.formatted(FINGERPRINT);
+        """;
 
     /** Returns the identity of the connection's tables, or nothing if they don't exist. */
     static Optional<TableIdentity> read(DatabaseConnection connection) throws SQLException {
         if (!new Migrator(connection).exists("version")) {
             return Optional.empty();
         }
-        return connection.query(READ, row -> new TableIdentity(row.getLong(1), row.getString(2))).stream()
+        return connection.query(READ, TableIdentity::of).stream()
                 .findFirst();
+    }
+
+    private static TableIdentity of(ResultSet row) throws SQLException {
+        var created = row.getObject(2, OffsetDateTime.class).toInstant();
+        return new TableIdentity(row.getInt(1), created, row.getString(3));
+    }
+
+    private boolean isSameAs(TableIdentity other) {
+        return databaseHash == other.databaseHash && created.equals(other.created);
     }
 
     /** Fails unless the connection leads to these tables. */
     void require(DatabaseConnection connection) throws SQLException {
         var found = read(connection);
-        if (found.isEmpty() || found.orElseThrow().fingerprint != fingerprint) {
+        if (found.isEmpty() || !isSameAs(found.orElseThrow())) {
             throw SqlErrorKind.otherDatabase("a new connection leads to "
                     + found.map(TableIdentity::description).orElse("a database without the tables")
                     + ", but this process was started on " + description
@@ -40,8 +50,9 @@ record TableIdentity(long fingerprint, String description) {
         }
     }
 
-    /** Returns an SQL condition that holds only for these tables. */
+    /** Returns an SQL condition that holds only for these tables. Every transaction runs it, so it computes little. */
     String condition() {
-        return "EXISTS (SELECT FROM {version} WHERE version = 1 AND " + FINGERPRINT + " = " + fingerprint + ")";
+        return "hashtext(current_database()) = " + databaseHash
+                + " AND EXISTS (SELECT FROM {version} WHERE version = 1 AND since = '" + created + "')";
     }
 }

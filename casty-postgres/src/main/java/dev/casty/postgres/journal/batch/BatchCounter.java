@@ -18,15 +18,13 @@ public final class BatchCounter {
     public static final long MISSING = -1;
 
     /**
-     * Two common table expressions, the second of which is left open for further conditions. It returns a row if the
-     * batch may be written. The share lock makes a takeover wait for the commit, and creates no row version.
+     * A common table expression that is left open for further conditions. It returns a row if the batch may be written.
+     * The share lock on the lease makes a takeover wait for the commit, and creates no row version.
      */
     static final String ADVANCE = """
-        lease AS MATERIALIZED (
-            SELECT FROM {writer} WHERE id = ? AND session = ? AND holder = ? FOR SHARE
-        ), batch AS MATERIALIZED (
-            UPDATE {writer} SET id = ?, batch = ?, seen_at = now()
-            WHERE id = ? AND batch = ? AND EXISTS (SELECT FROM lease)
+        batch AS MATERIALIZED (
+            UPDATE {writer} SET id = ?, batch = ?, seen_at = now() WHERE id = ? AND batch = ?
+            AND EXISTS (SELECT FROM {writer} l WHERE l.id = ? AND l.session = ? AND l.holder = ? FOR SHARE)
         """;
 
     private static final int BATCHES_PER_ID = 32;
@@ -54,7 +52,7 @@ public final class BatchCounter {
 
     /** Returns the parameters of {@link #ADVANCE} for the batch with the given number. */
     public List<Object> advanceTo(long batch, long session, UUID holder) {
-        return List.of(leaseId, session, holder, id(batch), batch, id(batch - 1), batch - 1);
+        return List.of(id(batch), batch, id(batch - 1), batch - 1, leaseId, session, holder);
     }
 
     public long read(DatabaseConnection connection) throws SQLException {
