@@ -1,9 +1,9 @@
 package dev.casty.postgres.database;
 
-import java.time.OffsetDateTime;
-import java.time.Instant;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.Optional;
 
 /**
@@ -26,8 +26,7 @@ record TableIdentity(int databaseHash, Instant created, String description) {
         if (!new Migrator(connection).exists("version")) {
             return Optional.empty();
         }
-        return connection.query(READ, TableIdentity::of).stream()
-                .findFirst();
+        return connection.query(READ, TableIdentity::of).stream().findFirst();
     }
 
     private static TableIdentity of(ResultSet row) throws SQLException {

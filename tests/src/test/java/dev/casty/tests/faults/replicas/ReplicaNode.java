@@ -1,8 +1,8 @@
 package dev.casty.tests.faults.replicas;
 
-import dev.casty.journal.Journal;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.journal.FileJournal;
+import dev.casty.journal.Journal;
 import dev.casty.tests.faults.NodeLog;
 import dev.casty.tests.faults.Pace;
 import java.io.BufferedReader;

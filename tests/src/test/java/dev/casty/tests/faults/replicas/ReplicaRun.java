@@ -1,6 +1,5 @@
 package dev.casty.tests.faults.replicas;
 
-import java.util.function.IntFunction;
 import dev.casty.testkit.history.Linearizability;
 import dev.casty.testkit.history.Report;
 import dev.casty.tests.faults.Faults;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 

@@ -1,9 +1,9 @@
 package dev.casty.tests.faults.replicas;
 
-import dev.casty.postgres.PostgresJournal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.casty.postgres.PostgresJournal;
 import dev.casty.testkit.postgres.PostgresServer;
 import dev.casty.tests.faults.Faults;
 import dev.casty.tests.faults.Pace;
@@ -44,8 +44,9 @@ class TableRolloutTest {
             throws IOException, InterruptedException {
         var released = ReleasedProgram.compile(Path.of(System.getProperty("casty.released.postgres")), classes);
         try (var server = PostgresServer.start()) {
-            Faults.Factory<ReplicaRun> factory = (lab, logs, nodes, pace) ->
-                    new ReplicaRun(lab, logs, nodes, pace).database(server.url()).version(released);
+            Faults.Factory<ReplicaRun> factory = (lab, logs, nodes, pace) -> new ReplicaRun(lab, logs, nodes, pace)
+                    .database(server.url())
+                    .version(released);
             faults.play(factory, (lab, run) -> rollOut(run, released, server.url()));
         }
     }
