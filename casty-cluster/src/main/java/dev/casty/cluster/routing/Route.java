@@ -327,9 +327,11 @@ final class Route {
     synchronized void notFound(Supplier<AskException> error) {
         locating = false;
         confirming = false;
-        var pending = buffer();
-        pending.drain(each -> target.reject(each, error));
-        settle(pending);
+        var pending = buffer;
+        if (pending != null) {
+            pending.drain(each -> target.reject(each, error));
+            settle(pending);
+        }
     }
 
     /** Discards the cached location if it is the given one. */
@@ -476,7 +478,10 @@ final class Route {
 
     /** Discards completed asks, and returns whether any messages remain buffered. */
     synchronized boolean hasMessages() {
-        var pending = buffer();
+        var pending = buffer;
+        if (pending == null) {
+            return false;
+        }
         pending.removeCompletedAsks();
         settle(pending);
         return pending.hasMessages();
