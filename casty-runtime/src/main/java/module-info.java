@@ -17,6 +17,9 @@ module dev.casty {
     exports dev.casty.spi;
     exports dev.casty.stream;
     exports dev.casty.telemetry;
+    exports dev.casty.runtime.delivery to
+            dev.casty.cluster,
+            dev.casty.postgres;
     exports dev.casty.runtime.dispatch to
             dev.casty.testkit;
     exports dev.casty.runtime.host to

@@ -38,6 +38,7 @@ class ArchitectureTest {
     /** Packages and classes that are public for a user that this test can't see, usually another module. */
     private static final Set<String> FOR_OTHER_MODULES = Set.of(
             "dev.casty.runtime.host",
+            "dev.casty.runtime.effects.outbox.ReplyReleases", // for a constant, which the compiler inlines
             "dev.casty.runtime.layout",
             "dev.casty.runtime.spec",
             "dev.casty.runtime.journal.ForwardingJournal",

@@ -3,8 +3,8 @@ package dev.casty.cluster;
 import dev.casty.ActorSystem;
 import dev.casty.Cancellable;
 import dev.casty.Health;
-import dev.casty.cluster.admission.ClusterRenaming;
 import dev.casty.cluster.node.DefaultClusterSystem;
+import dev.casty.cluster.sharedjournal.admission.ClusterRenaming;
 import dev.casty.journal.SharedJournal;
 import dev.casty.telemetry.SystemListener;
 import java.util.List;
@@ -49,8 +49,9 @@ public interface ClusterSystem extends ActorSystem {
      * other nodes in the meantime.
      *
      * <p>Until then, the node also takes no shards, and forwards messages for replicated actors and for actors in a
-     * shared journal to other nodes. It starts to own shards earlier only if it is needed: too few other nodes can serve
-     * a requested actor, or the cluster already counts on this node, as after a crash and a restart with its own journal.
+     * shared journal to other nodes. It starts to own shards earlier only if it is needed: too few other nodes can
+     * serve a requested actor, or the cluster already counts on this node, as after a crash and a restart with its own
+     * journal.
      */
     static ClusterSystem startHoldingBackgroundWork(ClusterConfig config, SystemListener... listeners) {
         return DefaultClusterSystem.start(config, List.of(listeners), true);

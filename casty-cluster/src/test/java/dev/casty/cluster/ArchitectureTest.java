@@ -1,7 +1,11 @@
 package dev.casty.cluster;
 
 import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMembers;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,6 +17,11 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import dev.casty.cluster.link.ItemKind;
+import dev.casty.cluster.ownership.ShardAssignment;
+import dev.casty.cluster.shard.Shard;
+import dev.casty.cluster.shard.ShardedName;
+import dev.casty.cluster.transport.Lane;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -29,64 +38,27 @@ class ArchitectureTest {
 
     /** The packages that each package depends on. */
     private static final Map<String, Set<String>> DEPENDENCIES = Map.ofEntries(
-            // Independent packages.
-            entry("placement", Set.of()),
-            entry("session", Set.of()),
+            // The core.
             entry("authority", Set.of()),
             entry("certificates", Set.of()),
-            entry("identity", Set.of("authority", "certificates")),
-            entry(API, Set.of("authority", "placement")),
-            // Membership and networking.
-            entry("membership", Set.of(API, "placement")),
+            entry("session", Set.of()),
+            entry(API, Set.of("authority")),
+            entry("membership", Set.of(API)),
+            entry("transport", Set.of(API, "membership")),
             entry("wire", Set.of(API, "membership")),
             entry("failure", Set.of(API, "wire")),
-            entry("transport", Set.of(API, "membership")),
+            entry("lease", Set.of("authority", "transport", "wire")),
+            entry("shard", Set.of(API, "wire")),
             entry("transport.handshake", Set.of(API, "membership", "transport")),
             entry("transport.tls", Set.of("transport")),
-            entry("transport.netty", Set.of(API, "membership", "transport", "transport.handshake", "transport.tls")),
             entry("view", Set.of(API, "membership", "transport", "wire")),
             entry("link", Set.of(API, "membership", "session", "transport", "view", "wire")),
-            // Replication and shard ownership.
-            entry("versions", Set.of("wire")),
-            entry("quorum", Set.of(API, "placement", "transport", "wire")),
-            entry("authority.paxos", Set.of(API, "authority", "transport", "wire")),
-            entry("lease", Set.of("authority", "transport", "wire")),
-            entry("ownership", Set.of(API, "authority", "lease", "quorum", "transport", "wire")),
-            entry("admission", Set.of(API, "authority", "lease", "membership", "ownership", "transport", "wire")),
-            entry(
-                    "storage",
-                    Set.of(API, "authority", "authority.paxos", "lease", "membership", "transport", "view", "wire")),
-            entry(
-                    "coordination",
-                    Set.of(
-                            API,
-                            "authority",
-                            "authority.paxos",
-                            "membership",
-                            "ownership",
-                            "storage",
-                            "transport",
-                            "wire")),
-            // Messaging between actors.
-            entry(
-                    "messaging",
-                    Set.of(API, "failure", "link", "membership", "placement", "quorum", "transport", "wire")),
-            entry(
-                    "routing",
-                    Set.of(API, "link", "membership", "messaging", "placement", "quorum", "transport", "wire")),
-            entry(
-                    "directory",
-                    Set.of(
-                            API,
-                            "link",
-                            "membership",
-                            "messaging",
-                            "placement",
-                            "routing",
-                            "transport",
-                            "view",
-                            "wire")),
-            // Replicated actors.
+            entry("ownership", Set.of(API, "authority", "lease", "shard", "transport", "wire")),
+            entry("storage", Set.of(API, "membership", "view", "wire")),
+            entry("transport.netty", Set.of(API, "membership", "transport", "transport.handshake", "transport.tls")),
+            entry("messaging", Set.of(API, "failure", "link", "membership", "shard", "transport", "wire")),
+            entry("routing", Set.of(API, "link", "membership", "messaging", "shard", "transport", "wire")),
+            entry("directory", Set.of(API, "link", "membership", "messaging", "routing", "transport", "view", "wire")),
             entry(
                     "hosting",
                     Set.of(
@@ -95,82 +67,12 @@ class ArchitectureTest {
                             "membership",
                             "messaging",
                             "ownership",
-                            "quorum",
                             "routing",
+                            "shard",
                             "storage",
                             "transport",
-                            "versions",
                             "wire")),
-            entry(
-                    "eventual",
-                    Set.of(
-                            API,
-                            "hosting",
-                            "link",
-                            "membership",
-                            "messaging",
-                            "quorum",
-                            "routing",
-                            "storage",
-                            "transport",
-                            "versions",
-                            "view",
-                            "wire")),
-            entry(
-                    "sharedjournal",
-                    Set.of(
-                            "authority",
-                            "authority.paxos",
-                            "hosting",
-                            "lease",
-                            "membership",
-                            "ownership",
-                            "quorum",
-                            "routing",
-                            "sharding",
-                            "storage",
-                            "transport",
-                            "wakeup")),
-            entry("keys", Set.of("hosting", "link", "membership", "quorum", "routing", "storage", "transport", "wire")),
-            entry("wakeup", Set.of(API, "hosting", "ownership", "quorum", "transport")),
-            entry(
-                    "offline",
-                    Set.of(
-                            "admission",
-                            "authority",
-                            "authority.paxos",
-                            "directory",
-                            "eventual",
-                            "hosting",
-                            "ownership",
-                            "quorum",
-                            "routing",
-                            "storage",
-                            "versions",
-                            "wire")),
-            entry(
-                    "replicated",
-                    Set.of(
-                            API,
-                            "authority",
-                            "authority.paxos",
-                            "coordination",
-                            "eventual",
-                            "hosting",
-                            "keys",
-                            "lease",
-                            "link",
-                            "membership",
-                            "ownership",
-                            "quorum",
-                            "replicated.ownership",
-                            "routing",
-                            "sharding",
-                            "storage",
-                            "transport",
-                            "view",
-                            "wakeup")),
-            entry("replicated.ownership", Set.of("authority", "lease", "ownership", "quorum", "transport")),
+            entry("wakeup", Set.of(API, "hosting", "ownership", "shard", "transport")),
             entry(
                     "sharding",
                     Set.of(
@@ -181,12 +83,123 @@ class ArchitectureTest {
                             "membership",
                             "messaging",
                             "ownership",
-                            "quorum",
                             "routing",
+                            "shard",
                             "storage",
                             "transport",
                             "view",
                             "wakeup",
+                            "wire")),
+            // The part for a shared journal.
+            entry("sharedjournal.identity", Set.of("authority", "certificates")),
+            entry(
+                    "sharedjournal.admission",
+                    Set.of(API, "authority", "lease", "membership", "ownership", "transport", "wire")),
+            entry(
+                    "sharedjournal",
+                    Set.of(
+                            "authority",
+                            "hosting",
+                            "lease",
+                            "membership",
+                            "ownership",
+                            "routing",
+                            "shard",
+                            "sharding",
+                            "storage",
+                            "transport",
+                            "wakeup")),
+            // The part for replicas.
+            entry("replicated.versions", Set.of("wire")),
+            entry("replicated.quorum", Set.of("shard", "transport", "wire")),
+            entry(
+                    "replicated.ownership",
+                    Set.of("authority", "lease", "ownership", "replicated.quorum", "shard", "transport")),
+            entry("replicated.paxos", Set.of(API, "authority", "storage", "transport", "wire")),
+            entry(
+                    "replicated.journal",
+                    Set.of(
+                            "authority",
+                            "hosting",
+                            "lease",
+                            "messaging",
+                            "replicated.versions",
+                            "routing",
+                            "shard",
+                            "transport")),
+            entry(
+                    "replicated.keys",
+                    Set.of("hosting", "link", "membership", "routing", "shard", "storage", "transport", "wire")),
+            entry(
+                    "replicated.coordination",
+                    Set.of(
+                            API,
+                            "authority",
+                            "membership",
+                            "ownership",
+                            "replicated.journal",
+                            "replicated.paxos",
+                            "storage",
+                            "transport",
+                            "wire")),
+            entry(
+                    "replicated.eventual",
+                    Set.of(
+                            API,
+                            "hosting",
+                            "link",
+                            "membership",
+                            "messaging",
+                            "replicated.journal",
+                            "replicated.versions",
+                            "routing",
+                            "shard",
+                            "storage",
+                            "transport",
+                            "view",
+                            "wire")),
+            entry(
+                    "replicated",
+                    Set.of(
+                            API,
+                            "authority",
+                            "hosting",
+                            "lease",
+                            "link",
+                            "membership",
+                            "ownership",
+                            "replicated.coordination",
+                            "replicated.eventual",
+                            "replicated.journal",
+                            "replicated.keys",
+                            "replicated.ownership",
+                            "replicated.paxos",
+                            "replicated.quorum",
+                            "routing",
+                            "shard",
+                            "sharding",
+                            "storage",
+                            "transport",
+                            "view",
+                            "wakeup")),
+            // The conversions and repairs of stopped clusters.
+            entry(
+                    "offline",
+                    Set.of(
+                            "authority",
+                            "directory",
+                            "hosting",
+                            "replicated.eventual",
+                            "replicated.journal",
+                            "replicated.ownership",
+                            "replicated.paxos",
+                            "replicated.quorum",
+                            "replicated.versions",
+                            "routing",
+                            "shard",
+                            "sharedjournal",
+                            "sharedjournal.admission",
+                            "storage",
                             "wire")));
 
     /** The only package that may depend on all others. */
@@ -195,6 +208,35 @@ class ArchitectureTest {
     /** The entry points for starting nodes, which are the only classes that may depend on the wiring. */
     private static final DescribedPredicate<JavaClass> ENTRY_POINTS =
             belongToAnyOf(ClusterSystem.class, DevelopmentCluster.class);
+
+    private static final DescribedPredicate<JavaClass> SHARED_JOURNAL = resideInAPackage(ROOT + ".sharedjournal..");
+
+    private static final DescribedPredicate<JavaClass> REPLICATED = resideInAPackage(ROOT + ".replicated..");
+
+    /**
+     * What every cluster uses. The wiring chooses between the two parts, and the offline tools convert between them.
+     */
+    private static final DescribedPredicate<JavaClass> CORE = not(SHARED_JOURNAL
+            .or(REPLICATED)
+            .or(resideInAPackage(ROOT + "." + WIRING))
+            .or(resideInAPackage(ROOT + ".offline"))
+            .or(ENTRY_POINTS));
+
+    /** The wiring that a keyed ask passes on its way to a shared journal, and the classes that create it. */
+    private static final DescribedPredicate<JavaClass> WIRING_OF_AN_ASK = DescribedPredicate.describe(
+            "pass on a keyed ask",
+            type -> type.getName()
+                    .matches(
+                            ".*\\.node\\.(NodeComponents|ClusterKeyedActors|ClusterHost|ItemDispatcher|PeerEventDispatcher)(\\$.*)?"));
+
+    private static final DescribedPredicate<JavaClass> WITHOUT_REPLICAS =
+            CORE.or(SHARED_JOURNAL).or(WIRING_OF_AN_ASK);
+
+    /** The stored and wire formats that are the same for all kinds of storage, and so have fields for replicas. */
+    private static final DescribedPredicate<JavaClass> COMMON_FORMATS =
+            belongToAnyOf(Shard.class, ShardedName.class, ShardAssignment.class, ItemKind.class, Lane.class);
+
+    private static final String REPLICATION_TERMS = "(?i).*(replica|quorum|paxos).*";
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
@@ -250,5 +292,52 @@ class ArchitectureTest {
                 .filter(each -> each.isTopLevelClass() && !each.getSimpleName().equals("package-info"))
                 .collect(Collectors.groupingBy(JavaClass::getSimpleName, TreeMap::new, Collectors.counting()));
         assertThat(names).allSatisfy((name, count) -> assertThat(count).as(name).isOne());
+    }
+
+    @Test
+    void theCoreDependsOnNeitherPart() {
+        noClasses()
+                .that(CORE)
+                .should()
+                .dependOnClassesThat(SHARED_JOURNAL.or(REPLICATED))
+                .check(CLASSES);
+    }
+
+    @Test
+    void thePartsDoNotDependOnEachOther() {
+        noClasses()
+                .that(SHARED_JOURNAL)
+                .should()
+                .dependOnClassesThat(REPLICATED)
+                .check(CLASSES);
+        noClasses()
+                .that(REPLICATED)
+                .should()
+                .dependOnClassesThat(SHARED_JOURNAL)
+                .check(CLASSES);
+    }
+
+    @Test
+    void theWiringOfAnAskDoesNotDependOnReplicas() {
+        noClasses()
+                .that(WIRING_OF_AN_ASK)
+                .should()
+                .dependOnClassesThat(REPLICATED)
+                .check(CLASSES);
+    }
+
+    /** The names of the public API can't change, and {@code QuorumUnavailableException} serves both parts. */
+    @Test
+    void onlyTheReplicatedPartHasNamesFromReplication() {
+        var internal = WITHOUT_REPLICAS.and(not(resideInAPackage(ROOT)));
+        noClasses().that(internal).should().haveNameMatching(REPLICATION_TERMS).check(CLASSES);
+        noMembers()
+                .that()
+                .areDeclaredInClassesThat(internal.and(not(COMMON_FORMATS)))
+                .and()
+                .doNotHaveName("QUORUM_UNAVAILABLE")
+                .should()
+                .haveNameMatching(REPLICATION_TERMS)
+                .check(CLASSES);
     }
 }

@@ -1,13 +1,13 @@
 package dev.casty.cluster.directory;
 
 import dev.casty.cluster.membership.Peer;
-import dev.casty.cluster.placement.StableHash;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.wire.Primitives;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Receipt;
+import dev.casty.runtime.host.StableHash;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;

@@ -1,6 +1,6 @@
 package dev.casty.cluster.directory;
 
-import dev.casty.cluster.placement.StableHash;
+import dev.casty.runtime.host.StableHash;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * This node's table of the locations of unreplicated clustered actors, in which the newest registration of a name wins.
+ * This node's table of the locations of unsharded clustered actors, in which the newest registration of a name wins.
  * {@link HomeNodes} decides which entries a node holds.
  *
  * <p>The tombstone of a stopped actor expires, and the order in which nodes drop it must not matter. Tombstones are

@@ -30,11 +30,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Locates unreplicated clustered actors through the directory, and creates them if they don't exist.
+ * Locates unsharded clustered actors through the directory, and creates them if they don't exist.
  *
  * <p>Only the first home node of a name on the ring may create its actor, so concurrent spawns get the same one. The
- * actor stays where it was created for as long as that node lives, even if the ring changes. {@code ReplicatedActorLocator} is the
- * counterpart for replicated actors. Confined to the event loop.
+ * actor stays where it was created for as long as that node lives, even if the ring changes.
+ * {@code ShardedActorLocator} is the counterpart for sharded actors. Confined to the event loop.
  */
 public final class DirectoryLookup implements ActorLocator {
     /** How long a lookup is retried before its waiting messages fail. */

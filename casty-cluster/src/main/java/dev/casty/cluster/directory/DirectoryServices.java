@@ -15,7 +15,7 @@ import dev.casty.spi.Addresses;
 import io.netty.buffer.ByteBuf;
 import java.util.random.RandomGenerator;
 
-/** Creates and wires one node's components for locating and hosting unreplicated clustered actors. */
+/** Creates and wires one node's components for locating and hosting unsharded clustered actors. */
 public final class DirectoryServices {
     private final RegisteredCells cells;
     private final Registrar registrar;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Determines which nodes hold the directory entry of an unreplicated clustered actor.
+ * Determines which nodes hold the directory entry of an unsharded clustered actor.
  *
  * <p>These are its host and its home nodes, the first nodes after its name on the hash ring. The entry of a bound
  * actor, whose state is in one node's journal, is held by all nodes, so that none starts it empty while that node is

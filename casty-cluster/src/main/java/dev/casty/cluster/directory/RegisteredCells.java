@@ -27,8 +27,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hosts the unreplicated clustered actors that the directory assigns to this node, and activates them on demand.
- * {@code ReplicatedActors} is the counterpart for replicated actors. Confined to the event loop.
+ * Hosts the unsharded clustered actors that the directory assigns to this node, and activates them on demand.
+ * {@code ShardedActors} is the counterpart for sharded actors. Confined to the event loop.
  */
 public final class RegisteredCells implements HostedActors {
     private final Peer self;
@@ -178,7 +178,7 @@ public final class RegisteredCells implements HostedActors {
                 .orElse(null);
     }
 
-    /** Returns null unless the actor is keyed, because senders locate other unreplicated actors again instead. */
+    /** Returns null unless the actor is keyed, because senders locate other unsharded actors again instead. */
     @Override
     public @Nullable Forwarder forwarder(String name) {
         var type = factory.keyedType(name);

@@ -10,14 +10,14 @@ import static dev.casty.cluster.wire.Primitives.writeVarint;
 
 import dev.casty.cluster.link.ActorAddress;
 import dev.casty.cluster.membership.Peer;
-import dev.casty.cluster.placement.StableHash;
 import dev.casty.cluster.routing.EncodedSpec;
 import dev.casty.cluster.wire.MalformedException;
+import dev.casty.runtime.host.StableHash;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
 
 /**
- * A versioned directory entry that records where an unreplicated clustered actor is.
+ * A versioned directory entry that records where an unsharded clustered actor is.
  *
  * @param name the actor's name
  * @param encoded its serialized spec

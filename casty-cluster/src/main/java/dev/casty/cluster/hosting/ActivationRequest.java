@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to activate a replicated actor.
+ * A request to activate a sharded actor.
  *
  * @param type the stable name of the expected actor class, or null to accept any class
  * @param encoded the spec to create the actor from, or null to activate only an existing actor

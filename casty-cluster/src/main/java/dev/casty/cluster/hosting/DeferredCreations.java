@@ -1,6 +1,7 @@
 package dev.casty.cluster.hosting;
 
-import dev.casty.cluster.quorum.ReplicatedName;
+import dev.casty.cluster.shard.ShardedName;
+import dev.casty.cluster.shard.StateUnavailableException;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.Receipt;
@@ -49,7 +50,7 @@ public final class DeferredCreations {
 
     /** Reads the state of an actor or of its descendant, from storage unless it has only a deferred entry. */
     public CompletableFuture<Stored> read(String key, Supplier<CompletableFuture<Stored>> fromStorage) {
-        var creation = byKey.get(ReplicatedName.rootOf(key));
+        var creation = byKey.get(ShardedName.rootOf(key));
         if (creation == null) {
             return fromStorage.get();
         }
@@ -94,7 +95,7 @@ public final class DeferredCreations {
         }
 
         synchronized @Nullable Stored unwrittenState() {
-            return isAppended ? null : new Stored(sequence, ReplicatedEntry.unwrap(List.of(entry)));
+            return isAppended ? null : new Stored(sequence, ShardedEntry.unwrap(List.of(entry)));
         }
 
         /** Appends under the lock, so that the actor's change can't overtake an entry that another thread appends. */
@@ -118,7 +119,7 @@ public final class DeferredCreations {
                 retire.accept(key);
             }
             written.completeExceptionally(
-                    ReplicatedJournal.unavailable(key, "its creation could not be recorded: " + cause.getMessage()));
+                    StateUnavailableException.of(key, "its creation could not be recorded: " + cause.getMessage()));
         }
     }
 }

@@ -1,6 +1,6 @@
 package dev.casty.cluster.hosting;
 
-import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.shard.Shard;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -14,7 +14,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and builds journal entries in the plain format of actors without replicas, in which the actor's type and spec
+ * Reads and builds journal entries in the plain format of actors without a shard, in which the actor's type and spec
  * are stored among its fields.
  */
 public final class PlainEntries {
@@ -43,10 +43,10 @@ public final class PlainEntries {
     }
 
     /**
-     * Converts replicated entries to plain ones. An actor that has not changed anything gets an entry with its type.
+     * Converts sharded entries to plain ones. An actor that has not changed anything gets an entry with its type.
      */
-    public static List<Entry> fromReplicated(List<Entry> replicated, EncodedSpec encoded) {
-        var entries = ReplicatedEntry.unwrap(replicated);
+    public static List<Entry> fromSharded(List<Entry> sharded, EncodedSpec encoded) {
+        var entries = ShardedEntry.unwrap(sharded);
         return entries.size() == 1 && entries.getFirst().payload().length == 1 // an empty map
                 ? List.of(new Entry(Entry.Kind.SNAPSHOT, onlyType(encoded.type())))
                 : entries;

@@ -1,6 +1,6 @@
 package dev.casty.cluster.hosting;
 
-import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.shard.Shard;
 import dev.casty.journal.Entry;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;

@@ -1,6 +1,6 @@
 package dev.casty.cluster.hosting;
 
-import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.runtime.host.HostedActor;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.casty.cluster.hosting;
 
-import dev.casty.cluster.quorum.ReplicatedName;
+import dev.casty.cluster.shard.ShardedName;
 import dev.casty.journal.Entry;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Stored;
@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** The journal of actors that can move between nodes, which is backed either by replicas or by a shared journal. */
+/** The journal of actors that can move between nodes. */
 public interface StateJournal extends OpenJournal {
     /** Lets an actor start before its first entry is written; see {@link DeferredCreations}. Call it on the loop. */
     void deferCreation(String key, long sequence, Entry creation);
@@ -30,5 +30,5 @@ public interface StateJournal extends OpenJournal {
     void forget(String key);
 
     /** Reads the entries that this node has of an actor, without owning it. Call it on the event loop. */
-    CompletableFuture<List<Entry>> peek(ReplicatedName name);
+    CompletableFuture<List<Entry>> peek(ShardedName name);
 }

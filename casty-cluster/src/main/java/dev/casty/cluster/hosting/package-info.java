@@ -1,6 +1,6 @@
 /**
- * Locates, activates and evicts replicated actors, and passes their changes to a replication strategy. The strategy for
- * {@code QUORUM} and {@code ALL} is here too; {@link dev.casty.cluster.routing} shows the path of a write.
+ * Locates, activates and evicts sharded actors. They write to a {@link dev.casty.cluster.hosting.StateJournal}, which
+ * the node's storage provides.
  */
 @NullMarked
 package dev.casty.cluster.hosting;

@@ -41,14 +41,14 @@ public final class ItemKind {
     public static final int STORE = 18;
     /** A message of the replication protocol. */
     public static final int REPLICATION = 19;
-    /** Asks a shard's owner to activate a replicated actor. */
+    /** Asks a shard's owner to activate a sharded actor. */
     public static final int ACTIVATE = 20;
     /** The result of {@link #ACTIVATE}. */
     public static final int ACTIVATED = 21;
     /** Asks the receiver to take over an unowned shard. */
     public static final int TAKE = 22;
 
-    /** The sender is leaving and no longer hosts replicated actors. */
+    /** The sender is leaving and no longer hosts sharded actors. */
     public static final int LEAVING = 23;
 
     /** A message about the version of a replica that is written without a quorum. */

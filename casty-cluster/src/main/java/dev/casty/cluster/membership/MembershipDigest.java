@@ -1,6 +1,6 @@
 package dev.casty.cluster.membership;
 
-import dev.casty.cluster.placement.StableHash;
+import dev.casty.runtime.host.StableHash;
 import java.util.Arrays;
 import java.util.List;
 

@@ -2,13 +2,13 @@ package dev.casty.cluster.messaging;
 
 import dev.casty.AskException;
 import dev.casty.cluster.link.PeerLink;
-import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.shard.Shard;
 import dev.casty.runtime.host.HostedActor;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks up the clustered actors that this node hosts, by name. Replicated and unreplicated actors have one
+ * Looks up the clustered actors that this node hosts, by name. Sharded and unsharded actors have one
  * implementation each. Called on the event loop.
  */
 public interface HostedActors {

@@ -15,16 +15,16 @@ import dev.casty.cluster.link.ActorNameCache;
 import dev.casty.cluster.link.DeliveryTrailer;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.link.TypeExchange;
-import dev.casty.cluster.placement.StableHash;
-import dev.casty.cluster.quorum.ReplicatedName;
-import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.shard.Shard;
+import dev.casty.cluster.shard.ShardedName;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Unpacker;
+import dev.casty.runtime.delivery.CallSignal;
 import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.Barrier;
-import dev.casty.runtime.host.CallSignal;
 import dev.casty.runtime.host.HostedActor;
 import dev.casty.runtime.host.PendingAsk;
+import dev.casty.runtime.host.StableHash;
 import dev.casty.runtime.stream.EventRequest;
 import dev.casty.runtime.stream.StreamProtocol;
 import dev.casty.spi.ActorType;
@@ -171,8 +171,8 @@ public final class InboundMessages {
         var names = new TreeSet<>(actors.withPendingMessages(shard));
         for (var each : overflow.actors()) {
             if (each instanceof ActorAddress.Named named
-                    && ReplicatedName.isKey(named.name())
-                    && ReplicatedName.parse(named.name()).shard().equals(shard)) {
+                    && ShardedName.isKey(named.name())
+                    && ShardedName.parse(named.name()).shard().equals(shard)) {
                 names.add(named.name());
             }
         }

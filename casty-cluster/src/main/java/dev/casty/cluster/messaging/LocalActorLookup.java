@@ -1,8 +1,8 @@
 package dev.casty.cluster.messaging;
 
 import dev.casty.cluster.link.ActorAddress;
-import dev.casty.cluster.quorum.ReplicatedName;
-import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.shard.Shard;
+import dev.casty.cluster.shard.ShardedName;
 import dev.casty.runtime.host.HostedActor;
 import dev.casty.runtime.host.HostedPath;
 import dev.casty.runtime.host.Watchable;
@@ -14,35 +14,35 @@ import org.jspecify.annotations.Nullable;
 public final class LocalActorLookup {
     private final ExportTable exports;
     private final HostedActors registered;
-    private final HostedActors replicated;
+    private final HostedActors sharded;
     private final Function<HostedActor, @Nullable Forwarder> backlogForwarder;
 
     /**
      * Creates a lookup over all kinds of local actors.
      *
-     * @param registered the unreplicated clustered actors
-     * @param replicated the replicated actors
-     * @param backlogForwarder returns the forwarder that holds older messages for an actor and must also take new ones, or
-     *     null if they can be delivered directly
+     * @param registered the unsharded clustered actors
+     * @param sharded the sharded actors
+     * @param backlogForwarder returns the forwarder that holds older messages for an actor and must also take new ones,
+     *     or null if they can be delivered directly
      */
     public LocalActorLookup(
             ExportTable exports,
             HostedActors registered,
-            HostedActors replicated,
+            HostedActors sharded,
             Function<HostedActor, @Nullable Forwarder> backlogForwarder) {
         this.exports = exports;
         this.registered = registered;
-        this.replicated = replicated;
+        this.sharded = sharded;
         this.backlogForwarder = backlogForwarder;
     }
 
     HostedActors hosted(String name) {
-        return ReplicatedName.isKey(name) ? replicated : registered;
+        return ShardedName.isKey(name) ? sharded : registered;
     }
 
     /** See {@link HostedActors#withPendingMessages}. */
     List<String> withPendingMessages(Shard shard) {
-        return replicated.withPendingMessages(shard);
+        return sharded.withPendingMessages(shard);
     }
 
     @Nullable

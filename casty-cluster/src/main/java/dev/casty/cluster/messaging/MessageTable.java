@@ -1,11 +1,11 @@
 package dev.casty.cluster.messaging;
 
 import dev.casty.cluster.link.SentType;
-import dev.casty.cluster.placement.StableHash;
 import dev.casty.codec.Codec;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Codecs;
-import dev.casty.runtime.host.CallSignal;
+import dev.casty.runtime.delivery.CallSignal;
+import dev.casty.runtime.host.StableHash;
 import dev.casty.runtime.stream.StreamProtocol;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.MessageCodecs;

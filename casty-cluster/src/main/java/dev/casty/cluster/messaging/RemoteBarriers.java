@@ -3,7 +3,7 @@ package dev.casty.cluster.messaging;
 import dev.casty.cluster.link.ActorAddress;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
-import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.wire.Primitives;
 import dev.casty.runtime.host.Barrier;
 import io.netty.buffer.ByteBuf;

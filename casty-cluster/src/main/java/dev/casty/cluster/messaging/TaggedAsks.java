@@ -1,12 +1,12 @@
 package dev.casty.cluster.messaging;
 
-import dev.casty.cluster.placement.StableHash;
 import dev.casty.codec.Codec;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
+import dev.casty.runtime.delivery.RequestTag;
 import dev.casty.runtime.host.RequestStatus;
-import dev.casty.runtime.host.RequestTag;
+import dev.casty.runtime.host.StableHash;
 
 /**
  * The wire format of the asks that have a {@link RequestTag}: {@code once} requests and calls.

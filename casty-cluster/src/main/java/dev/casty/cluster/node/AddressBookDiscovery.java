@@ -16,13 +16,13 @@ final class AddressBookDiscovery implements PeerDiscovery {
 
     AddressBookDiscovery(NodeComponents wiring, Authority authority) {
         this.wiring = wiring;
-        book = new AddressBook(wiring.replication().storageId(), wiring.self().address(), authority, wiring.loop());
+        book = new AddressBook(wiring.sharding().storageId(), wiring.self().address(), authority, wiring.loop());
     }
 
     /** Registers this node once per journal generation, and finds the listed nodes that are not live peers yet. */
     void findListings(long generation, Consumer<List<Listing>> found) {
         book.publish(generation);
-        book.find(each -> wiring.replication().storages().livePeer(each) != null, found);
+        book.find(each -> wiring.sharding().storages().livePeer(each) != null, found);
     }
 
     static List<NodeAddress> addressesOf(List<Listing> listings) {

@@ -3,11 +3,11 @@ package dev.casty.cluster.node;
 import dev.casty.ActorSpec;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.hosting.PlainEntries;
-import dev.casty.cluster.hosting.ReplicatedEntry;
-import dev.casty.cluster.quorum.ReplicatedName;
-import dev.casty.cluster.quorum.SharedStateStore;
+import dev.casty.cluster.hosting.ShardedEntry;
 import dev.casty.cluster.routing.EncodedSpec;
 import dev.casty.cluster.routing.NamedTargets;
+import dev.casty.cluster.shard.ShardedName;
+import dev.casty.cluster.sharedjournal.SharedStateStore;
 import dev.casty.codec.CodecException;
 import dev.casty.journal.Entry;
 import dev.casty.journal.OpenJournal;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 record AdoptedActors(OpenJournal journal, HostedSystem local, NamedTargets targets) {
     /** Spawns the receiver of a delivery, or its top-level ancestor, from the spec that the sender has stored. */
     void spawnReceiver(String path, byte[] storedSpec) {
-        var root = ReplicatedName.rootOf(path);
+        var root = ShardedName.rootOf(path);
         var unused = read(root).thenAccept(stored -> {
             if (completeSpecOf(stored) == null && (root.equals(path) || !isDeleted(stored))) {
                 spawn(path, storedSpec);
@@ -37,7 +37,7 @@ record AdoptedActors(OpenJournal journal, HostedSystem local, NamedTargets targe
 
     /** Spawns the top-level ancestor of a due child from the spec that the child has stored. */
     void spawnAncestor(String child) {
-        var unused = read(ReplicatedName.rootOf(child)).thenAcceptBoth(read(child), (root, stored) -> {
+        var unused = read(ShardedName.rootOf(child)).thenAcceptBoth(read(child), (root, stored) -> {
             var spec = completeSpecOf(stored);
             if (spec != null && completeSpecOf(root) == null && !isDeleted(root)) {
                 spawn(child, new ClusterSpec(spec.type(), spec.bytes()).toStoredSpec());
@@ -55,7 +55,7 @@ record AdoptedActors(OpenJournal journal, HostedSystem local, NamedTargets targe
     }
 
     private static @Nullable EncodedSpec completeSpecOf(Stored stored) {
-        var spec = ReplicatedEntry.lacksSpec(stored.entries()) ? null : ReplicatedEntry.encodedSpec(stored.entries());
+        var spec = ShardedEntry.lacksSpec(stored.entries()) ? null : ShardedEntry.encodedSpec(stored.entries());
         return PlainEntries.isComplete(spec) ? spec : null;
     }
 
@@ -64,11 +64,11 @@ record AdoptedActors(OpenJournal journal, HostedSystem local, NamedTargets targe
         List<Entry> entries = stored.entries();
         return entries.isEmpty()
                 ? stored.sequence() > 0
-                : ReservedFields.isTombstone(ReplicatedEntry.unwrap(entries.subList(0, 1)));
+                : ReservedFields.isTombstone(ShardedEntry.unwrap(entries.subList(0, 1)));
     }
 
     private void spawn(String path, byte[] storedSpec) {
-        var root = ReplicatedName.parse(ReplicatedName.rootOf(path));
+        var root = ShardedName.parse(ShardedName.rootOf(path));
         try {
             ActorSpec<?> spec = local.readSpec(root.key(), storedSpec);
             if (spec.durable() && !root.isSingleton()) {

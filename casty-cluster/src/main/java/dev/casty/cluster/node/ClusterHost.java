@@ -3,10 +3,10 @@ package dev.casty.cluster.node;
 import dev.casty.ActorSystem;
 import dev.casty.AskException;
 import dev.casty.cluster.failure.AskFailures;
-import dev.casty.cluster.quorum.ReplicatedName;
 import dev.casty.cluster.routing.ActorPaths;
 import dev.casty.cluster.routing.HandoverOrdering;
 import dev.casty.cluster.routing.RefCodec;
+import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.sharedjournal.SharedJournalView;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Stored;
@@ -23,24 +23,24 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Handles the callbacks of the local actor system, such as journal lookups, stops and wake-ups, by passing them to the
- * directory or to the replication components. Thread-safe.
+ * directory or to the services of sharded actors. Thread-safe.
  */
 final class ClusterHost implements SystemHost {
     private final NodeComponents wiring;
     private final RefCodec refsInOwnStates;
-    private final RefCodec refsInReplicas;
+    private final RefCodec refsInShards;
     private final AskFailures failures;
     private final HandoverOrdering handovers;
 
     ClusterHost(
             NodeComponents wiring,
             RefCodec refsInOwnStates,
-            RefCodec refsInReplicas,
+            RefCodec refsInShards,
             AskFailures failures,
             HandoverOrdering handovers) {
         this.wiring = wiring;
         this.refsInOwnStates = refsInOwnStates;
-        this.refsInReplicas = refsInReplicas;
+        this.refsInShards = refsInShards;
         this.failures = failures;
         this.handovers = handovers;
     }
@@ -52,7 +52,7 @@ final class ClusterHost implements SystemHost {
 
     @Override
     public RefCodec addressesInState(String path) {
-        return ReplicatedName.isKey(path) ? refsInReplicas : refsInOwnStates;
+        return ShardedName.isKey(path) ? refsInShards : refsInOwnStates;
     }
 
     @Override
@@ -62,8 +62,8 @@ final class ClusterHost implements SystemHost {
 
     @Override
     public @Nullable OpenJournal journal(String path, @Nullable OpenJournal own) {
-        if (ReplicatedName.isKey(path)) {
-            return wiring.replication().actors().journal();
+        if (ShardedName.isKey(path)) {
+            return wiring.sharding().actors().journal();
         }
         // In a shared journal, the state of a node-local actor could not be attributed to its node.
         return wiring.mode().sharesJournal() ? null : own;
@@ -71,17 +71,17 @@ final class ClusterHost implements SystemHost {
 
     @Override
     public boolean isOwned(String path) {
-        return ReplicatedName.isKey(path) && ReplicatedName.parse(path).isSingleton();
+        return ShardedName.isKey(path) && ShardedName.parse(path).isSingleton();
     }
 
     @Override
     public CompletableFuture<Stored> readForInspection(String path) {
-        if (!ReplicatedName.isKey(path)) {
+        if (!ShardedName.isKey(path)) {
             return SystemHost.super.readForInspection(path); // a node-local actor, on a node with a shared journal
         }
         var found = new CompletableFuture<Stored>();
         wiring.loop().execute(() -> {
-            var unused = wiring.replication().peekState(path).whenComplete((stored, failure) -> {
+            var unused = wiring.sharding().peekState(path).whenComplete((stored, failure) -> {
                 if (failure == null) {
                     found.complete(stored);
                 } else {
@@ -100,7 +100,7 @@ final class ClusterHost implements SystemHost {
 
     @Override
     public void ownershipLost(HostedActor cell) {
-        wiring.loop().execute(() -> wiring.replication().actors().lost(cell));
+        wiring.loop().execute(() -> wiring.sharding().actors().lost(cell));
     }
 
     @Override
@@ -112,7 +112,7 @@ final class ClusterHost implements SystemHost {
     @Override
     public void leavesTombstone(HostedActor cell) {
         if (ActorPaths.isClustered(cell)) {
-            wiring.replication().invalidateRoutes(ActorPaths.nameOf(cell));
+            wiring.sharding().invalidateRoutes(ActorPaths.nameOf(cell));
         }
     }
 
@@ -121,30 +121,30 @@ final class ClusterHost implements SystemHost {
         if (wiring.isClosing() || !ActorPaths.isClustered(cell)) {
             return;
         }
-        boolean isReplicated = ReplicatedName.isKey(cell.path());
-        if (wiring.isLeaving() && !isReplicated) {
+        boolean isSharded = ShardedName.isKey(cell.path());
+        if (wiring.isLeaving() && !isSharded) {
             return;
         }
-        boolean leavesState = !isReplicated && cell.leavesState();
+        boolean leavesState = !isSharded && cell.leavesState();
         wiring.loop().execute(() -> {
             handovers.stopped(cell);
-            if (isReplicated) {
-                wiring.replication().actors().onStopped(cell);
+            if (isSharded) {
+                wiring.sharding().actors().onStopped(cell);
             } else {
                 wiring.directory().registrar().stopped(cell, leavesState);
             }
         });
     }
 
-    /** The journal keys of actors without replicas contain their names; all other keys belong to replicas. */
+    /** The journal keys of actors without a shard contain their names; all other keys belong to sharded actors. */
     @Override
     public void wake(String key) {
         var names = ActorPaths.namesOfPath(key);
         if (names.isEmpty()) {
-            if (ReplicatedName.isKey(key) && ReplicatedName.parse(key).isChild()) {
+            if (ShardedName.isKey(key) && ShardedName.parse(key).isChild()) {
                 adopted().ifPresent(actors -> actors.spawnAncestor(key));
             }
-            wiring.replication().waker().wake(key);
+            wiring.sharding().waker().wake(key);
         } else {
             wiring.loop()
                     .execute(() -> wiring.directory().lookup().wake(names.getFirst(), names.subList(1, names.size())));
@@ -153,7 +153,7 @@ final class ClusterHost implements SystemHost {
 
     @Override
     public void spawnStored(String path, byte[] storedSpec) {
-        if (ReplicatedName.isKey(path)) {
+        if (ShardedName.isKey(path)) {
             adopted().ifPresent(actors -> actors.spawnReceiver(path, storedSpec));
         }
     }
@@ -166,8 +166,8 @@ final class ClusterHost implements SystemHost {
 
     @Override
     public @Nullable Object ownership(String path) {
-        return ReplicatedName.isKey(path)
-                ? wiring.replication().residence(path)
+        return ShardedName.isKey(path)
+                ? wiring.sharding().residence(path)
                 : wiring.directory().cells().ownership();
     }
 

@@ -2,8 +2,8 @@ package dev.casty.cluster.node;
 
 import dev.casty.ActorSpec;
 import dev.casty.cluster.ClusterScope;
-import dev.casty.cluster.quorum.ReplicatedName;
 import dev.casty.cluster.routing.ActorPaths;
+import dev.casty.cluster.shard.ShardedName;
 import dev.casty.runtime.host.Platform;
 import dev.casty.runtime.keys.StoredKeys;
 import dev.casty.spi.KeyType;
@@ -47,9 +47,9 @@ final class ClusterKeyedActors implements KeyedSystem {
     }
 
     /** Returns the identity of a durable actor with an empty name. */
-    private ReplicatedName storageScope(KeyType<?> key) {
+    private ShardedName storageScope(KeyType<?> key) {
         if (wiring.mode().sharesJournal()) {
-            return ReplicatedName.ofShared("");
+            return ShardedName.ofShared("");
         }
         // The scope doesn't depend on the constructor arguments, and a listing has none.
         var spec = ActorSpec.of(key.type(), () -> {
@@ -57,7 +57,7 @@ final class ClusterKeyedActors implements KeyedSystem {
         });
         var scope = (ClusterScope) Objects.requireNonNull(
                 validator.validate(key.prefix(), spec.scope(durableScope)).scope());
-        return new ReplicatedName(scope.consistency(), scope.replicas(), "");
+        return new ShardedName(scope.consistency(), scope.replicas(), "");
     }
 
     @Override
@@ -71,6 +71,6 @@ final class ClusterKeyedActors implements KeyedSystem {
     }
 
     private StoredKeys stored(KeyType<?> key) {
-        return wiring.replication().storage().storedKeys(key, storageScope(key), platform);
+        return wiring.sharding().storage().storedKeys(key, storageScope(key), platform);
     }
 }

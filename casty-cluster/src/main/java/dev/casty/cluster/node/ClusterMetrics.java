@@ -58,9 +58,9 @@ final class ClusterMetrics {
         var counters = wiring.transport().counters();
         figures.add(RECEIVED.of(counters.bytesIn()));
         figures.add(SENT.of(counters.bytesOut()));
-        var owners = wiring.replication().owners();
+        var owners = wiring.sharding().owners();
         if (owners != null) {
-            var replicas = ReplicatedStorage.of(wiring.replication());
+            var replicas = ReplicatedStorage.of(wiring.sharding());
             replicas.filter(ReplicatedStorage::hasFounders)
                     .ifPresent(each ->
                             figures.add(FOUNDERS.of(each.role().founders().liveCount())));

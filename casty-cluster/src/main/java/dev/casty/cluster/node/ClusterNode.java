@@ -3,10 +3,10 @@ package dev.casty.cluster.node;
 import dev.casty.ActorRef;
 import dev.casty.ActorSpec;
 import dev.casty.cluster.NodeAddress;
-import dev.casty.cluster.coordination.CoordinationRole;
-import dev.casty.cluster.coordination.FounderStatus;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.replicated.ReplicatedStorage;
+import dev.casty.cluster.replicated.coordination.CoordinationRole;
+import dev.casty.cluster.replicated.coordination.FounderStatus;
 import dev.casty.cluster.routing.ClusteredTarget;
 import dev.casty.cluster.routing.RemoteTarget;
 import dev.casty.cluster.transport.Loop;
@@ -21,8 +21,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The lifecycle and operations of one cluster node, whose components are in its {@link NodeComponents}. Messages from other
- * nodes are handled on the event loop. Actors and other threads send directly, and leave everything that needs a
+ * The lifecycle and operations of one cluster node, whose components are in its {@link NodeComponents}. Messages from
+ * other nodes are handled on the event loop. Actors and other threads send directly, and leave everything that needs a
  * decision to the loop. The methods of this class can be called on any thread.
  */
 public final class ClusterNode {
@@ -47,7 +47,7 @@ public final class ClusterNode {
         loop = wiring.loop();
         local = wiring.local();
         leave = new GracefulLeave(wiring);
-        role = ReplicatedStorage.of(wiring.replication())
+        role = ReplicatedStorage.of(wiring.sharding())
                 .map(ReplicatedStorage::role)
                 .orElseGet(CoordinationRole::new);
     }
@@ -83,7 +83,7 @@ public final class ClusterNode {
     /** Announces its departure and closes, after its {@link #leave} or when all nodes stop together. */
     void closeWithOthers() {
         wiring.markClosing();
-        onLoop(wiring.replication()::stop);
+        onLoop(wiring.sharding()::stop);
         local.close();
         onLoop(wiring.view()::leave);
         onLoop(wiring::shutDownLinks);
@@ -95,7 +95,7 @@ public final class ClusterNode {
         wiring.markClosing();
         // Otherwise actors would wait for replies that can no longer arrive.
         onLoop(() -> {
-            wiring.replication().stop();
+            wiring.sharding().stop();
             wiring.shutDownLinks();
         });
         wiring.transport().close();
@@ -132,7 +132,7 @@ public final class ClusterNode {
 
     /** Returns why this node must not host replicas, if so. */
     Optional<String> journalProblem() {
-        return wiring.discovery().foreignJournal().or(wiring.replication().storage()::journalProblem);
+        return wiring.discovery().foreignJournal().or(wiring.sharding().storage()::journalProblem);
     }
 
     /** Records the cluster ID in a shared journal that has none. Blocks briefly, then continues in the background. */
@@ -150,18 +150,18 @@ public final class ClusterNode {
 
     /** Returns how long this node has been without a lease, or 0 if it has one or never had one. */
     long nanosWithoutLease() {
-        var owners = wiring.replication().owners();
+        var owners = wiring.sharding().owners();
         return owners == null ? 0 : owners.nanosSinceLeaseExpiry();
     }
 
     /** Returns whether this node has just started and is about to take part in shard ownership. */
     boolean isStarting() {
-        return wiring.replication().isStarting();
+        return wiring.sharding().isStarting();
     }
 
     /** Lets this node take its share of the shards, and starts reminders and redelivery. */
     void startBackgroundWork() {
-        wiring.replication().hold().release();
+        wiring.sharding().hold().release();
         local.startBackgroundWork();
     }
 
@@ -172,7 +172,7 @@ public final class ClusterNode {
 
     /** Returns the storage of a node whose mode has founders. */
     ReplicatedStorage replicas() {
-        return ReplicatedStorage.of(wiring.replication()).orElseThrow();
+        return ReplicatedStorage.of(wiring.sharding()).orElseThrow();
     }
 
     /** Replaces the founders that are down. Blocks until all founders are alive, or the replacement has failed. */
@@ -257,12 +257,12 @@ public final class ClusterNode {
     /** Returns how many directory entries, live or stopped, and locally hosted replicated actors it remembers. */
     public int knownActors() {
         return wiring.directory().registrar().size()
-                + wiring.replication().actors().knownCount();
+                + wiring.sharding().actors().knownCount();
     }
 
     /** Returns how many nodes the shards are distributed over, as far as this node knows. */
     public int rosterSize() {
-        var owners = wiring.replication().owners();
+        var owners = wiring.sharding().owners();
         return owners == null ? 0 : owners.rosterSize();
     }
 

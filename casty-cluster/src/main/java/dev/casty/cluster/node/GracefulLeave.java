@@ -117,14 +117,14 @@ final class GracefulLeave {
     }
 
     private void handOverUnownedStates(Runnable onDone) {
-        wiring.replication().announceLeaving();
-        wiring.replication().storage().handover().handOverUnownedStates(onDone);
+        wiring.sharding().announceLeaving();
+        wiring.sharding().storage().handover().handOverUnownedStates(onDone);
     }
 
     private Optional<Handover> handover() {
-        var owners = wiring.replication().owners();
+        var owners = wiring.sharding().owners();
         if (owners != null) {
-            handover.compareAndSet(null, new Handover(wiring.replication(), owners));
+            handover.compareAndSet(null, new Handover(wiring.sharding(), owners));
         }
         return Optional.ofNullable(handover.get());
     }
@@ -146,7 +146,7 @@ final class GracefulLeave {
         }
         if (!running.isFinished() && !isAlone()) {
             resign();
-            loop.execute(wiring.replication()::announceLeaving);
+            loop.execute(wiring.sharding()::announceLeaving);
         }
         awaitLastMessages();
     }
@@ -186,7 +186,7 @@ final class GracefulLeave {
     /** Releases the lease, so that the next owner need not wait for it to expire. */
     private void resign() {
         var resigned = new AtomicBoolean();
-        loop.execute(() -> wiring.replication().resign(() -> resigned.set(true)));
+        loop.execute(() -> wiring.sharding().resign(() -> resigned.set(true)));
         await(STEP_TIMEOUT_NANOS, resigned::get);
     }
 

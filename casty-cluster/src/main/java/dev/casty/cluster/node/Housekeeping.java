@@ -57,7 +57,7 @@ final class Housekeeping {
         if (wiring.view().remembers(peer)) {
             return false;
         }
-        wiring.replication().network().forget(peer);
+        wiring.sharding().network().forget(peer);
         return true;
     }
 }

@@ -30,7 +30,7 @@ record ItemDispatcher(
         DistributedDeadlockDetector deadlocks,
         NamedTargets targets,
         DirectoryServices directory,
-        ShardServices replication,
+        ShardServices sharding,
         PeerLinks links) {
     void received(PeerLink from, ByteBuf item) {
         int kind = readByte(item);
@@ -56,13 +56,13 @@ record ItemDispatcher(
             case ItemKind.REGISTERED -> directory.registrar().onRegistration(from, item);
             case ItemKind.NOT_HERE -> targets.onNotHere(from, item);
             case ItemKind.CAPABILITIES -> links.negotiation().onCapabilities(from, item);
-            case ItemKind.STORE -> replication.network().onAnnouncement(from, item);
+            case ItemKind.STORE -> sharding.network().onAnnouncement(from, item);
             case ItemKind.REPLICATION, ItemKind.VERSION ->
-                replication.storage().peers().onItem(kind, from, item);
-            case ItemKind.ACTIVATE -> replication.locator().activate(from, item);
-            case ItemKind.ACTIVATED -> replication.locator().onActivationResponse(from, item);
-            case ItemKind.LEAVING -> replication.onPeerLeaving(from);
-            case ItemKind.TAKE -> replication.network().onTakeRequest(item);
+                sharding.storage().peers().onItem(kind, from, item);
+            case ItemKind.ACTIVATE -> sharding.locator().activate(from, item);
+            case ItemKind.ACTIVATED -> sharding.locator().onActivationResponse(from, item);
+            case ItemKind.LEAVING -> sharding.onPeerLeaving(from);
+            case ItemKind.TAKE -> sharding.network().onTakeRequest(item);
             case ItemKind.BARRIER ->
                 messages.barrier(barriers.arrived(from, readVarint(item)), ActorAddress.read(item));
             case ItemKind.SHARD_BARRIER -> messages.shardBarrier(barriers.arrived(from, readVarint(item)), item);
@@ -86,9 +86,8 @@ record ItemDispatcher(
     }
 
     private void watch(PeerLink from, long watchId, ActorAddress address) {
-        var passivated = address instanceof ActorAddress.Named named
-                ? replication.actors().passivatedTarget(named.name())
-                : null;
+        var passivated =
+                address instanceof ActorAddress.Named named ? sharding.actors().passivatedTarget(named.name()) : null;
         watches.onWatch(from, watchId, actors.findWatched(address), passivated);
     }
 }

@@ -79,7 +79,7 @@ final class NodeComponents {
     private final LostMessages lost;
     private final NamedTargets targets;
     private final DirectoryServices directory;
-    private final ShardServices replication;
+    private final ShardServices sharding;
     private final PeerDiscovery discovery;
     private final MixedVersions versions;
     private final InspectionRequests inspection;
@@ -91,7 +91,7 @@ final class NodeComponents {
     private volatile List<NodeAddress> contactAddresses = List.of();
     private final ConnectFailureLog connectFailures;
     private final ProgramCompatibility match;
-    /** Whether the node is leaving, so that its actors without replicas stop in order to restart elsewhere. */
+    /** Whether the node is leaving, so that its actors without a shard stop in order to restart elsewhere. */
     private volatile boolean leaving;
 
     private volatile boolean closing;
@@ -134,10 +134,10 @@ final class NodeComponents {
         var refs = new RefCodec(self, exports, types, this::targets, RefCodec.Use.MESSAGES);
         var refsInSpecs = new RefCodec(self, exports, types, this::targets, RefCodec.Use.SPECS);
         var refsInOwnStates = new RefCodec(self, exports, types, this::targets, RefCodec.Use.OWN_STATES);
-        var refsInReplicas = new RefCodec(self, exports, types, this::targets, RefCodec.Use.REPLICATED_STATES);
+        var refsInShards = new RefCodec(self, exports, types, this::targets, RefCodec.Use.SHARDED_STATES);
         var failures = new AskFailures(types, refs);
         local = HostedSystem.start(
-                localConfig, platform, new ClusterHost(this, refsInOwnStates, refsInReplicas, failures, handovers));
+                localConfig, platform, new ClusterHost(this, refsInOwnStates, refsInShards, failures, handovers));
         mode = StorageMode.of(local.ownJournal(), config.authority());
         connectFailures = new ConnectFailureLog(local::wallMillis);
         detours = new Relays(transport, view);
@@ -165,7 +165,7 @@ final class NodeComponents {
         match = new ProgramCompatibility(types);
         var factory = new ClusteredActorFactory(local, types, refsInSpecs, match);
 
-        // Actors without replicas.
+        // Actors without a shard.
         directory = new DirectoryServices(
                 self,
                 loop,
@@ -200,8 +200,8 @@ final class NodeComponents {
                 settings,
                 this::isClosing,
                 new StartupHold(localConfig.holdsBackgroundWork()));
-        replication = mode.createStorage(shardContext).services();
-        shards = new NodeShards(replication, loop);
+        sharding = mode.createStorage(shardContext).services();
+        shards = new NodeShards(sharding, loop);
         discovery = switch (mode) {
             case StorageMode.WithFounders founders -> PeerDiscovery.SEEDS_ONLY;
             case StorageMode.WithAuthority external -> new AddressBookDiscovery(this, external.authority());
@@ -212,7 +212,7 @@ final class NodeComponents {
         // Incoming messages.
         inspection = new InspectionRequests(view, links.requests(), platform.callbacks(), limits);
         admin = new AdminRequests(view, links.requests(), local, limits);
-        var actors = new LocalActorLookup(exports, directory.cells(), replication.actors(), handovers::queueFor);
+        var actors = new LocalActorLookup(exports, directory.cells(), sharding.actors(), handovers::queueFor);
         deadlocks = new DistributedDeadlockDetector(self, loop, links, pending, actors);
         items = new ItemDispatcher(
                 actors,
@@ -223,7 +223,7 @@ final class NodeComponents {
                 deadlocks,
                 targets,
                 directory,
-                replication,
+                sharding,
                 links);
     }
 
@@ -297,8 +297,8 @@ final class NodeComponents {
         return directory;
     }
 
-    ShardServices replication() {
-        return replication;
+    ShardServices sharding() {
+        return sharding;
     }
 
     MixedVersions versions() {
@@ -330,11 +330,11 @@ final class NodeComponents {
     }
 
     private void checkScope(String path, EncodedSpec wanted, Consumer<@Nullable Supplier<AskException>> done) {
-        replication.scopeCheck().check(path, wanted, done);
+        sharding.scopeCheck().check(path, wanted, done);
     }
 
     private void locate(NamedTarget target) {
-        (target.isReplicated() ? replication.locator() : directory.lookup()).locate(target);
+        (target.isSharded() ? sharding.locator() : directory.lookup()).locate(target);
     }
 
     PendingAsks pending() {
@@ -355,7 +355,7 @@ final class NodeComponents {
     boolean isDrained(long lastAsk) {
         return pending.isAnswered(lastAsk)
                 && barriers.isEmpty()
-                && !replication.locator().isSearching();
+                && !sharding.locator().isSearching();
     }
 
     // ---- lifecycle
@@ -373,7 +373,7 @@ final class NodeComponents {
         view.join(contactAddresses);
         directory.antiEntropy().start();
         deadlocks.start();
-        replication.start(discovery::whenPermitted);
+        sharding.start(discovery::whenPermitted);
         discovery.start();
         new Housekeeping(this, swim).schedule();
     }

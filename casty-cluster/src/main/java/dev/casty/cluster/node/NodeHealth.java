@@ -67,7 +67,7 @@ final class NodeHealth {
 
     /** Most gaps are warnings, because other nodes can't serve those actors either. */
     private List<Reason> serviceGaps() {
-        var owners = node.wiring().replication().owners();
+        var owners = node.wiring().sharding().owners();
         if (owners == null || leavingSince != null) {
             return List.of();
         }
@@ -110,7 +110,7 @@ final class NodeHealth {
      * founders only then.
      */
     private Optional<Reason> missingMajority() {
-        var owners = node.wiring().replication().owners();
+        var owners = node.wiring().sharding().owners();
         boolean isMissing = owners != null
                 && !owners.hasHeldLease()
                 && node.mode().hasFounders()

@@ -98,7 +98,7 @@ record NodeInspector(NodeComponents wiring, Inspector local, MemberEventPublishe
     }
 
     private ClusterReport report() {
-        var owners = wiring.replication().owners();
+        var owners = wiring.sharding().owners();
         var owned = replicas()
                 .flatMap(ReplicatedStorage::ownership)
                 .map(QuorumOwnership::report)
@@ -122,7 +122,7 @@ record NodeInspector(NodeComponents wiring, Inspector local, MemberEventPublishe
     }
 
     private Optional<ReplicatedStorage> replicas() {
-        return ReplicatedStorage.of(wiring.replication());
+        return ReplicatedStorage.of(wiring.sharding());
     }
 
     private List<Member> members() {

@@ -4,9 +4,9 @@ import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.authority.Authority;
 import dev.casty.cluster.certificates.Credentials;
-import dev.casty.cluster.identity.NodeIdentity;
-import dev.casty.cluster.identity.PeerVerifier;
-import dev.casty.cluster.identity.PublishedIdentities;
+import dev.casty.cluster.sharedjournal.identity.NodeIdentity;
+import dev.casty.cluster.sharedjournal.identity.PeerVerifier;
+import dev.casty.cluster.sharedjournal.identity.PublishedIdentities;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.transport.netty.TransportSettings;
 import dev.casty.cluster.transport.tls.TransportSecurity;
@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Derives a node's advertised address and its security mode from its configuration. A node that other machines can reach
- * needs neither a host nor certificates if it has a shared journal, which then supplies both.
+ * Derives a node's advertised address and its security mode from its configuration. A node that other machines can
+ * reach needs neither a host nor certificates if it has a shared journal, which then supplies both.
  */
 final class NodeSecurity {
     /** For a transport that authenticates its peers by other means, or not at all. */

@@ -1,13 +1,13 @@
 package dev.casty.cluster.node;
 
 import dev.casty.cluster.Consistency;
+import dev.casty.cluster.hosting.HostingStrategy;
 import dev.casty.cluster.hosting.PlainEntries;
-import dev.casty.cluster.hosting.ReplicatedEntry;
-import dev.casty.cluster.hosting.ReplicationStrategy;
 import dev.casty.cluster.hosting.ShardAccess;
-import dev.casty.cluster.quorum.ReplicatedName;
-import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.hosting.ShardedEntry;
 import dev.casty.cluster.routing.ActorPaths;
+import dev.casty.cluster.shard.Shard;
+import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.sharding.ShardServices;
 import dev.casty.cluster.sharding.ShardStorage;
 import dev.casty.cluster.transport.Loop;
@@ -34,7 +34,7 @@ final class NodeShards implements ShardedStates {
     /** Other nodes may change a {@code ONE} actor during a partition, so the token of its shard expires. */
     private static final long UNCOORDINATED_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    private final ShardServices replication;
+    private final ShardServices sharding;
     private final ShardStorage storage;
     private final Loop loop;
     /** The tokens of the last call of {@link #shards}. */
@@ -43,9 +43,9 @@ final class NodeShards implements ShardedStates {
     /** A shard may be closed and reopened under the same ownership, so the token also has a starting time. */
     private record Tenure(Object ownership, long sinceNanos) {}
 
-    NodeShards(ShardServices replication, Loop loop) {
-        this.replication = replication;
-        storage = replication.storage();
+    NodeShards(ShardServices sharding, Loop loop) {
+        this.sharding = sharding;
+        storage = sharding.storage();
         this.loop = loop;
     }
 
@@ -74,7 +74,7 @@ final class NodeShards implements ShardedStates {
     }
 
     private @Nullable Tenure tenureOf(Shard shard) {
-        var owners = replication.owners();
+        var owners = sharding.owners();
         Object ownership = null;
         if (shard.consistency() != Consistency.ONE) {
             ownership = owners == null ? null : owners.ownershipToken(shard);
@@ -87,7 +87,7 @@ final class NodeShards implements ShardedStates {
                 : known != null && known.ownership().equals(ownership) ? known : new Tenure(ownership, loop.nanoTime());
     }
 
-    private ReplicationStrategy strategyOf(Shard shard) {
+    private HostingStrategy strategyOf(Shard shard) {
         return storage.strategyOf(shard.consistency());
     }
 
@@ -110,9 +110,9 @@ final class NodeShards implements ShardedStates {
 
     @Override
     public CompletableFuture<?> append(String path, Function<List<Entry>, byte[]> change) {
-        return onLoop(() -> access(ReplicatedName.parse(path).shard())
-                .thenCompose(shard ->
-                        replication.activator().whileInactive(shard, path, () -> append(shard, path, change))));
+        return onLoop(() -> access(ShardedName.parse(path).shard())
+                .thenCompose(
+                        shard -> sharding.activator().whileInactive(shard, path, () -> append(shard, path, change))));
     }
 
     private static CompletableFuture<Boolean> append(
@@ -121,7 +121,7 @@ final class NodeShards implements ShardedStates {
         shard.read(path, stored -> read.complete(Optional.ofNullable(stored)));
         return read.thenCompose(found -> {
             var stored = found.orElseThrow(NodeShards::ownerChanged);
-            var payload = change.apply(ReplicatedEntry.unwrap(stored.entries()));
+            var payload = change.apply(ShardedEntry.unwrap(stored.entries()));
             if (payload.length == 0) {
                 return CompletableFuture.completedFuture(false);
             }
@@ -130,7 +130,7 @@ final class NodeShards implements ShardedStates {
             shard.append(
                     path,
                     stored.sequence() + 1,
-                    ReplicatedEntry.wrap(Entry.Kind.CHANGE, payload, noSpec),
+                    ShardedEntry.wrap(Entry.Kind.CHANGE, payload, noSpec),
                     ShardedStates.receiptFor(written));
             return written;
         });
@@ -139,9 +139,7 @@ final class NodeShards implements ShardedStates {
     @Override
     public String shardOf(String path) {
         try {
-            return ReplicatedName.isKey(path)
-                    ? ReplicatedName.parse(path).shard().toString()
-                    : "";
+            return ShardedName.isKey(path) ? ShardedName.parse(path).shard().toString() : "";
         } catch (MalformedException mistyped) {
             return "";
         }
@@ -149,7 +147,7 @@ final class NodeShards implements ShardedStates {
 
     @Override
     public boolean mayDiverge(String path) {
-        return !shardOf(path).isEmpty() && ReplicatedName.parse(path).consistency() == Consistency.ONE;
+        return !shardOf(path).isEmpty() && ShardedName.parse(path).consistency() == Consistency.ONE;
     }
 
     @Override
@@ -172,17 +170,17 @@ final class NodeShards implements ShardedStates {
     public List<String> pathsOf(String name) {
         return isShared()
                 ? List.of(
-                        ReplicatedName.ofShared(name).key(),
-                        ReplicatedName.ofSharedSingleton(name).key())
+                        ShardedName.ofShared(name).key(),
+                        ShardedName.ofSharedSingleton(name).key())
                 : Stream.concat(
                                 Stream.of(ActorPaths.pathOf("") + name),
-                                ReplicatedName.allOf(name).map(ReplicatedName::key))
+                                ShardedName.allOf(name).map(ShardedName::key))
                         .toList();
     }
 
     @Override
     public @Nullable Duration lease() {
-        var owners = replication.owners();
+        var owners = sharding.owners();
         return owners == null ? null : Duration.ofNanos(owners.leaseNanosLeft());
     }
 }

@@ -7,7 +7,7 @@ import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.link.PeerLinks;
 import dev.casty.cluster.membership.MembershipChange;
 import dev.casty.cluster.membership.Peer;
-import dev.casty.cluster.quorum.ReplicatedName;
+import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.transport.ConnectFailure;
 import dev.casty.cluster.transport.Lane;
 import dev.casty.cluster.transport.Transport;
@@ -48,7 +48,7 @@ final class PeerEventDispatcher implements Transport.Receiver, PeerLinks.Listene
                 if (link != null) {
                     link.receive(frame);
                 }
-            } else if (!wiring.replication().storage().peers().onControlFrame(from, frame)) {
+            } else if (!wiring.sharding().storage().peers().onControlFrame(from, frame)) {
                 wiring.view().received(from, frame);
             }
         } catch (MalformedException e) {
@@ -105,7 +105,7 @@ final class PeerEventDispatcher implements Transport.Receiver, PeerLinks.Listene
     @Override
     public void suspected(Peer peer) {
         wiring.targets().onSuspected(peer);
-        wiring.replication().network().onPeerSuspected(peer);
+        wiring.sharding().network().onPeerSuspected(peer);
     }
 
     @Override
@@ -127,7 +127,7 @@ final class PeerEventDispatcher implements Transport.Receiver, PeerLinks.Listene
 
     private void onPeerUp(Peer peer) {
         wiring.links().to(peer).recover();
-        wiring.replication().network().onPeerUp(peer);
+        wiring.sharding().network().onPeerUp(peer);
         wiring.directory().handoff().appeared(peer);
     }
 
@@ -151,17 +151,17 @@ final class PeerEventDispatcher implements Transport.Receiver, PeerLinks.Listene
         wiring.directory().handoff().failed(peer);
         wiring.targets().invalidate(link);
         wiring.links().requests().failed(peer);
-        wiring.replication().network().onLinkLost(peer);
-        wiring.replication().locator().failed(peer);
-        wiring.replication().network().onPeerDead(peer);
+        wiring.sharding().network().onLinkLost(peer);
+        wiring.sharding().locator().failed(peer);
+        wiring.sharding().network().onPeerDead(peer);
     }
 
     void failAsks(Peer peer, String reason) {
         for (var ask : wiring.pending().removeAllOf(peer)) {
             var text = ask.asked().path() + " did not answer " + Descriptions.name(ask.message()) + ": " + reason
                     + ". It may or may not have handled the message";
-            boolean replicated = ReplicatedName.isKey(ask.asked().path());
-            ask.fail(() -> replicated ? new QuorumUnavailableException(text) : new NodeUnreachableException(text));
+            boolean sharded = ShardedName.isKey(ask.asked().path());
+            ask.fail(() -> sharded ? new QuorumUnavailableException(text) : new NodeUnreachableException(text));
         }
     }
 }

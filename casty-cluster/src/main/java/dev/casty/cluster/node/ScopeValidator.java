@@ -4,8 +4,8 @@ import dev.casty.ActorRef;
 import dev.casty.ActorSpec;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.Consistency;
-import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.routing.ActorPaths;
+import dev.casty.cluster.shard.Shard;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -88,7 +88,7 @@ final class ScopeValidator {
                     "replicas must be at most " + Shard.MAX_REPLICAS + ", but was " + scope.replicas());
         }
         if (scope.consistency() == Consistency.ONE
-                || node.wiring().replication().owners() != null
+                || node.wiring().sharding().owners() != null
                 || founders.bootstrap()) {
             return spec;
         }

@@ -1,13 +1,13 @@
 package dev.casty.cluster.node;
 
 import dev.casty.cluster.NodeAddress;
-import dev.casty.cluster.admission.ClusterIdCheck;
-import dev.casty.cluster.admission.Discovery;
-import dev.casty.cluster.admission.ProcessMarkers;
 import dev.casty.cluster.authority.Authority;
 import dev.casty.cluster.lease.RegisterClient;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.ownership.AddressBook.Listing;
+import dev.casty.cluster.sharedjournal.admission.ClusterIdCheck;
+import dev.casty.cluster.sharedjournal.admission.Discovery;
+import dev.casty.cluster.sharedjournal.admission.ProcessMarkers;
 import dev.casty.cluster.transport.ConnectFailure;
 import dev.casty.cluster.transport.Lane;
 import dev.casty.journal.OpenSharedJournal;
@@ -105,7 +105,7 @@ final class SharedJournalDiscovery implements PeerDiscovery, Discovery.Membershi
 
     @Override
     public boolean isListed() {
-        var owners = wiring.replication().owners();
+        var owners = wiring.sharding().owners();
         return owners != null && owners.isOnRoster(wiring.self().uid());
     }
 

@@ -1,6 +1,6 @@
 package dev.casty.cluster.node;
 
-import dev.casty.cluster.placement.StableHash;
+import dev.casty.runtime.host.StableHash;
 import dev.casty.runtime.spec.TypeIndex;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Protocol;

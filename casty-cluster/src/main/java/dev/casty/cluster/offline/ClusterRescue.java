@@ -1,20 +1,20 @@
 package dev.casty.cluster.offline;
 
 import dev.casty.cluster.authority.Register;
-import dev.casty.cluster.authority.paxos.Acceptor;
-import dev.casty.cluster.authority.paxos.Reconfiguration;
-import dev.casty.cluster.authority.paxos.VoterConfig;
-import dev.casty.cluster.authority.paxos.VoterConfigStore;
 import dev.casty.cluster.offline.StaleReplicaDetector.Verdict;
-import dev.casty.cluster.ownership.RescueAssignments;
-import dev.casty.cluster.quorum.OfflineReplica;
-import dev.casty.cluster.quorum.ReplicaHead;
-import dev.casty.cluster.quorum.ReplicaState;
-import dev.casty.cluster.quorum.ReplicatedName;
-import dev.casty.cluster.quorum.Shard;
-import dev.casty.cluster.storage.FailureReceipt;
-import dev.casty.cluster.storage.StaleJournalReset;
-import dev.casty.cluster.storage.StorageId;
+import dev.casty.cluster.replicated.journal.FailureReceipt;
+import dev.casty.cluster.replicated.journal.StaleJournalReset;
+import dev.casty.cluster.replicated.journal.StorageId;
+import dev.casty.cluster.replicated.ownership.RescueAssignments;
+import dev.casty.cluster.replicated.paxos.Acceptor;
+import dev.casty.cluster.replicated.paxos.Reconfiguration;
+import dev.casty.cluster.replicated.paxos.VoterConfigStore;
+import dev.casty.cluster.replicated.quorum.OfflineReplica;
+import dev.casty.cluster.replicated.quorum.ReplicaHead;
+import dev.casty.cluster.replicated.quorum.ReplicaState;
+import dev.casty.cluster.shard.Shard;
+import dev.casty.cluster.shard.ShardedName;
+import dev.casty.cluster.storage.VoterConfig;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
@@ -116,7 +116,7 @@ final class ClusterRescue {
         }
         long present = countPresent(voters.voters());
         var shards =
-                actors.keySet().stream().map(each -> ReplicatedName.parse(each).shard());
+                actors.keySet().stream().map(each -> ShardedName.parse(each).shard());
         if (present >= voters.majority() && shards.distinct().allMatch(this::hasReadQuorum)) {
             throw new IllegalStateException(
                     "the journals of " + present + " of the " + voters.voters().size()
@@ -159,7 +159,7 @@ final class ClusterRescue {
     private List<String> removeDeleted() {
         var deleted = actors.entrySet().stream()
                 .filter(each -> stale.judge(
-                                ReplicatedName.parse(each.getKey()).shard(),
+                                ShardedName.parse(each.getKey()).shard(),
                                 each.getValue().heads())
                         == Verdict.DELETED)
                 .map(Map.Entry::getKey)
@@ -189,7 +189,7 @@ final class ClusterRescue {
         var next = new VoterConfig(voters.number() + 1, List.of(storageId), voters.targetSize(), List.of(storageId));
         var epochs = new TreeMap<Shard, Long>();
         actors.forEach((key, survivors) -> epochs.merge(
-                ReplicatedName.parse(key).shard(), survivors.newest().head().epoch(), Math::max));
+                ShardedName.parse(key).shard(), survivors.newest().head().epoch(), Math::max));
         epochs.forEach((shard, epoch) -> writeRegister(
                 storageId,
                 RescueAssignments.register(shard),
@@ -227,7 +227,7 @@ final class ClusterRescue {
     private List<String> report() {
         var lines = new ArrayList<String>();
         var uncertain = actors.entrySet().stream()
-                .filter(each -> isUncertain(ReplicatedName.parse(each.getKey()), each.getValue()))
+                .filter(each -> isUncertain(ShardedName.parse(each.getKey()), each.getValue()))
                 .map(Map.Entry::getKey)
                 .toList();
         lines.add(actors.size() + " replicated actors have a replica here. Any others will start with empty state");
@@ -242,7 +242,7 @@ final class ClusterRescue {
     }
 
     /** Returns whether a quorum may have had a newer state. */
-    private boolean isUncertain(ReplicatedName name, Survivors survivors) {
+    private boolean isUncertain(ShardedName name, Survivors survivors) {
         var shard = name.shard();
         // A node keeps its data when it stops being a replica, so only the current holders count, if they are known.
         long present = countPresent(voters.voters()) >= voters.majority()

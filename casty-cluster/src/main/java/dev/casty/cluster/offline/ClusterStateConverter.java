@@ -1,14 +1,14 @@
 package dev.casty.cluster.offline;
 
 import dev.casty.cluster.directory.OfflineBindings;
-import dev.casty.cluster.eventual.VersionStore;
 import dev.casty.cluster.hosting.PlainEntries;
-import dev.casty.cluster.hosting.ReplicatedEntry;
-import dev.casty.cluster.quorum.OfflineReplica;
-import dev.casty.cluster.quorum.ReplicatedName;
-import dev.casty.cluster.quorum.SharedStateStore;
+import dev.casty.cluster.hosting.ShardedEntry;
+import dev.casty.cluster.replicated.eventual.VersionStore;
+import dev.casty.cluster.replicated.quorum.OfflineReplica;
 import dev.casty.cluster.routing.ActorPaths;
 import dev.casty.cluster.routing.EncodedSpec;
+import dev.casty.cluster.shard.ShardedName;
+import dev.casty.cluster.sharedjournal.SharedStateStore;
 import dev.casty.journal.Entry;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.journal.ConvertedState;
@@ -43,10 +43,7 @@ final class ClusterStateConverter implements StateConverter {
 
     /** A state being converted. If it is not wrapped in the replicated format, its spec may be unknown. */
     private record SourceState(
-            ReplicatedName name,
-            boolean isWrapped,
-            @Nullable EncodedSpec encoded,
-            List<Entry> entries) {}
+            ShardedName name, boolean isWrapped, @Nullable EncodedSpec encoded, List<Entry> entries) {}
 
     ClusterStateConverter(List<StoredStates> journals, TargetJournalKind destination) {
         this.journals = journals;
@@ -84,7 +81,7 @@ final class ClusterStateConverter implements StateConverter {
         for (var prefix : List.of(OfflineReplica.PREFIX, VersionStore.PREFIX)) {
             if (key.startsWith(prefix)) {
                 return prefix
-                        + ReplicatedName.parse(key.substring(prefix.length())).root();
+                        + ShardedName.parse(key.substring(prefix.length())).root();
             }
         }
         return key;
@@ -106,7 +103,7 @@ final class ClusterStateConverter implements StateConverter {
             return wrapped(key.substring(OfflineReplica.PREFIX.length()), selector.newestReplica(journal, key, stored));
         } else if (key.startsWith(VersionStore.PREFIX)) {
             return wrapped(key.substring(VersionStore.PREFIX.length()), selector.newestVersion(journal, key, stored));
-        } else if (ReplicatedName.isKey(key)) {
+        } else if (ShardedName.isKey(key)) {
             return wrapped(
                     key,
                     stored.entries().stream().map(SharedStateStore::withoutTime).toList());
@@ -125,14 +122,14 @@ final class ClusterStateConverter implements StateConverter {
     }
 
     private static SourceState wrapped(String key, List<Entry> entries) {
-        var name = ReplicatedName.parse(key);
-        return ReplicatedEntry.lacksSpec(entries)
-                ? new SourceState(name, false, null, ReplicatedEntry.unwrap(entries))
-                : new SourceState(name, true, ReplicatedEntry.encodedSpec(entries), entries);
+        var name = ShardedName.parse(key);
+        return ShardedEntry.lacksSpec(entries)
+                ? new SourceState(name, false, null, ShardedEntry.unwrap(entries))
+                : new SourceState(name, true, ShardedEntry.encodedSpec(entries), entries);
     }
 
     private static SourceState plain(String name, @Nullable EncodedSpec encoded, List<Entry> entries) {
-        return new SourceState(ReplicatedName.ofShared(name), false, encoded, entries);
+        return new SourceState(ShardedName.ofShared(name), false, encoded, entries);
     }
 
     private @Nullable EncodedSpec bindingOf(String name) {
@@ -153,7 +150,7 @@ final class ClusterStateConverter implements StateConverter {
     }
 
     private static ConvertedState toSharedJournal(SourceState source) {
-        var name = ReplicatedName.ofShared(source.name().name());
+        var name = ShardedName.ofShared(source.name().name());
         var entries = source.isWrapped() ? source.entries() : wrap(source);
         return new ConvertedState(
                 name.key(),
@@ -171,7 +168,7 @@ final class ClusterStateConverter implements StateConverter {
         var wrapped = new ArrayList<Entry>();
         for (var each : source.entries()) {
             var kind = wrapped.isEmpty() ? Entry.Kind.SNAPSHOT : Entry.Kind.CHANGE;
-            wrapped.add(ReplicatedEntry.wrap(kind, each.payload(), encoded));
+            wrapped.add(ShardedEntry.wrap(kind, each.payload(), encoded));
         }
         return wrapped;
     }
@@ -200,7 +197,7 @@ final class ClusterStateConverter implements StateConverter {
     private static List<Entry> plainEntries(SourceState source) {
         var encoded = source.encoded();
         return source.isWrapped() && encoded != null
-                ? PlainEntries.fromReplicated(source.entries(), encoded)
+                ? PlainEntries.fromSharded(source.entries(), encoded)
                 : source.entries();
     }
 

@@ -1,14 +1,14 @@
 package dev.casty.cluster.offline;
 
-import dev.casty.cluster.admission.ClusterRenaming;
-import dev.casty.cluster.eventual.VersionStore;
 import dev.casty.cluster.hosting.PlainEntries;
-import dev.casty.cluster.hosting.ReplicatedEntry;
-import dev.casty.cluster.quorum.OfflineReplica;
-import dev.casty.cluster.quorum.ReplicatedName;
-import dev.casty.cluster.quorum.SharedStateStore;
+import dev.casty.cluster.hosting.ShardedEntry;
+import dev.casty.cluster.replicated.eventual.VersionStore;
+import dev.casty.cluster.replicated.quorum.OfflineReplica;
 import dev.casty.cluster.routing.ActorPaths;
 import dev.casty.cluster.routing.EncodedSpec;
+import dev.casty.cluster.shard.ShardedName;
+import dev.casty.cluster.sharedjournal.SharedStateStore;
+import dev.casty.cluster.sharedjournal.admission.ClusterRenaming;
 import dev.casty.cluster.wire.MalformedException;
 import dev.casty.codec.CodecException;
 import dev.casty.journal.Entry;
@@ -39,7 +39,7 @@ public final class ClusterStateForm implements StateForm {
 
     /** A shared journal stores actors in the replicated format, but without replica positions. */
     private static boolean isShared(String key) {
-        return ReplicatedName.isKey(key) && ReplicatedName.parse(key).isShared();
+        return ShardedName.isKey(key) && ShardedName.parse(key).isShared();
     }
 
     @Override
@@ -58,7 +58,7 @@ public final class ClusterStateForm implements StateForm {
 
     @Override
     public List<Entry> read(String key, List<Entry> journaled) {
-        return parse(() -> ReplicatedEntry.unwrap(replicaEntries(key, journaled)));
+        return parse(() -> ShardedEntry.unwrap(replicaEntries(key, journaled)));
     }
 
     private static List<Entry> replicaEntries(String key, List<Entry> journaled) {
@@ -82,7 +82,7 @@ public final class ClusterStateForm implements StateForm {
     @Override
     public Entry next(String key, List<Entry> journaled, Entry entry) {
         return parse(() -> {
-            var wrapped = ReplicatedEntry.wrap(entry.kind(), entry.payload(), specOf(replicaEntries(key, journaled)));
+            var wrapped = ShardedEntry.wrap(entry.kind(), entry.payload(), specOf(replicaEntries(key, journaled)));
             if (isShared(key)) {
                 return withWakeTime(wrapped, wrapped);
             }
@@ -115,14 +115,16 @@ public final class ClusterStateForm implements StateForm {
 
     /** Returns the spec of a non-empty state. A child has none before its first snapshot, so it gets only its type. */
     static EncodedSpec specOf(List<Entry> replica) {
-        return ReplicatedEntry.lacksSpec(replica)
-                ? PlainEntries.encodedSpec(ReplicatedEntry.unwrap(replica))
-                : Objects.requireNonNull(ReplicatedEntry.encodedSpec(replica), "spec");
+        return ShardedEntry.lacksSpec(replica)
+                ? PlainEntries.encodedSpec(ShardedEntry.unwrap(replica))
+                : Objects.requireNonNull(ShardedEntry.encodedSpec(replica), "spec");
     }
 
-    /** Prefixes a journal entry with the wake time of the last entry inside it, where the journal can't see that time. */
+    /**
+     * Prefixes a journal entry with the wake time of the last entry inside it, where the journal can't see that time.
+     */
     static Entry withWakeTime(Entry journaled, Entry last) {
-        long wakeMillis = ReplicatedEntry.wakeMillis(last);
+        long wakeMillis = ShardedEntry.wakeMillis(last);
         return wakeMillis == WakeTime.NEVER
                 ? journaled
                 : new Entry(journaled.kind(), WakeTime.put(wakeMillis, journaled.payload()));

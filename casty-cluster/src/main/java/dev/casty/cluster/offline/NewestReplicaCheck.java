@@ -1,10 +1,10 @@
 package dev.casty.cluster.offline;
 
-import dev.casty.cluster.eventual.VersionStore;
 import dev.casty.cluster.offline.StaleReplicaDetector.Verdict;
-import dev.casty.cluster.quorum.OfflineReplica;
-import dev.casty.cluster.quorum.ReplicaHead;
-import dev.casty.cluster.quorum.ReplicatedName;
+import dev.casty.cluster.replicated.eventual.VersionStore;
+import dev.casty.cluster.replicated.quorum.OfflineReplica;
+import dev.casty.cluster.replicated.quorum.ReplicaHead;
+import dev.casty.cluster.shard.ShardedName;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Stored;
 import java.util.Collections;
@@ -90,7 +90,7 @@ final class NewestReplicaCheck {
         return heads;
     }
 
-    private static ReplicatedName nameOf(String key) {
-        return ReplicatedName.parse(key.substring(OfflineReplica.PREFIX.length()));
+    private static ShardedName nameOf(String key) {
+        return ShardedName.parse(key.substring(OfflineReplica.PREFIX.length()));
     }
 }

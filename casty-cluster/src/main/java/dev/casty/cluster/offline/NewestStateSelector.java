@@ -1,14 +1,14 @@
 package dev.casty.cluster.offline;
 
 import dev.casty.cluster.directory.OfflineBindings;
-import dev.casty.cluster.eventual.VersionStore;
 import dev.casty.cluster.offline.StaleReplicaDetector.Verdict;
-import dev.casty.cluster.quorum.OfflineReplica;
-import dev.casty.cluster.quorum.ReplicaHead;
-import dev.casty.cluster.quorum.ReplicaState;
-import dev.casty.cluster.quorum.ReplicatedName;
-import dev.casty.cluster.quorum.Shard;
-import dev.casty.cluster.versions.VectorVersion.Relation;
+import dev.casty.cluster.replicated.eventual.VersionStore;
+import dev.casty.cluster.replicated.quorum.OfflineReplica;
+import dev.casty.cluster.replicated.quorum.ReplicaHead;
+import dev.casty.cluster.replicated.quorum.ReplicaState;
+import dev.casty.cluster.replicated.versions.VectorVersion.Relation;
+import dev.casty.cluster.shard.Shard;
+import dev.casty.cluster.shard.ShardedName;
 import dev.casty.journal.Entry;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.journal.StoredStates;
@@ -61,8 +61,8 @@ final class NewestStateSelector {
         return shards;
     }
 
-    private static ReplicatedName nameOf(String replicaKey) {
-        return ReplicatedName.parse(replicaKey.substring(OfflineReplica.PREFIX.length()));
+    private static ShardedName nameOf(String replicaKey) {
+        return ShardedName.parse(replicaKey.substring(OfflineReplica.PREFIX.length()));
     }
 
     /** Returns the warnings about the states selected so far, by their text. */

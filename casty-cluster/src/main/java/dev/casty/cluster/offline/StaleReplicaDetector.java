@@ -1,11 +1,11 @@
 package dev.casty.cluster.offline;
 
-import dev.casty.cluster.authority.paxos.Acceptor;
-import dev.casty.cluster.ownership.RescueAssignments;
-import dev.casty.cluster.quorum.Baseline;
-import dev.casty.cluster.quorum.ReplicaHead;
-import dev.casty.cluster.quorum.Shard;
-import dev.casty.cluster.storage.StorageId;
+import dev.casty.cluster.replicated.journal.StorageId;
+import dev.casty.cluster.replicated.ownership.RescueAssignments;
+import dev.casty.cluster.replicated.paxos.Acceptor;
+import dev.casty.cluster.replicated.quorum.ReplicaHead;
+import dev.casty.cluster.shard.Baseline;
+import dev.casty.cluster.shard.Shard;
 import dev.casty.journal.Stored;
 import java.util.HashMap;
 import java.util.List;

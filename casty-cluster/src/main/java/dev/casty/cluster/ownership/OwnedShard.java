@@ -1,7 +1,7 @@
 package dev.casty.cluster.ownership;
 
-import dev.casty.cluster.quorum.Shard;
-import dev.casty.cluster.quorum.ShardPrimary;
+import dev.casty.cluster.shard.Shard;
+import dev.casty.cluster.shard.ShardPrimary;
 
 /** A shard that this node owns, with its assignment and the primary that orders its writes. */
 public final class OwnedShard {

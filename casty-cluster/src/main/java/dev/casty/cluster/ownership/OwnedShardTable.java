@@ -1,8 +1,8 @@
 package dev.casty.cluster.ownership;
 
 import dev.casty.cluster.lease.LocalLease;
-import dev.casty.cluster.quorum.Shard;
-import dev.casty.cluster.quorum.ShardPrimary;
+import dev.casty.cluster.shard.Shard;
+import dev.casty.cluster.shard.ShardPrimary;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

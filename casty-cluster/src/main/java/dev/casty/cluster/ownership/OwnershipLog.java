@@ -1,6 +1,6 @@
 package dev.casty.cluster.ownership;
 
-import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.transport.Loop;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.casty.cluster.ownership;
 
-import dev.casty.cluster.quorum.Shard;
-import dev.casty.cluster.quorum.ShardPrimary;
+import dev.casty.cluster.shard.Shard;
+import dev.casty.cluster.shard.ShardPrimary;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -2,8 +2,8 @@ package dev.casty.cluster.ownership;
 
 import dev.casty.cluster.lease.LeaseMonitor;
 import dev.casty.cluster.lease.LocalLease;
-import dev.casty.cluster.quorum.Shard;
-import dev.casty.cluster.quorum.ShardPrimary;
+import dev.casty.cluster.shard.Shard;
+import dev.casty.cluster.shard.ShardPrimary;
 import dev.casty.cluster.transport.Loop;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,6 +1,6 @@
 package dev.casty.cluster.ownership;
 
-import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.shard.Shard;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.casty.cluster.ownership;
 import dev.casty.cluster.HashRing;
 import dev.casty.cluster.authority.Register;
 import dev.casty.cluster.lease.RegisterClient;
-import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.transport.Loop;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -42,7 +42,7 @@ public final class RosterTracker {
     private StorageRoster initialRoster = new StorageRoster(new TreeSet<>());
 
     private StorageRoster roster = initialRoster;
-    /** Updated lazily, because clusters without replicated actors never need it. */
+    /** Updated lazily, because clusters without sharded actors never need it. */
     private final HashRing ring = new HashRing();
     /** The stores that are on the ring. */
     private SortedSet<Long> onRing = Collections.emptySortedSet();

@@ -1,6 +1,6 @@
 package dev.casty.cluster.ownership;
 
-import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.shard.Shard;
 
 /** Stops and resumes this node's actors, shard by shard, as ownership changes. Called on the loop. */
 public interface ShardActors {

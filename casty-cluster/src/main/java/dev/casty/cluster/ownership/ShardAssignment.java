@@ -1,8 +1,8 @@
 package dev.casty.cluster.ownership;
 
 import dev.casty.cluster.authority.Register;
-import dev.casty.cluster.quorum.Baseline;
-import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.shard.Baseline;
+import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.wire.Primitives;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;

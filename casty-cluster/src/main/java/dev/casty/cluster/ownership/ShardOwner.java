@@ -1,6 +1,6 @@
 package dev.casty.cluster.ownership;
 
-import dev.casty.cluster.quorum.ShardPrimary;
+import dev.casty.cluster.shard.ShardPrimary;
 
 /** The result of looking up a shard's owner. */
 public sealed interface ShardOwner {

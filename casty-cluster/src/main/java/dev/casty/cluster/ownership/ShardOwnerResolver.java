@@ -4,7 +4,7 @@ import dev.casty.cluster.authority.Register;
 import dev.casty.cluster.lease.LeaseMonitor;
 import dev.casty.cluster.lease.LocalLease;
 import dev.casty.cluster.lease.RegisterClient;
-import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.shard.Shard;
 import java.util.function.Consumer;
 
 /**

@@ -1,6 +1,6 @@
 package dev.casty.cluster.ownership;
 
-import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.shard.Shard;
 import java.util.Set;
 
 /** The liveness of the other nodes and the means to message them, addressed by storage ID. Called on the loop. */

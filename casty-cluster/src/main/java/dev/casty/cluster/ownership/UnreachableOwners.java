@@ -3,7 +3,7 @@ package dev.casty.cluster.ownership;
 import dev.casty.cluster.authority.Register;
 import dev.casty.cluster.lease.Lease;
 import dev.casty.cluster.lease.RegisterClient;
-import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.transport.Loop;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,12 +1,12 @@
 package dev.casty.cluster.replicated;
 
-import dev.casty.cluster.hosting.CoordinatedReplication;
-import dev.casty.cluster.hosting.ReplicatedJournal;
-import dev.casty.cluster.hosting.StateReplication;
-import dev.casty.cluster.quorum.ReplicaState;
-import dev.casty.cluster.quorum.ReplicaStore;
-import dev.casty.cluster.quorum.ReplicatedName;
-import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.hosting.CoordinatedHosting;
+import dev.casty.cluster.replicated.journal.StateReplication;
+import dev.casty.cluster.replicated.quorum.ReplicaState;
+import dev.casty.cluster.replicated.quorum.ReplicaStore;
+import dev.casty.cluster.shard.Shard;
+import dev.casty.cluster.shard.ShardedName;
+import dev.casty.cluster.shard.StateUnavailableException;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** The replication of {@code QUORUM} and {@code ALL} actors, whose shard's owner sends each change to the replicas. */
-record QuorumReplication(CoordinatedReplication shards, ReplicaStore store) implements StateReplication {
+record QuorumReplication(CoordinatedHosting shards, ReplicaStore store) implements StateReplication {
     @Override
     public @Nullable Object ownership(String key, Shard shard) {
         return shards.ownership(key, shard);
@@ -27,7 +27,7 @@ record QuorumReplication(CoordinatedReplication shards, ReplicaStore store) impl
     }
 
     @Override
-    public void read(String key, ReplicatedName name, ReadCallback reader) {
+    public void read(String key, ShardedName name, ReadCallback reader) {
         var primary = shards.primary(name.shard());
         var ownership = primary == null ? null : primary.ownershipToken();
         if (primary == null || ownership == null) {
@@ -39,7 +39,7 @@ record QuorumReplication(CoordinatedReplication shards, ReplicaStore store) impl
     }
 
     @Override
-    public CompletableFuture<List<Entry>> peek(ReplicatedName name) {
+    public CompletableFuture<List<Entry>> peek(ShardedName name) {
         return store.find(name).thenApply(ReplicaState::entries);
     }
 
@@ -55,6 +55,6 @@ record QuorumReplication(CoordinatedReplication shards, ReplicaStore store) impl
 
     @Override
     public JournalException superseded(String key) {
-        return ReplicatedJournal.unavailable(key, "this node no longer owns its shard, and nothing was written");
+        return StateUnavailableException.of(key, "this node no longer owns its shard, and nothing was written");
     }
 }

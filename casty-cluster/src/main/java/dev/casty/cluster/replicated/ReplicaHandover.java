@@ -1,10 +1,10 @@
 package dev.casty.cluster.replicated;
 
-import dev.casty.cluster.coordination.CoordinationRole;
-import dev.casty.cluster.coordination.RemainingFounders;
-import dev.casty.cluster.eventual.EventualReplication;
-import dev.casty.cluster.quorum.ReplicaStore;
-import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.replicated.coordination.CoordinationRole;
+import dev.casty.cluster.replicated.coordination.RemainingFounders;
+import dev.casty.cluster.replicated.eventual.EventualReplication;
+import dev.casty.cluster.replicated.quorum.ReplicaStore;
+import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.sharding.StorageHandover;
 import java.util.Comparator;
 import java.util.Optional;

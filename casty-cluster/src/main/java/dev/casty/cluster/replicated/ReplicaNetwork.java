@@ -1,15 +1,15 @@
 package dev.casty.cluster.replicated;
 
-import dev.casty.cluster.coordination.EmbeddedAuthority;
-import dev.casty.cluster.eventual.EventualReplication;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.link.PeerLinks;
 import dev.casty.cluster.membership.Peer;
-import dev.casty.cluster.quorum.ReplicationCodec;
-import dev.casty.cluster.quorum.ReplicationMessage;
+import dev.casty.cluster.replicated.coordination.EmbeddedAuthority;
+import dev.casty.cluster.replicated.eventual.EventualReplication;
 import dev.casty.cluster.replicated.ownership.QuorumOwnership;
 import dev.casty.cluster.replicated.ownership.ReplicaTransport;
+import dev.casty.cluster.replicated.quorum.ReplicationCodec;
+import dev.casty.cluster.replicated.quorum.ReplicationMessage;
 import dev.casty.cluster.sharding.StoragePeers;
 import dev.casty.cluster.storage.PeerStorages;
 import dev.casty.cluster.storage.StorageAnnouncement;

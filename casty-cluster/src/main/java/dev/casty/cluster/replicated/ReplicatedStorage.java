@@ -3,36 +3,36 @@ package dev.casty.cluster.replicated;
 import dev.casty.cluster.Consistency;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.authority.Authority;
-import dev.casty.cluster.authority.paxos.VoterConfig;
-import dev.casty.cluster.coordination.CoordinationRole;
-import dev.casty.cluster.coordination.EmbeddedAuthority;
-import dev.casty.cluster.coordination.ExternalAuthority;
-import dev.casty.cluster.coordination.FounderReplacer;
-import dev.casty.cluster.eventual.EventualReplication;
-import dev.casty.cluster.eventual.VersionStore;
-import dev.casty.cluster.hosting.ReplicatedEntry;
-import dev.casty.cluster.hosting.ReplicatedJournal;
-import dev.casty.cluster.hosting.ReplicationStrategy;
+import dev.casty.cluster.hosting.HostingStrategy;
+import dev.casty.cluster.hosting.ShardedEntry;
 import dev.casty.cluster.hosting.StateJournal;
-import dev.casty.cluster.keys.KeyQueries;
-import dev.casty.cluster.keys.ReplicatedKeys;
 import dev.casty.cluster.lease.RegisterClient;
 import dev.casty.cluster.ownership.OwnershipService;
 import dev.casty.cluster.ownership.StartupReadiness;
-import dev.casty.cluster.quorum.OfflineReplica;
-import dev.casty.cluster.quorum.ReplicaStore;
-import dev.casty.cluster.quorum.ReplicatedName;
-import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.replicated.coordination.CoordinationRole;
+import dev.casty.cluster.replicated.coordination.EmbeddedAuthority;
+import dev.casty.cluster.replicated.coordination.ExternalAuthority;
+import dev.casty.cluster.replicated.coordination.FounderReplacer;
+import dev.casty.cluster.replicated.eventual.EventualReplication;
+import dev.casty.cluster.replicated.eventual.VersionStore;
+import dev.casty.cluster.replicated.journal.GenerationJournal;
+import dev.casty.cluster.replicated.journal.ReplicatedJournal;
+import dev.casty.cluster.replicated.journal.StaleJournalCheck;
+import dev.casty.cluster.replicated.journal.StorageId;
+import dev.casty.cluster.replicated.keys.KeyQueries;
+import dev.casty.cluster.replicated.keys.ReplicatedKeys;
 import dev.casty.cluster.replicated.ownership.QuorumOwnership;
+import dev.casty.cluster.replicated.quorum.OfflineReplica;
+import dev.casty.cluster.replicated.quorum.ReplicaStore;
 import dev.casty.cluster.routing.ScopeCheck;
+import dev.casty.cluster.shard.Shard;
+import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.sharding.ShardContext;
 import dev.casty.cluster.sharding.ShardServices;
 import dev.casty.cluster.sharding.ShardStorage;
 import dev.casty.cluster.sharding.StorageHandover;
 import dev.casty.cluster.sharding.StoragePeers;
-import dev.casty.cluster.storage.GenerationJournal;
-import dev.casty.cluster.storage.StaleJournalCheck;
-import dev.casty.cluster.storage.StorageId;
+import dev.casty.cluster.storage.VoterConfig;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.host.Platform;
@@ -95,7 +95,7 @@ public final class ReplicatedStorage implements ShardStorage {
                 storage,
                 actors -> newActorJournal(actors, storage.wakesActors()));
         var storages = services.storages();
-        replicaStore = ReplicaStore.open(journal, loop, ReplicatedEntry::wakeMillis, services.waker()::onStateChanged);
+        replicaStore = ReplicaStore.open(journal, loop, ShardedEntry::wakeMillis, services.waker()::onStateChanged);
 
         // Coordination.
         embeddedAuthority =
@@ -222,7 +222,7 @@ public final class ReplicatedStorage implements ShardStorage {
     }
 
     @Override
-    public ReplicationStrategy strategyOf(Consistency level) {
+    public HostingStrategy strategyOf(Consistency level) {
         return level == Consistency.ONE ? eventual : services.coordinated();
     }
 
@@ -247,7 +247,7 @@ public final class ReplicatedStorage implements ShardStorage {
     }
 
     @Override
-    public StoredKeys storedKeys(KeyType<?> key, ReplicatedName scope, Platform platform) {
+    public StoredKeys storedKeys(KeyType<?> key, ShardedName scope, Platform platform) {
         return new ReplicatedKeys(key, scope, keyQueries, new BlockingReads(platform, keyQueries.timeLimit()));
     }
 

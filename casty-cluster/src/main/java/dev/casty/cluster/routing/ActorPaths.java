@@ -1,7 +1,7 @@
 package dev.casty.cluster.routing;
 
 import dev.casty.cluster.messaging.NamedPaths;
-import dev.casty.cluster.quorum.ReplicatedName;
+import dev.casty.cluster.shard.ShardedName;
 import dev.casty.runtime.host.HostedActor;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.KeyType;
@@ -21,7 +21,7 @@ public final class ActorPaths {
 
     /** Returns the cluster-wide name for a path, or null if the path is not that of a top-level clustered actor. */
     public static @Nullable String nameOfPath(String path) {
-        if (ReplicatedName.isKey(path)) {
+        if (ShardedName.isKey(path)) {
             return path.indexOf('/', path.indexOf('/') + 1) < 0 ? path : null;
         }
         return path.startsWith(PREFIX) && path.indexOf('/', PREFIX.length()) < 0
@@ -30,7 +30,7 @@ public final class ActorPaths {
     }
 
     /**
-     * Splits a path under an unreplicated clustered actor into its names, from the top down. Returns an empty list for
+     * Splits a path under an unsharded clustered actor into its names, from the top down. Returns an empty list for
      * other paths.
      */
     public static List<String> namesOfPath(String path) {
@@ -39,8 +39,8 @@ public final class ActorPaths {
 
     /** Returns the name that the user gave the actor, without the scope prefix. */
     public static String withoutScope(String path) {
-        if (ReplicatedName.isKey(path)) {
-            return ReplicatedName.parse(path).userName();
+        if (ShardedName.isKey(path)) {
+            return ShardedName.parse(path).userName();
         }
         var name = nameOfPath(path);
         return name != null ? name : path.startsWith("/") ? path.substring(1) : path;
@@ -48,7 +48,7 @@ public final class ActorPaths {
 
     /** Returns whether the path belongs to a clustered actor or one of its descendants. */
     public static boolean isClusterPath(String path) {
-        return ReplicatedName.isKey(path) || path.startsWith(PREFIX);
+        return ShardedName.isKey(path) || path.startsWith(PREFIX);
     }
 
     /** Returns whether an actor has a cluster-wide name. */
@@ -63,9 +63,9 @@ public final class ActorPaths {
 
     /** Returns whether a cluster-wide name is that of a key. A durable keyed actor is never bound to one node. */
     public static boolean isKeyed(String name, ActorType<?, ?> type) {
-        if (type.key() == null || ReplicatedName.isKey(name) != type.durable()) {
+        if (type.key() == null || ShardedName.isKey(name) != type.durable()) {
             return false;
         }
-        return KeyType.isKey(type, type.durable() ? ReplicatedName.parse(name).name() : name);
+        return KeyType.isKey(type, type.durable() ? ShardedName.parse(name).name() : name);
     }
 }

@@ -15,12 +15,12 @@ import dev.casty.cluster.link.PeerLinks;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.messaging.LocalActorLookup;
 import dev.casty.cluster.messaging.PendingAsks;
-import dev.casty.cluster.placement.StableHash;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.host.HostedActor;
 import dev.casty.runtime.host.PendingAsk;
+import dev.casty.runtime.host.StableHash;
 import io.netty.buffer.ByteBuf;
 
 /**

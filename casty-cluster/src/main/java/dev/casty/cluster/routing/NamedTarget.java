@@ -12,7 +12,7 @@ import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.messaging.Addressing;
 import dev.casty.cluster.messaging.Forwarder;
 import dev.casty.cluster.messaging.PinnedActor;
-import dev.casty.cluster.quorum.ReplicatedName;
+import dev.casty.cluster.shard.ShardedName;
 import dev.casty.runtime.host.Barrier;
 import dev.casty.runtime.host.ForwardingAddress;
 import dev.casty.runtime.host.HostedActor;
@@ -63,8 +63,8 @@ public final class NamedTarget extends ClusteredTarget implements ForwardingAddr
         return route;
     }
 
-    public boolean isReplicated() {
-        return ReplicatedName.isKey(name());
+    public boolean isSharded() {
+        return ShardedName.isKey(name());
     }
 
     // ---- sending: any thread
@@ -291,7 +291,7 @@ public final class NamedTarget extends ClusteredTarget implements ForwardingAddr
         if (!route.isLocating()) {
             spec = null;
             unreportedSpec = null;
-        } else if (isReplicated() && spec != null) {
+        } else if (isSharded() && spec != null) {
             // Otherwise a message could delete the actor first, and the end of this search would discard the next
             // spawn.
             route.confirm();

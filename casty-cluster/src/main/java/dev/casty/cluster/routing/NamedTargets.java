@@ -7,8 +7,8 @@ import dev.casty.cluster.link.ActorAddress;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.membership.Peer;
-import dev.casty.cluster.quorum.ReplicatedName;
-import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.shard.Shard;
+import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.wire.Primitives;
 import dev.casty.spi.ActorType;
 import io.netty.buffer.ByteBuf;
@@ -68,18 +68,18 @@ public final class NamedTargets {
             return name;
         }
         if (sharesJournal && scope.isSingleton()) {
-            return ReplicatedName.ofSharedSingleton(name).key();
+            return ShardedName.ofSharedSingleton(name).key();
         }
         if (sharesJournal && spec.durable()) {
-            return ReplicatedName.ofShared(name).key();
+            return ShardedName.ofShared(name).key();
         }
         if (scope.replicas() == 1) {
             return name;
         }
         return scope.isSingleton()
-                ? ReplicatedName.ofSingleton(scope.consistency(), scope.replicas(), name)
+                ? ShardedName.ofSingleton(scope.consistency(), scope.replicas(), name)
                         .key()
-                : new ReplicatedName(scope.consistency(), scope.replicas(), name).key();
+                : new ShardedName(scope.consistency(), scope.replicas(), name).key();
     }
 
     /**
@@ -87,15 +87,15 @@ public final class NamedTargets {
      * journal, together with the actor's own state. A standalone system stores a path instead of a name.
      */
     String translateName(String written, ActorType<?, ?> type) {
-        if (ReplicatedName.isKey(written)) {
-            var name = ReplicatedName.parse(written);
+        if (ShardedName.isKey(written)) {
+            var name = ShardedName.parse(written);
             return sharesJournal
-                    ? ReplicatedName.ofShared(name.name()).key()
+                    ? ShardedName.ofShared(name.name()).key()
                     : name.isShared() ? name.userName() : written;
         }
         var known = existingTarget(written);
         return sharesJournal && type.durable() && (known == null || !known.isSpawnedHere())
-                ? ReplicatedName.ofShared(written.startsWith("/") ? written.substring(1) : written)
+                ? ShardedName.ofShared(written.startsWith("/") ? written.substring(1) : written)
                         .key()
                 : written;
     }
@@ -136,7 +136,7 @@ public final class NamedTargets {
     }
 
     private @Nullable ShardRoute shardOf(String name) {
-        return ReplicatedName.isKey(name) ? routeOf(ReplicatedName.parse(name).shard()) : null;
+        return ShardedName.isKey(name) ? routeOf(ShardedName.parse(name).shard()) : null;
     }
 
     private ShardRoute routeOf(Shard shard) {

@@ -40,7 +40,7 @@ final class OutstandingBarriers {
         return behindShardRoute > 0;
     }
 
-    /** Records that a replicated actor was found on this node. */
+    /** Records that a sharded actor was found on this node. */
     void onArrival() {
         arrivals++;
         remoteSinceArrival = 0;

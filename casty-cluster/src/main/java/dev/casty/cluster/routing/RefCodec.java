@@ -8,7 +8,7 @@ import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.messaging.ExportTable;
 import dev.casty.cluster.messaging.MessageTable;
 import dev.casty.cluster.messaging.RemoteAsker;
-import dev.casty.cluster.quorum.ReplicatedName;
+import dev.casty.cluster.shard.ShardedName;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
@@ -51,9 +51,9 @@ public final class RefCodec implements Addresses {
         MESSAGES,
         /** Actor specs, which may have been stored long ago or just received from another node. */
         SPECS,
-        /** Replicated states. A ref may be older than the running actors, and then resolves by its path. */
-        REPLICATED_STATES,
-        /** Like replicated states, but read only by this node, whose address may have changed by then. */
+        /** The states of sharded actors. A ref may be older than the running actors, and then resolves by its path. */
+        SHARDED_STATES,
+        /** Like those states, but read only by this node, whose address may have changed by then. */
         OWN_STATES
     }
 
@@ -89,7 +89,7 @@ public final class RefCodec implements Addresses {
 
     /** In a state, a name is spelled like the journal's keys, which a single process may have chosen. */
     private String spell(String name, ActorType<?, ?> type) {
-        return use == Use.REPLICATED_STATES && type.durable()
+        return use == Use.SHARDED_STATES && type.durable()
                 ? StoredPaths.of(targets.get().context().local().ownJournal(), name)
                 : name;
     }
@@ -147,7 +147,7 @@ public final class RefCodec implements Addresses {
     }
 
     private boolean isInState() {
-        return use == Use.REPLICATED_STATES || use == Use.OWN_STATES;
+        return use == Use.SHARDED_STATES || use == Use.OWN_STATES;
     }
 
     /** Resolves a cluster-wide name or, in a state, the path of a local actor. */
@@ -156,18 +156,18 @@ public final class RefCodec implements Addresses {
         var key = type.key();
         // A state that was copied from another kind of journal doesn't know the scope of keyed actors in this cluster.
         if (key != null
-                && use == Use.REPLICATED_STATES
+                && use == Use.SHARDED_STATES
                 && (name.startsWith("/") || !name.equals(written))
                 && key.parse(ActorPaths.withoutScope(name)) != null
                 && targets.get().context().system() instanceof KeyedSystem system) {
             return system.keyedTarget(key, ActorPaths.withoutScope(name));
         }
-        var adopted = use == Use.REPLICATED_STATES && name.startsWith("/") ? clustered(name, type) : null;
+        var adopted = use == Use.SHARDED_STATES && name.startsWith("/") ? clustered(name, type) : null;
         if (adopted != null) {
             return adopted;
         }
         boolean isPath = name.startsWith("/")
-                || ReplicatedName.isKey(name) && ReplicatedName.parse(name).isChild();
+                || ShardedName.isKey(name) && ShardedName.parse(name).isChild();
         return isInState() && isPath ? byPath(name, type) : targets.get().refTarget(name, type);
     }
 
@@ -181,7 +181,7 @@ public final class RefCodec implements Addresses {
             var child = targets.get()
                     .context()
                     .local()
-                    .byPath(ReplicatedName.ofShared(name).key(), type);
+                    .byPath(ShardedName.ofShared(name).key(), type);
             return child.isTopLevelRunning() ? child : null;
         }
         var known = targets.get().existingTarget(name);

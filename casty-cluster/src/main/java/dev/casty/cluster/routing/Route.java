@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Caches a clustered actor's location, and buffers its messages while the location is unknown.
  *
- * <p>When a replicated actor moves, it leaves messages in its old mailbox and in transit to its old node. Those are
+ * <p>When a sharded actor moves, it leaves messages in its old mailbox and in transit to its old node. Those are
  * forwarded, and later messages must not overtake them. The route therefore sends a barrier to the old location after
  * the last message, and holds new messages until the barrier is reached.
  *
@@ -229,8 +229,8 @@ final class Route {
             location = null;
         }
         destination = null;
-        // A node forwards messages only for replicated and keyed actors. It rejects the rest, which need no barrier.
-        if (old instanceof HostedActor || target.isReplicated() || target.isKeyed()) {
+        // A node forwards messages only for sharded and keyed actors. It rejects the rest, which need no barrier.
+        if (old instanceof HostedActor || target.isSharded() || target.isKeyed()) {
             sendBarrier(old, buffer().barriers().add(old));
             scheduleExpiry(buffer());
         }
@@ -314,7 +314,7 @@ final class Route {
         }
         location = current;
         cell = current instanceof HostedActor localCell ? localCell : null;
-        if (cell != null && target.isReplicated() && buffer != null) {
+        if (cell != null && target.isSharded() && buffer != null) {
             buffer.barriers().onArrival();
         }
         if (cell != null && shard != null && shard.usedPeers().isEmpty()) {
@@ -451,7 +451,7 @@ final class Route {
      */
     synchronized boolean hasOlderMessages(HostedActor current) {
         return destination != current
-                && (!target.isReplicated()
+                && (!target.isSharded()
                         || buffer != null
                                 && (buffer.barriers().hasLocal() || buffer.hasLeftover() || buffer.isBlocked()));
     }

@@ -3,7 +3,7 @@ package dev.casty.cluster.routing;
 import dev.casty.cluster.Consistency;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.membership.Peer;
-import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.shard.Shard;
 import dev.casty.runtime.host.Barrier;
 import dev.casty.spi.ActorType;
 import java.util.ArrayList;
@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * This node's route to the keyed durable actors of one shard. It learns the shard's owner from the lookups of single
  * actors, and is open while that owner is the only node that may still have messages from here.
  *
- * <p>When the owner changes, the route sends one barrier to the former owner, which answers when the shard's actors have
- * handled everything that it has received or forwarded. No message waits for that barrier, because one slow actor would
- * hold up the whole shard. Until it is reached, each actor that is sent a message gets a {@link Route} of its own, which
- * waits only for that actor's earlier messages.
+ * <p>When the owner changes, the route sends one barrier to the former owner, which answers when the shard's actors
+ * have handled everything that it has received or forwarded. No message waits for that barrier, because one slow actor
+ * would hold up the whole shard. Until it is reached, each actor that is sent a message gets a {@link Route} of its
+ * own, which waits only for that actor's earlier messages.
  *
  * <p>Any thread may read the route, and only the loop changes it.
  */

@@ -1,10 +1,10 @@
 package dev.casty.cluster.sharding;
 
 import dev.casty.cluster.hosting.PlainEntries;
-import dev.casty.cluster.hosting.ReplicatedEntry;
+import dev.casty.cluster.hosting.ShardedEntry;
 import dev.casty.cluster.hosting.StateJournal;
-import dev.casty.cluster.quorum.ReplicatedName;
 import dev.casty.cluster.routing.ActorPaths;
+import dev.casty.cluster.shard.ShardedName;
 import dev.casty.codec.CodecException;
 import dev.casty.journal.Entry;
 import dev.casty.journal.OpenJournal;
@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Searches this node's stored states for an actor with the same name in another scope. Confined to the event loop.
  *
- * @param journal the journal of the actors without replicas, or null if this node has none
+ * @param journal the journal of the actors without a shard, or null if this node has none
  */
-record LocalScopeLookup(StateJournal replicated, @Nullable OpenJournal journal) {
+record LocalScopeLookup(StateJournal sharded, @Nullable OpenJournal journal) {
 
     /**
      * Finds an actor of this type with the same name but another scope. Completes on any thread, with its path or null.
@@ -28,12 +28,12 @@ record LocalScopeLookup(StateJournal replicated, @Nullable OpenJournal journal) 
     CompletableFuture<@Nullable String> findInOtherScope(String path, String type) {
         var name = ActorPaths.withoutScope(path);
         var found = new ArrayList<CompletableFuture<@Nullable String>>();
-        ReplicatedName.allOf(name).forEach(each -> {
-            var read = replicated.peek(each);
+        ShardedName.allOf(name).forEach(each -> {
+            var read = sharded.peek(each);
             boolean isAbsent =
                     read.state() == Future.State.SUCCESS && read.resultNow().isEmpty();
             if (!isAbsent && !each.key().equals(path)) {
-                found.add(read.thenApply(entries -> pathIfType(type, each.key(), replicatedType(entries))));
+                found.add(read.thenApply(entries -> pathIfType(type, each.key(), shardedType(entries))));
             }
         });
         if (journal != null) {
@@ -46,12 +46,12 @@ record LocalScopeLookup(StateJournal replicated, @Nullable OpenJournal journal) 
                 .handle((done, failure) -> firstOf(found));
     }
 
-    private static @Nullable String replicatedType(List<Entry> entries) {
-        var encoded = ReplicatedEntry.encodedSpec(entries);
+    private static @Nullable String shardedType(List<Entry> entries) {
+        var encoded = ShardedEntry.encodedSpec(entries);
         return encoded == null ? null : encoded.type();
     }
 
-    /** An actor without replicas stores its type in its first entry, along with its fields. */
+    /** An actor without a shard stores its type in its first entry, along with its fields. */
     private static @Nullable String plainType(List<Entry> entries) {
         try {
             return PlainEntries.type(entries);

@@ -6,10 +6,10 @@ import dev.casty.cluster.link.Capability;
 import dev.casty.cluster.link.PeerLinks;
 import dev.casty.cluster.link.RequestKind;
 import dev.casty.cluster.membership.Peer;
-import dev.casty.cluster.quorum.ReplicationCodec;
 import dev.casty.cluster.routing.ActorPaths;
 import dev.casty.cluster.routing.EncodedSpec;
 import dev.casty.cluster.routing.ScopeCheck;
+import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.view.MembershipView;
 import dev.casty.cluster.wire.Primitives;
@@ -102,7 +102,7 @@ public final class ScopeConflictCheck implements ScopeCheck {
                             Primitives.writeString(out, path);
                             Primitives.writeString(out, type);
                         },
-                        in -> Primitives.readString(in, ReplicationCodec.MAX_KEY_BYTES));
+                        in -> Primitives.readString(in, ShardedName.MAX_KEY_BYTES));
         var unused = response.whenComplete((found, failure) ->
                 loop.dispatch(() -> onResponse(requestId, to, failure != null || found.isEmpty() ? null : found)));
     }
@@ -137,7 +137,7 @@ public final class ScopeConflictCheck implements ScopeCheck {
     }
 
     private CompletionStage<Consumer<ByteBuf>> onRequest(ByteBuf request) {
-        var path = Primitives.readString(request, ReplicationCodec.MAX_KEY_BYTES);
+        var path = Primitives.readString(request, ShardedName.MAX_KEY_BYTES);
         var type = Primitives.readString(request, EncodedSpec.MAX_TYPE_BYTES);
         return localStates
                 .findInOtherScope(path, type)

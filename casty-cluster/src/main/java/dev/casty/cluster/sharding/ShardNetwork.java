@@ -1,15 +1,15 @@
 package dev.casty.cluster.sharding;
 
-import dev.casty.cluster.hosting.CoordinatedReplication;
+import dev.casty.cluster.hosting.CoordinatedHosting;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.link.PeerLinks;
 import dev.casty.cluster.link.Protocol1;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.ownership.StoreNetwork;
-import dev.casty.cluster.quorum.Shard;
 import dev.casty.cluster.routing.ConstructorsInUse;
 import dev.casty.cluster.routing.ProgramCompatibility;
+import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.storage.PeerStorages;
 import dev.casty.cluster.storage.StorageAnnouncement;
 import dev.casty.cluster.wakeup.SingletonMonitor;
@@ -23,7 +23,7 @@ import java.util.Set;
 public final class ShardNetwork implements StoreNetwork {
     private final PeerStorages storages;
     private final PeerLinks links;
-    private final CoordinatedReplication coordinated;
+    private final CoordinatedHosting coordinated;
     private final SingletonMonitor singletons;
 
     private final ProgramCompatibility match;
@@ -33,7 +33,7 @@ public final class ShardNetwork implements StoreNetwork {
             ShardContext context,
             ShardStorage storage,
             PeerStorages storages,
-            CoordinatedReplication coordinated,
+            CoordinatedHosting coordinated,
             SingletonMonitor singletons) {
         this.storage = storage;
         this.storages = storages;

@@ -1,13 +1,13 @@
 package dev.casty.cluster.sharding;
 
 import dev.casty.AskException;
-import dev.casty.cluster.hosting.CoordinatedReplication;
+import dev.casty.cluster.hosting.CoordinatedHosting;
+import dev.casty.cluster.hosting.HostingStrategy;
 import dev.casty.cluster.hosting.OwnerHints;
-import dev.casty.cluster.hosting.ReplicaActivator;
-import dev.casty.cluster.hosting.ReplicatedActorLocator;
-import dev.casty.cluster.hosting.ReplicatedActors;
-import dev.casty.cluster.hosting.ReplicatedEntry;
-import dev.casty.cluster.hosting.ReplicationStrategy;
+import dev.casty.cluster.hosting.ShardActivator;
+import dev.casty.cluster.hosting.ShardedActorLocator;
+import dev.casty.cluster.hosting.ShardedActors;
+import dev.casty.cluster.hosting.ShardedEntry;
 import dev.casty.cluster.hosting.StateJournal;
 import dev.casty.cluster.lease.RegisterClient;
 import dev.casty.cluster.link.ItemKind;
@@ -17,12 +17,12 @@ import dev.casty.cluster.ownership.OwnershipProtocol;
 import dev.casty.cluster.ownership.OwnershipService;
 import dev.casty.cluster.ownership.StartupHold;
 import dev.casty.cluster.ownership.StartupReadiness;
-import dev.casty.cluster.quorum.ReplicatedName;
 import dev.casty.cluster.routing.EncodedSpec;
 import dev.casty.cluster.routing.NamedTargets;
+import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.storage.PeerStorages;
 import dev.casty.cluster.wakeup.PendingWakeUps;
-import dev.casty.cluster.wakeup.ReplicaWaker;
+import dev.casty.cluster.wakeup.ShardWaker;
 import dev.casty.cluster.wakeup.SingletonMonitor;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Stored;
@@ -41,15 +41,15 @@ public final class ShardServices {
     private final ShardStorage storage;
     private final long storageId;
     private final PeerStorages storages;
-    private final ReplicaWaker waker;
+    private final ShardWaker waker;
     private final StateJournal actorJournal;
-    private final ReplicatedActors actors;
+    private final ShardedActors actors;
     private final ScopeConflictCheck scopeCheck;
-    private final ReplicaActivator activator;
-    private final CoordinatedReplication coordinated;
+    private final ShardActivator activator;
+    private final CoordinatedHosting coordinated;
     private final SingletonMonitor singletons;
     private final ShardNetwork network;
-    private final ReplicatedActorLocator locator;
+    private final ShardedActorLocator locator;
     private volatile @Nullable StartupReadiness readiness;
 
     /**
@@ -77,9 +77,9 @@ public final class ShardServices {
         var limits = context.limits();
         storages = new PeerStorages(self, context.view());
         var wakeUps = new PendingWakeUps(this::strategyOf, storages::isActive, local::isWakeUpPostponed, loop);
-        waker = new ReplicaWaker(local, polled, storage::actorKeyOf, wakeUps, loop);
+        waker = new ShardWaker(local, polled, storage::actorKeyOf, wakeUps, loop);
         this.actorJournal = actorJournal.apply(this);
-        actors = new ReplicatedActors(
+        actors = new ShardedActors(
                 routing,
                 context.factory(),
                 context.targets(),
@@ -89,12 +89,12 @@ public final class ShardServices {
                 this.actorJournal);
         scopeCheck = new ScopeConflictCheck(
                 new LocalScopeLookup(this.actorJournal, privateJournal), context.links(), context.view(), loop, self);
-        activator = new ReplicaActivator(actors, this::checkCreation, loop, self.address(), limits.maxMessageBytes());
+        activator = new ShardActivator(actors, this::checkCreation, loop, self.address(), limits.maxMessageBytes());
         var hints = new OwnerHints();
-        coordinated = new CoordinatedReplication(self.address(), activator, hints, local, storage::unavailableReason);
+        coordinated = new CoordinatedHosting(self.address(), activator, hints, local, storage::unavailableReason);
         singletons = new SingletonMonitor(loop, coordinated, storage::findSingletonShards, context.closing());
         network = new ShardNetwork(context, storage, storages, coordinated, singletons);
-        locator = new ReplicatedActorLocator(
+        locator = new ShardedActorLocator(
                 storageId, routing, storages, hints, this::strategyOf, context.addresses(), limits);
     }
 
@@ -138,7 +138,7 @@ public final class ShardServices {
 
     // ---- actors
 
-    private ReplicationStrategy strategyOf(ReplicatedName name) {
+    private HostingStrategy strategyOf(ShardedName name) {
         return storage.strategyOf(name.consistency());
     }
 
@@ -146,18 +146,18 @@ public final class ShardServices {
         storage.creationCheck().check(path, spec, done);
     }
 
-    /** See {@link ReplicationStrategy#residence}. */
+    /** See {@link HostingStrategy#residence}. */
     public @Nullable Object residence(String key) {
-        var name = ReplicatedName.parse(key);
+        var name = ShardedName.parse(key);
         return strategyOf(name).residence(key, name);
     }
 
-    /** See {@link ReplicatedActors#spec}. */
+    /** See {@link ShardedActors#spec}. */
     public @Nullable EncodedSpec specOf(String key) {
         return actors.spec(key);
     }
 
-    /** See {@link ReplicatedActors#retire}. */
+    /** See {@link ShardedActors#retire}. */
     public void retire(String key) {
         actors.retire(key);
     }
@@ -165,13 +165,13 @@ public final class ShardServices {
     /** Reads what this node has of an actor's state. The future completes on any thread. */
     public CompletableFuture<Stored> peekState(String key) {
         return actorJournal
-                .peek(ReplicatedName.parse(key))
-                .thenApply(entries -> new Stored(entries.size(), ReplicatedEntry.unwrap(entries)));
+                .peek(ShardedName.parse(key))
+                .thenApply(entries -> new Stored(entries.size(), ShardedEntry.unwrap(entries)));
     }
 
     /** Runs before the deletion is written, and therefore before the handler's reply is sent. */
     public void onDeletion(String key) {
-        if (!ReplicatedName.parse(key).isChild()) {
+        if (!ShardedName.parse(key).isChild()) {
             invalidateRoutes(key);
         }
     }
@@ -251,23 +251,23 @@ public final class ShardServices {
         return storages;
     }
 
-    public ReplicatedActors actors() {
+    public ShardedActors actors() {
         return actors;
     }
 
-    public ReplicaActivator activator() {
+    public ShardActivator activator() {
         return activator;
     }
 
-    public CoordinatedReplication coordinated() {
+    public CoordinatedHosting coordinated() {
         return coordinated;
     }
 
-    public ReplicaWaker waker() {
+    public ShardWaker waker() {
         return waker;
     }
 
-    public ReplicatedActorLocator locator() {
+    public ShardedActorLocator locator() {
         return locator;
     }
 

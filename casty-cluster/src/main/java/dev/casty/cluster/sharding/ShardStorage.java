@@ -1,10 +1,10 @@
 package dev.casty.cluster.sharding;
 
 import dev.casty.cluster.Consistency;
-import dev.casty.cluster.hosting.ReplicationStrategy;
-import dev.casty.cluster.quorum.ReplicatedName;
-import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.hosting.HostingStrategy;
 import dev.casty.cluster.routing.ScopeCheck;
+import dev.casty.cluster.shard.Shard;
+import dev.casty.cluster.shard.ShardedName;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.host.Platform;
 import dev.casty.runtime.keys.StoredKeys;
@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a node that stores the states of sharded actors. It creates the node's {@link ShardServices}, and adds the
- * components that its kind of storage needs. The defaults suit a node that stores nothing itself. Confined to the event
- * loop unless stated otherwise.
+ * The part of a node that stores the states of sharded actors. It creates the node's {@link ShardServices}, and adds
+ * the components that its kind of storage needs. The defaults suit a node that stores nothing itself. Confined to the
+ * event loop unless stated otherwise.
  */
 public interface ShardStorage {
     /** Thread-safe. */
@@ -41,7 +41,7 @@ public interface ShardStorage {
     void stop();
 
     /** Returns the strategy that runs the actors of a consistency level. Thread-safe. */
-    default ReplicationStrategy strategyOf(Consistency level) {
+    default HostingStrategy strategyOf(Consistency level) {
         return services().coordinated();
     }
 
@@ -69,7 +69,7 @@ public interface ShardStorage {
      *
      * @param scope the identity of one of its actors, with an empty name
      */
-    StoredKeys storedKeys(KeyType<?> key, ReplicatedName scope, Platform platform);
+    StoredKeys storedKeys(KeyType<?> key, ShardedName scope, Platform platform);
 
     /** Returns the shards that may have states in {@link #journal}. */
     Stream<Shard> storedShards();

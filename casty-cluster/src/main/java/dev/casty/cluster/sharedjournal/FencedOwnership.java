@@ -9,17 +9,16 @@ import dev.casty.cluster.ownership.OwnershipService;
 import dev.casty.cluster.ownership.ShardAssignment;
 import dev.casty.cluster.ownership.ShardFinder;
 import dev.casty.cluster.ownership.ShardLifecycle;
-import dev.casty.cluster.quorum.Shard;
-import dev.casty.cluster.quorum.SharedStateStore;
+import dev.casty.cluster.shard.Shard;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Shard ownership in a shared journal. Every node can reach every state, so nothing moves with a shard: a new owner only
- * has its {@link FencedPrimary} fence off the earlier ones. If the journal loses commits, the node gives up all its
- * shards. Runs on the loop.
+ * Shard ownership in a shared journal. Every node can reach every state, so nothing moves with a shard: a new owner
+ * only has its {@link FencedPrimary} fence off the earlier ones. If the journal loses commits, the node gives up all
+ * its shards. Runs on the loop.
  */
 final class FencedOwnership implements OwnershipProtocol, FencedPrimary.Effects {
     private static final Logger LOG = LoggerFactory.getLogger(OwnershipService.class);

@@ -1,10 +1,9 @@
 package dev.casty.cluster.sharedjournal;
 
-import dev.casty.cluster.hosting.ReplicatedEntry;
-import dev.casty.cluster.quorum.ReplicationException;
-import dev.casty.cluster.quorum.Shard;
-import dev.casty.cluster.quorum.ShardPrimary;
-import dev.casty.cluster.quorum.SharedStateStore;
+import dev.casty.cluster.hosting.ShardedEntry;
+import dev.casty.cluster.shard.Shard;
+import dev.casty.cluster.shard.ShardPrimary;
+import dev.casty.cluster.shard.StateUnavailableException;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.journal.Claim;
 import dev.casty.journal.Draft;
@@ -178,8 +177,8 @@ public final class FencedPrimary implements ShardPrimary {
         }
     }
 
-    private static ReplicationException notOwned(String key) {
-        return new ReplicationException(key + " is no longer owned by this node; nothing was written");
+    private static StateUnavailableException notOwned(String key) {
+        return new StateUnavailableException(key + " is no longer owned by this node; nothing was written");
     }
 
     /** Translates journal failures, so that the actor knows whether its in-memory state is still valid. */
@@ -205,7 +204,7 @@ public final class FencedPrimary implements ShardPrimary {
                     receipt.failed(notOwned(key));
                 }
                 case JournalUnavailableException unavailable ->
-                    receipt.failed(new ReplicationException("the last write of " + key
+                    receipt.failed(new StateUnavailableException("the last write of " + key
                             + " may or may not have been stored: " + unavailable.getMessage()));
                 default -> receipt.failed(cause);
             }
@@ -229,12 +228,12 @@ public final class FencedPrimary implements ShardPrimary {
         @Override
         public byte[] finish() {
             var payload = change.finish();
-            return states.withTime(WakeTime.of(payload), ReplicatedEntry.wrapChange(payload));
+            return states.withTime(WakeTime.of(payload), ShardedEntry.wrapChange(payload));
         }
 
         @Override
         public int maxBytes() {
-            return change.maxBytes() + ReplicatedEntry.CHANGE_HEADER_BYTES + WakeTime.BYTES;
+            return change.maxBytes() + ShardedEntry.CHANGE_HEADER_BYTES + WakeTime.BYTES;
         }
     }
 

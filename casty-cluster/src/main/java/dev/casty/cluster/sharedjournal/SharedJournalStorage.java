@@ -1,7 +1,7 @@
 package dev.casty.cluster.sharedjournal;
 
 import dev.casty.cluster.authority.Authority;
-import dev.casty.cluster.hosting.ReplicatedEntry;
+import dev.casty.cluster.hosting.ShardedEntry;
 import dev.casty.cluster.hosting.StateJournal;
 import dev.casty.cluster.lease.GenerationMonitor;
 import dev.casty.cluster.lease.RegisterClient;
@@ -9,10 +9,9 @@ import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.ownership.AuthorityReader;
 import dev.casty.cluster.ownership.OwnershipService;
 import dev.casty.cluster.ownership.StartupReadiness;
-import dev.casty.cluster.quorum.ReplicatedName;
-import dev.casty.cluster.quorum.Shard;
-import dev.casty.cluster.quorum.SharedStateStore;
 import dev.casty.cluster.routing.ScopeCheck;
+import dev.casty.cluster.shard.Shard;
+import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.sharding.ShardContext;
 import dev.casty.cluster.sharding.ShardServices;
 import dev.casty.cluster.sharding.ShardStorage;
@@ -56,7 +55,7 @@ public final class SharedJournalStorage implements ShardStorage, StoragePeers {
         states = new SharedStateStore(
                 view.journal(),
                 loop,
-                ReplicatedEntry::wakeMillis,
+                ShardedEntry::wakeMillis,
                 millis -> services().waker().expect(millis));
         services = new ShardServices(context, this, context.self().uid(), null, view, this::newActorJournal);
         var generations = new GenerationMonitor(
@@ -113,14 +112,14 @@ public final class SharedJournalStorage implements ShardStorage, StoragePeers {
     }
 
     @Override
-    public StoredKeys storedKeys(KeyType<?> key, ReplicatedName scope, Platform platform) {
+    public StoredKeys storedKeys(KeyType<?> key, ShardedName scope, Platform platform) {
         var reads = new BlockingReads(
                 platform, KEY_READ_MARGIN.plusNanos(context.settings().takeoverNanos()));
         return new JournalKeys(key, view.journal(), scope.key(), entries -> isState(key, entries), reads);
     }
 
     private static boolean isState(KeyType<?> key, List<Entry> stored) {
-        return ReplicatedEntry.isStateOf(
+        return ShardedEntry.isStateOf(
                 key.type().stableName(),
                 stored.stream().map(SharedStateStore::withoutTime).toList());
     }
@@ -135,7 +134,7 @@ public final class SharedJournalStorage implements ShardStorage, StoragePeers {
         states.findKeys(
                 Shard.allSharedForSingletons(),
                 keys -> keys.stream()
-                        .map(each -> ReplicatedName.parse(each).shard())
+                        .map(each -> ShardedName.parse(each).shard())
                         .distinct()
                         .sorted()
                         .forEach(found));

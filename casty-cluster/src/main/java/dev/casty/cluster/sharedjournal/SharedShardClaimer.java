@@ -8,7 +8,7 @@ import dev.casty.cluster.ownership.ShardFinder;
 import dev.casty.cluster.ownership.ShardLifecycle;
 import dev.casty.cluster.ownership.ShardOwner;
 import dev.casty.cluster.ownership.StoreNetwork;
-import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.shard.Shard;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

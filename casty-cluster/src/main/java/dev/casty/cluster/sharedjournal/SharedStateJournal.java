@@ -1,13 +1,12 @@
 package dev.casty.cluster.sharedjournal;
 
 import dev.casty.cluster.hosting.DeferredCreations;
-import dev.casty.cluster.hosting.ReplicatedEntry;
-import dev.casty.cluster.hosting.ReplicatedJournal;
+import dev.casty.cluster.hosting.ShardedEntry;
 import dev.casty.cluster.hosting.StateJournal;
-import dev.casty.cluster.quorum.ReplicatedName;
-import dev.casty.cluster.quorum.Shard;
-import dev.casty.cluster.quorum.SharedStateStore;
 import dev.casty.cluster.routing.EncodedSpec;
+import dev.casty.cluster.shard.Shard;
+import dev.casty.cluster.shard.ShardedName;
+import dev.casty.cluster.shard.StateUnavailableException;
 import dev.casty.journal.Draft;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
@@ -65,7 +64,7 @@ public final class SharedStateJournal implements StateJournal {
 
     /** Records the current owner of a state, or returns false if that is not this node. */
     private boolean stamp(String key) {
-        if (ownerships.apply(ReplicatedName.parse(key).shard()) instanceof FencedPrimary owner) {
+        if (ownerships.apply(ShardedName.parse(key).shard()) instanceof FencedPrimary owner) {
             long generation = states.generation();
             var stamp = latestStamps.get(owner.shard());
             if (stamp == null || stamp.owner() != owner || stamp.generation() != generation) {
@@ -116,7 +115,7 @@ public final class SharedStateJournal implements StateJournal {
         if (!stamp(key)) {
             return CompletableFuture.failedFuture(ownershipLost(key));
         }
-        boolean isChild = !ReplicatedName.rootOf(key).equals(key);
+        boolean isChild = !ShardedName.rootOf(key).equals(key);
         return states.find(key)
                 .thenApply(stored -> {
                     if (stored.entries().isEmpty() && !isChild) {
@@ -124,7 +123,7 @@ public final class SharedStateJournal implements StateJournal {
                     } else {
                         withoutSpec.remove(key);
                     }
-                    return new Stored(stored.sequence(), ReplicatedEntry.unwrap(stored.entries()));
+                    return new Stored(stored.sequence(), ShardedEntry.unwrap(stored.entries()));
                 })
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(readFailure(key, isChild, failure)));
     }
@@ -139,11 +138,11 @@ public final class SharedStateJournal implements StateJournal {
         }
         return isChild && failure.getCause() instanceof JournalUnavailableException unavailable
                 ? unavailable
-                : ReplicatedJournal.unavailable(key, "the journal did not respond: " + failure.getMessage());
+                : StateUnavailableException.of(key, "the journal did not respond: " + failure.getMessage());
     }
 
     private static JournalException ownershipLost(String key) {
-        return ReplicatedJournal.unavailable(key, "this node no longer owns its shard");
+        return StateUnavailableException.of(key, "this node no longer owns its shard");
     }
 
     @Override
@@ -157,7 +156,7 @@ public final class SharedStateJournal implements StateJournal {
         if (owner != null && spec != null) {
             // The first change is the whole state, and a snapshot records the spec.
             boolean isFirstChange = withoutSpec.remove(key) && kind == Entry.Kind.CHANGE;
-            var entry = ReplicatedEntry.wrap(isFirstChange ? Entry.Kind.SNAPSHOT : kind, payload, spec);
+            var entry = ShardedEntry.wrap(isFirstChange ? Entry.Kind.SNAPSHOT : kind, payload, spec);
             owner.append(key, sequence, entry, receipt);
         }
     }
@@ -182,10 +181,10 @@ public final class SharedStateJournal implements StateJournal {
         if (notCreated != null) {
             receipt.failed(notCreated);
         } else if (closing.getAsBoolean()) {
-            receipt.failed(ReplicatedJournal.unavailable(key, "its node is closing, and nothing was written"));
+            receipt.failed(StateUnavailableException.of(key, "its node is closing, and nothing was written"));
         } else if (spec == null || stamp == null || !isCurrent(stamp)) {
             receipt.failed(
-                    ReplicatedJournal.unavailable(key, "this node no longer owns its shard, and nothing was written"));
+                    StateUnavailableException.of(key, "this node no longer owns its shard, and nothing was written"));
         } else {
             return stamp.owner();
         }
@@ -242,7 +241,7 @@ public final class SharedStateJournal implements StateJournal {
 
     @Override
     public int maxPayloadBytes(String key) {
-        return ReplicatedEntry.maxPayloadBytes(states.journal().maxPayloadBytes(key), specs.apply(key));
+        return ShardedEntry.maxPayloadBytes(states.journal().maxPayloadBytes(key), specs.apply(key));
     }
 
     @Override
@@ -251,7 +250,7 @@ public final class SharedStateJournal implements StateJournal {
     }
 
     @Override
-    public CompletableFuture<List<Entry>> peek(ReplicatedName name) {
+    public CompletableFuture<List<Entry>> peek(ShardedName name) {
         return states.find(name.key()).thenApply(Stored::entries);
     }
 

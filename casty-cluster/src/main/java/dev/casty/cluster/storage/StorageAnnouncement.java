@@ -1,6 +1,5 @@
 package dev.casty.cluster.storage;
 
-import dev.casty.cluster.authority.paxos.VoterConfig;
 import dev.casty.cluster.wire.Primitives;
 import io.netty.buffer.ByteBuf;
 

@@ -1,6 +1,5 @@
 /**
- * Identifies each node's journal by a storage ID and a generation. It maps these IDs to peers, and detects and resets a
- * journal that was restored from a backup.
+ * Identifies each node's storage by an ID, which the nodes announce to each other, and maps these IDs to peers.
  */
 @NullMarked
 package dev.casty.cluster.storage;

@@ -3,8 +3,8 @@ package dev.casty.cluster.wakeup;
 import dev.casty.cluster.UnknownTypeException;
 import dev.casty.cluster.hosting.ActivationRequest;
 import dev.casty.cluster.hosting.ActivationRequest.Outcome;
-import dev.casty.cluster.hosting.ReplicationStrategy;
-import dev.casty.cluster.quorum.ReplicatedName;
+import dev.casty.cluster.hosting.HostingStrategy;
+import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.runtime.host.WakeUpPoller;
 import java.util.LinkedHashMap;
@@ -17,7 +17,7 @@ import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
 /**
- * Retries the wake-up of replicated actors that are due, until this node has woken them or sees their state change.
+ * Retries the wake-up of sharded actors that are due, until this node has woken them or sees their state change.
  * Each node that is notified finds the actor's owner, and takes over the shard if it has none. The owner may be dead
  * but not yet detected, or may be handing the shard over, so the node retries when that becomes apparent. A reminder
  * therefore waits no longer for a failover than an ask does. Confined to the event loop.
@@ -31,7 +31,7 @@ public final class PendingWakeUps {
 
     private static final long NO_OWNER = 0;
 
-    private final Function<ReplicatedName, ReplicationStrategy> strategies;
+    private final Function<ShardedName, HostingStrategy> strategies;
     private final LongPredicate isLive;
     private final Predicate<String> isPostponed;
 
@@ -47,7 +47,7 @@ public final class PendingWakeUps {
      * @param isPostponed whether an actor is known not to have been spawned by its parent
      */
     public PendingWakeUps(
-            Function<ReplicatedName, ReplicationStrategy> strategies,
+            Function<ShardedName, HostingStrategy> strategies,
             LongPredicate isLive,
             Predicate<String> isPostponed,
             Loop loop) {
@@ -97,7 +97,7 @@ public final class PendingWakeUps {
     private final class WakeUp {
         private final String key;
         /** The top-level ancestor, which is the actor that a node activates. */
-        private final ReplicatedName root;
+        private final ShardedName root;
 
         private final long dueNanos = loop.nanoTime();
         private boolean inProgress;
@@ -106,7 +106,7 @@ public final class PendingWakeUps {
 
         WakeUp(String key) {
             this.key = key;
-            root = ReplicatedName.parse(ReplicatedName.rootOf(key));
+            root = ShardedName.parse(ShardedName.rootOf(key));
         }
 
         boolean shouldRetry() {

@@ -1,9 +1,9 @@
 package dev.casty.cluster.wakeup;
 
-import dev.casty.cluster.hosting.CoordinatedReplication;
+import dev.casty.cluster.hosting.CoordinatedHosting;
 import dev.casty.cluster.ownership.ShardOwner;
-import dev.casty.cluster.quorum.ReplicatedName;
-import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.shard.Shard;
+import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.transport.Loop;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  */
 public final class SingletonMonitor {
     private final Loop loop;
-    private final CoordinatedReplication coordinated;
+    private final CoordinatedHosting coordinated;
     private final BooleanSupplier closing;
     private final Consumer<Consumer<Shard>> findShards;
 
@@ -25,10 +25,7 @@ public final class SingletonMonitor {
      * @param findShards reports on the loop each shard that has singletons
      */
     public SingletonMonitor(
-            Loop loop,
-            CoordinatedReplication coordinated,
-            Consumer<Consumer<Shard>> findShards,
-            BooleanSupplier closing) {
+            Loop loop, CoordinatedHosting coordinated, Consumer<Consumer<Shard>> findShards, BooleanSupplier closing) {
         this.loop = loop;
         this.coordinated = coordinated;
         this.findShards = findShards;
@@ -62,6 +59,6 @@ public final class SingletonMonitor {
     }
 
     private static boolean isTopLevel(String key) {
-        return !ReplicatedName.parse(key).isChild();
+        return !ShardedName.parse(key).isChild();
     }
 }

@@ -1,5 +1,5 @@
 /**
- * Activates replicated actors that receive no message. These are singletons, and actors whose reminders or deliveries
+ * Activates sharded actors that receive no message. These are singletons, and actors whose reminders or deliveries
  * are due.
  */
 @NullMarked

@@ -23,7 +23,7 @@ class DeferredCreationsTest {
 
     @BeforeEach
     void defer() {
-        creations.add(KEY, 7, ReplicatedEntry.creation(new EncodedSpec("Cart", new byte[0], true)));
+        creations.add(KEY, 7, ShardedEntry.creation(new EncodedSpec("Cart", new byte[0], true)));
     }
 
     private CompletableFuture<Stored> read(String key) {

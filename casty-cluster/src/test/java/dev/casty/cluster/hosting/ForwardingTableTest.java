@@ -2,7 +2,7 @@ package dev.casty.cluster.hosting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.shard.Shard;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 

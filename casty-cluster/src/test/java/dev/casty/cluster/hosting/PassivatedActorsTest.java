@@ -3,7 +3,7 @@ package dev.casty.cluster.hosting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.Consistency;
-import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.shard.Shard;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.casty.cluster.hosting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.simulated.SimulatedLoop;
 import dev.casty.cluster.simulated.VirtualScheduler;
 import dev.casty.runtime.host.HostedActor;

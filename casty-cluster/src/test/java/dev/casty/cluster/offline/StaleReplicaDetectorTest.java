@@ -3,17 +3,17 @@ package dev.casty.cluster.offline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.authority.Register;
-import dev.casty.cluster.authority.paxos.Acceptor;
-import dev.casty.cluster.authority.paxos.VoterConfig;
-import dev.casty.cluster.authority.paxos.VoterConfigStore;
-import dev.casty.cluster.ownership.RescueAssignments;
 import dev.casty.cluster.ownership.TestAssignments;
-import dev.casty.cluster.quorum.Baseline;
-import dev.casty.cluster.quorum.OfflineReplica;
-import dev.casty.cluster.quorum.ReplicaHead;
-import dev.casty.cluster.quorum.ReplicaState;
-import dev.casty.cluster.quorum.ReplicatedName;
-import dev.casty.cluster.storage.StorageId;
+import dev.casty.cluster.replicated.journal.StorageId;
+import dev.casty.cluster.replicated.ownership.RescueAssignments;
+import dev.casty.cluster.replicated.paxos.Acceptor;
+import dev.casty.cluster.replicated.paxos.VoterConfigStore;
+import dev.casty.cluster.replicated.quorum.OfflineReplica;
+import dev.casty.cluster.replicated.quorum.ReplicaHead;
+import dev.casty.cluster.replicated.quorum.ReplicaState;
+import dev.casty.cluster.shard.Baseline;
+import dev.casty.cluster.shard.ShardedName;
+import dev.casty.cluster.storage.VoterConfig;
 import dev.casty.journal.Entry;
 import dev.casty.journal.FileJournal;
 import dev.casty.journal.JournalException;
@@ -43,7 +43,7 @@ class StaleReplicaDetectorTest {
     @BeforeEach
     void writeJournals() {
         var grant = new Register(1, TestAssignments.opened(List.of(3L, 4L, 5L), new Baseline(5, List.of(3L, 4L))));
-        var register = RescueAssignments.register(ReplicatedName.parse(ACTOR).shard());
+        var register = RescueAssignments.register(ShardedName.parse(ACTOR).shard());
         var lostFounders = List.of(7L, 8L, 9L);
         for (long storageId = 1; storageId <= 4; storageId++) {
             write(storageId, StorageId.KEY, StorageId.entryOf(storageId));

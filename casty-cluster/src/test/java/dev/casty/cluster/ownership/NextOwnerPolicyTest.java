@@ -2,9 +2,9 @@ package dev.casty.cluster.ownership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.casty.cluster.quorum.Baseline;
-import dev.casty.cluster.quorum.ReplicatedName;
-import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.shard.Baseline;
+import dev.casty.cluster.shard.Shard;
+import dev.casty.cluster.shard.ShardedName;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class NextOwnerPolicyTest {
-    private static final Shard SHARD = ReplicatedName.parse("quorum-3:/cart").shard();
+    private static final Shard SHARD = ShardedName.parse("quorum-3:/cart").shard();
 
     private final Set<Long> live = new HashSet<>(Set.of(1L, 2L, 3L, 4L, 5L));
     private final StoreNetwork network = new FakeStoreNetwork(live, Set.of());

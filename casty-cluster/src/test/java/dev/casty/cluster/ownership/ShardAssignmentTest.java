@@ -3,7 +3,7 @@ package dev.casty.cluster.ownership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.authority.Register;
-import dev.casty.cluster.quorum.Baseline;
+import dev.casty.cluster.shard.Baseline;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

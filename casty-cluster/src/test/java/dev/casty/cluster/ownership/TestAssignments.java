@@ -1,6 +1,6 @@
 package dev.casty.cluster.ownership;
 
-import dev.casty.cluster.quorum.Baseline;
+import dev.casty.cluster.shard.Baseline;
 import java.util.List;
 
 /** Encodes shard assignments for the tests of other packages. */

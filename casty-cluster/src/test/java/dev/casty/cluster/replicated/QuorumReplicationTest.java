@@ -3,10 +3,10 @@ package dev.casty.cluster.replicated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.NodeAddress;
-import dev.casty.cluster.hosting.CoordinatedReplication;
+import dev.casty.cluster.hosting.CoordinatedHosting;
 import dev.casty.cluster.hosting.OwnerHints;
-import dev.casty.cluster.hosting.StateReplication;
-import dev.casty.cluster.quorum.ReplicatedName;
+import dev.casty.cluster.replicated.journal.StateReplication;
+import dev.casty.cluster.shard.ShardedName;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.Receipt;
@@ -15,10 +15,10 @@ import org.junit.jupiter.api.Test;
 
 class QuorumReplicationTest {
     private static final String KEY = "quorum-3:/cart";
-    private static final ReplicatedName NAME = ReplicatedName.parse(KEY);
+    private static final ShardedName NAME = ShardedName.parse(KEY);
 
     private final QuorumReplication replicas = new QuorumReplication(
-            new CoordinatedReplication(new NodeAddress("node", 1), null, new OwnerHints(), null, () -> ""), null);
+            new CoordinatedHosting(new NodeAddress("node", 1), null, new OwnerHints(), null, () -> ""), null);
 
     @Test
     void aNodeWithoutFoundersRejectsChanges() {

@@ -3,7 +3,7 @@ package dev.casty.cluster.routing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.link.PeerLink;
-import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.simulated.LinkedNode;
 import dev.casty.cluster.simulated.VirtualScheduler;
 import dev.casty.runtime.host.HostedActor;

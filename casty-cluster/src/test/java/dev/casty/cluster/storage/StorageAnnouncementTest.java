@@ -2,7 +2,6 @@ package dev.casty.cluster.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.casty.cluster.authority.paxos.VoterConfig;
 import io.netty.buffer.Unpooled;
 import java.util.List;
 import org.junit.jupiter.api.Test;

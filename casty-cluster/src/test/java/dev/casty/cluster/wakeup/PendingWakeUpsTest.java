@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.cluster.Consistency;
 import dev.casty.cluster.hosting.ActivationRequest;
 import dev.casty.cluster.hosting.ActivationRequest.Outcome;
-import dev.casty.cluster.hosting.ReplicationStrategy;
-import dev.casty.cluster.quorum.ReplicatedName;
-import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.hosting.HostingStrategy;
+import dev.casty.cluster.shard.Shard;
+import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.simulated.SimulatedLoop;
 import dev.casty.cluster.simulated.VirtualScheduler;
 import java.time.Duration;
@@ -25,7 +25,7 @@ class PendingWakeUpsTest {
             new PendingWakeUps(any -> strategy, any -> ownerAlive, any -> false, new SimulatedLoop(agenda));
 
     private static String key(int number) {
-        return new ReplicatedName(Consistency.QUORUM, 3, "cart-" + number).key();
+        return new ShardedName(Consistency.QUORUM, 3, "cart-" + number).key();
     }
 
     private int attemptsWithin(Duration time) {
@@ -68,11 +68,11 @@ class PendingWakeUpsTest {
         assertThat(attemptsWithin(POLL)).isEqualTo(10_000);
     }
 
-    private static final class OwnedElsewhere implements ReplicationStrategy {
+    private static final class OwnedElsewhere implements HostingStrategy {
         int attempts;
 
         @Override
-        public void activate(ReplicatedName name, ActivationRequest request, Consumer<Outcome> asker) {
+        public void activate(ShardedName name, ActivationRequest request, Consumer<Outcome> asker) {
             attempts++;
             asker.accept(new Outcome.Redirect(7));
         }

@@ -10,11 +10,11 @@ import dev.casty.annotation.Retry;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.Consistency;
-import dev.casty.cluster.eventual.VersionStore;
 import dev.casty.cluster.node.DefaultClusterSystem;
-import dev.casty.cluster.quorum.OfflineReplica;
-import dev.casty.cluster.quorum.ReplicatedName;
-import dev.casty.cluster.storage.FailureReceipt;
+import dev.casty.cluster.replicated.eventual.VersionStore;
+import dev.casty.cluster.replicated.journal.FailureReceipt;
+import dev.casty.cluster.replicated.quorum.OfflineReplica;
+import dev.casty.cluster.shard.ShardedName;
 import dev.casty.depth.FreePorts;
 import dev.casty.depth.Slow;
 import dev.casty.journal.Entry;
@@ -240,7 +240,7 @@ class ReplicaEditsTest {
     }
 
     private static String path(Consistency level) {
-        return new ReplicatedName(level, NODES, "diary-" + level).key();
+        return new ShardedName(level, NODES, "diary-" + level).key();
     }
 
     private static String key(Consistency level) {

@@ -1,10 +1,10 @@
 package dev.casty.runtime.ask;
 
 import dev.casty.MailboxFullException;
+import dev.casty.runtime.delivery.DeliveryPosition;
+import dev.casty.runtime.delivery.RequestTag;
 import dev.casty.runtime.event.EventBus;
 import dev.casty.runtime.host.ActorEndpoint;
-import dev.casty.runtime.host.DeliveryPosition;
-import dev.casty.runtime.host.RequestTag;
 import dev.casty.runtime.retry.RetryPolicy;
 import dev.casty.spi.ActorType;
 import org.jspecify.annotations.Nullable;

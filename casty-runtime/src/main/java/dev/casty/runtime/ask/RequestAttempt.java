@@ -1,10 +1,10 @@
 package dev.casty.runtime.ask;
 
 import dev.casty.AskException;
+import dev.casty.runtime.delivery.RequestTag;
 import dev.casty.runtime.event.EventBus;
 import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.RemoteCaller;
-import dev.casty.runtime.host.RequestTag;
 import org.jspecify.annotations.Nullable;
 
 /** The mailbox element for one attempt of a {@code once} request, from this node or another. */

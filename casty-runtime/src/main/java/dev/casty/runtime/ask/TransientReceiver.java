@@ -1,7 +1,7 @@
 package dev.casty.runtime.ask;
 
+import dev.casty.runtime.delivery.RequestTag;
 import dev.casty.runtime.host.RequestStatus;
-import dev.casty.runtime.host.RequestTag;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;

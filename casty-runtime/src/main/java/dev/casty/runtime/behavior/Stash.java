@@ -1,6 +1,6 @@
 package dev.casty.runtime.behavior;
 
-import dev.casty.runtime.effects.EffectMessage;
+import dev.casty.runtime.effects.context.EffectMessage;
 import dev.casty.runtime.timer.StashedTimerMessage;
 import java.util.ArrayDeque;
 import java.util.List;

@@ -14,7 +14,7 @@ import dev.casty.runtime.behavior.Stash;
 import dev.casty.runtime.dispatch.Runner;
 import dev.casty.runtime.durable.PersistentActor;
 import dev.casty.runtime.effects.ActorEffects;
-import dev.casty.runtime.effects.EffectMessage;
+import dev.casty.runtime.effects.context.EffectMessage;
 import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.Barrier;
 import dev.casty.runtime.host.ForwardingAddress;

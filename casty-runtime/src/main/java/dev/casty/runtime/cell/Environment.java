@@ -3,7 +3,7 @@ package dev.casty.runtime.cell;
 import dev.casty.ActorSystem;
 import dev.casty.codec.Surroundings;
 import dev.casty.journal.OpenJournal;
-import dev.casty.runtime.effects.SystemEffects;
+import dev.casty.runtime.effects.context.SystemEffects;
 import dev.casty.runtime.host.MarkedFeature;
 import dev.casty.runtime.send.SenderSystem;
 import dev.casty.runtime.spawn.SpawnRules;

@@ -1,6 +1,6 @@
 package dev.casty.runtime.cell;
 
-import dev.casty.runtime.effects.ReceiverLocator;
+import dev.casty.runtime.effects.context.ReceiverLocator;
 import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.send.Sending;
 import dev.casty.spi.ActorPlan;

@@ -6,6 +6,7 @@ import dev.casty.runtime.ask.RefusalReply;
 import dev.casty.runtime.durable.parts.Fingerprint;
 import dev.casty.runtime.durable.parts.RequestTable.Request;
 import dev.casty.runtime.durable.parts.StoredReply;
+import dev.casty.runtime.effects.context.EffectContext;
 import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.host.RequestStatus;

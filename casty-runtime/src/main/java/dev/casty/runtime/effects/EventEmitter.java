@@ -3,6 +3,8 @@ package dev.casty.runtime.effects;
 import dev.casty.codec.CodecException;
 import dev.casty.runtime.durable.parts.EventLog;
 import dev.casty.runtime.durable.parts.StoredMessage;
+import dev.casty.runtime.effects.context.ActivationTimer;
+import dev.casty.runtime.effects.context.EffectContext;
 import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.telemetry.EffectCounters.Count;
 import dev.casty.spi.EventType;
@@ -80,7 +82,9 @@ public final class EventEmitter {
                 activation.path + " can't emit " + Descriptions.name(event) + ": " + reason);
     }
 
-    /** Ends the stream after the deleting handler's events. Even an empty stream does, since a reader may yet connect. */
+    /**
+     * Ends the stream after the deleting handler's events. Even an empty stream does, since a reader may yet connect.
+     */
     void deleted() {
         log.end(activation.wallMillis(), activation::newId);
         activation.system.eventWatches().end(activation.path);

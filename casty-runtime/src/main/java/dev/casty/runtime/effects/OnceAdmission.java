@@ -1,12 +1,13 @@
 package dev.casty.runtime.effects;
 
+import dev.casty.runtime.delivery.RequestTag;
 import dev.casty.runtime.durable.parts.RequestTable;
 import dev.casty.runtime.durable.parts.RequestTable.Request;
 import dev.casty.runtime.durable.parts.SkippedNumbers;
 import dev.casty.runtime.durable.parts.StoredReply;
+import dev.casty.runtime.effects.context.EffectContext;
 import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.host.RequestStatus;
-import dev.casty.runtime.host.RequestTag;
 import dev.casty.runtime.telemetry.EffectCounters.Count;
 import dev.casty.spi.MessageCodecs;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,14 @@
 package dev.casty.runtime.effects;
 
 import dev.casty.codec.CodecException;
+import dev.casty.runtime.delivery.DeliveryTerms;
 import dev.casty.runtime.durable.parts.Reminder;
 import dev.casty.runtime.durable.parts.Reminders;
 import dev.casty.runtime.durable.parts.StoredMessage;
+import dev.casty.runtime.effects.context.EffectContext;
+import dev.casty.runtime.effects.context.EffectHost;
+import dev.casty.runtime.effects.context.FailureTracker;
 import dev.casty.runtime.host.DeferredEffect;
-import dev.casty.runtime.host.DeliveryTerms;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;

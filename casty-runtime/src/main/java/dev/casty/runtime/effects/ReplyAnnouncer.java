@@ -1,14 +1,17 @@
 package dev.casty.runtime.effects;
 
 import dev.casty.journal.WakeTime;
+import dev.casty.runtime.delivery.CallSignal;
+import dev.casty.runtime.delivery.RequestTag;
 import dev.casty.runtime.durable.parts.CallReplies.CallId;
 import dev.casty.runtime.durable.parts.RequestTable;
 import dev.casty.runtime.durable.parts.RequestTable.Request;
-import dev.casty.runtime.effects.FailureTracker.Subject;
-import dev.casty.runtime.host.CallSignal;
+import dev.casty.runtime.effects.context.ActivationTimer;
+import dev.casty.runtime.effects.context.EffectContext;
+import dev.casty.runtime.effects.context.FailureTracker.Subject;
+import dev.casty.runtime.effects.outbox.CallPeer;
 import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.runtime.host.MissingActor;
-import dev.casty.runtime.host.RequestTag;
 import dev.casty.runtime.repair.EffectIds;
 import java.util.ArrayDeque;
 import java.util.Base64;
@@ -19,9 +22,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells callers to fetch their deferred replies, so that neither side has to stay in memory while a reply is pending. An
- * announcement is repeated until the caller has committed the reply, which is then released. Its only stored form is the
- * answered entry in the {@link RequestTable}, so it survives whatever that entry does. Confined to the actor's thread.
+ * Tells callers to fetch their deferred replies, so that neither side has to stay in memory while a reply is pending.
+ * An announcement is repeated until the caller has committed the reply, which is then released. Its only stored form is
+ * the answered entry in the {@link RequestTable}, so it survives whatever that entry does. Confined to the actor's
+ * thread.
  */
 final class ReplyAnnouncer {
     /** The number of replies that one caller fetches at a time. */

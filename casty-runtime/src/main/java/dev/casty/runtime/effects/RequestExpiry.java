@@ -1,12 +1,18 @@
 package dev.casty.runtime.effects;
 
 import dev.casty.journal.WakeTime;
+import dev.casty.runtime.delivery.RequestTag;
 import dev.casty.runtime.durable.parts.RequestTable;
 import dev.casty.runtime.durable.parts.RequestTable.Request;
-import dev.casty.runtime.host.RequestTag;
+import dev.casty.runtime.effects.context.ActivationTimer;
+import dev.casty.runtime.effects.context.EffectContext;
+import dev.casty.runtime.effects.context.RetentionClock;
+import dev.casty.runtime.effects.outbox.CallSender;
 import java.util.concurrent.TimeUnit;
 
-/** Decides how long and how many requests an actor remembers, and removes the others. Confined to the actor's thread. */
+/**
+ * Decides how long and how many requests an actor remembers, and removes the others. Confined to the actor's thread.
+ */
 final class RequestExpiry {
     /** How long after its deadline the reply to a call waits for a caller that is down. */
     private static final long UNRELEASED_MILLIS = TimeUnit.DAYS.toMillis(30);

@@ -7,14 +7,16 @@ import dev.casty.journal.JournalException;
 import dev.casty.runtime.ask.Ask;
 import dev.casty.runtime.ask.DeliveredMessage;
 import dev.casty.runtime.ask.FailureReply;
+import dev.casty.runtime.delivery.DeliveryPosition;
+import dev.casty.runtime.delivery.RequestTag;
 import dev.casty.runtime.durable.parts.CallReplies;
 import dev.casty.runtime.durable.parts.Fingerprint;
 import dev.casty.runtime.durable.parts.RequestTable;
 import dev.casty.runtime.durable.parts.RequestTable.Request;
 import dev.casty.runtime.durable.parts.StoredReply;
-import dev.casty.runtime.host.DeliveryPosition;
+import dev.casty.runtime.effects.context.EffectContext;
+import dev.casty.runtime.effects.context.EffectMessage;
 import dev.casty.runtime.host.Descriptions;
-import dev.casty.runtime.host.RequestTag;
 import dev.casty.runtime.host.StoredReplyTo;
 import dev.casty.runtime.retry.RetryPolicy;
 import java.util.Objects;
@@ -76,7 +78,9 @@ public final class RequestMessage extends EffectMessage {
         return isCall() ? activation.encode(message(), activation.type()).bytes().length : content.bytes();
     }
 
-    /** Returns the caller to store with a pending reply. No announcement is promised for a stage, which may get lost. */
+    /**
+     * Returns the caller to store with a pending reply. No announcement is promised for a stage, which may get lost.
+     */
     String callerFor(long pendingStamp) {
         if (!isCall()) {
             return "";
@@ -160,7 +164,9 @@ public final class RequestMessage extends EffectMessage {
         });
     }
 
-    /** Takes a reply through the handle that the running handler has received. Returns whether it is for this message. */
+    /**
+     * Takes a reply through the handle that the running handler has received. Returns whether it is for this message.
+     */
     boolean accepts(StoredReplyTo request, Answer given) {
         boolean accepts = isHandling && stamp == request.stamp() && answer == null;
         if (accepts) {

@@ -4,15 +4,20 @@ import dev.casty.ActorFailedException;
 import dev.casty.MailboxFullException;
 import dev.casty.runtime.ask.Ask;
 import dev.casty.runtime.ask.DeliveredMessage;
+import dev.casty.runtime.delivery.CallSignal;
+import dev.casty.runtime.delivery.RequestTag;
 import dev.casty.runtime.durable.EffectHolder;
 import dev.casty.runtime.durable.parts.Fingerprint;
 import dev.casty.runtime.durable.parts.RequestTable;
 import dev.casty.runtime.durable.parts.RequestTable.Request;
-import dev.casty.runtime.host.CallSignal;
+import dev.casty.runtime.effects.context.ActivationTimer;
+import dev.casty.runtime.effects.context.EffectContext;
+import dev.casty.runtime.effects.context.EffectHost;
+import dev.casty.runtime.effects.context.StashedEffects;
+import dev.casty.runtime.effects.outbox.ReplyReleases;
 import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.host.RequestStatus;
-import dev.casty.runtime.host.RequestTag;
 import dev.casty.runtime.host.StoredReplyTo;
 import dev.casty.runtime.telemetry.EffectCounters.Count;
 import java.util.HashSet;
@@ -26,13 +31,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles each {@code once} request and each call to a durable actor at most once, and repeats the stored reply to every
- * later attempt. A request is recognized by its entry in the {@link RequestTable}. A call is recognized by its channel's
- * mark, so forgetting its reply early only makes its result unknown. Confined to the actor's thread unless noted.
+ * Handles each {@code once} request and each call to a durable actor at most once, and repeats the stored reply to
+ * every later attempt. A request is recognized by its entry in the {@link RequestTable}. A call is recognized by its
+ * channel's mark, so forgetting its reply early only makes its result unknown. Confined to the actor's thread unless
+ * noted.
  *
- * <p>A caller that has sent its address is told of a deferred reply by the {@link ReplyAnnouncer}. Any other attempt whose
- * reply is pending waits here, in memory. It is told to ask again after a while and whenever the instance ends, so no
- * caller depends on this activation.
+ * <p>A caller that has sent its address is told of a deferred reply by the {@link ReplyAnnouncer}. Any other attempt
+ * whose reply is pending waits here, in memory. It is told to ask again after a while and whenever the instance ends,
+ * so no caller depends on this activation.
  */
 final class RequestReceiver {
     private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(10);

@@ -1,7 +1,7 @@
 /**
  * Carries out a durable actor's committed effects: deliveries, their replies, and reminders. Their stored form is in
- * {@code dev.casty.runtime.durable.parts}, and the actor is known only as an
- * {@link dev.casty.runtime.effects.EffectHost}.
+ * {@code dev.casty.runtime.durable.parts}, their sending side in {@code outbox}, and what all of them share
+ * in {@code context}.
  *
  * <pre>
  * ActorEffects           one activation's entry point

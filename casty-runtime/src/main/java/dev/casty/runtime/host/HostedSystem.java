@@ -5,6 +5,8 @@ import dev.casty.ActorSystem;
 import dev.casty.ReplyTo;
 import dev.casty.SystemEvent;
 import dev.casty.journal.OpenJournal;
+import dev.casty.runtime.delivery.DeliveryPosition;
+import dev.casty.runtime.delivery.RequestTag;
 import dev.casty.runtime.system.HostedLocalSystem;
 import dev.casty.runtime.telemetry.SystemListeners;
 import dev.casty.spi.ActorType;
@@ -30,8 +32,9 @@ public interface HostedSystem extends ActorSystem, EventSource, HealthChecks {
     HostedActor spawn(String path, ActorSpec<?> spec);
 
     /**
-     * As {@link #spawn}, from a stored spec and not at the application's request. If the actor has been deleted, it gets
-     * no instance until a new message arrives; it completes its deliveries and is then {@linkplain SystemHost#release released}.
+     * As {@link #spawn}, from a stored spec and not at the application's request. If the actor has been deleted, it
+     * gets no instance until a new message arrives; it completes its deliveries and is then
+     * {@linkplain SystemHost#release released}.
      */
     HostedActor reactivate(String path, ActorSpec<?> spec);
 

@@ -1,6 +1,8 @@
 package dev.casty.runtime.host;
 
 import dev.casty.ReplyTo;
+import dev.casty.runtime.delivery.DeliveryPosition;
+import dev.casty.runtime.delivery.RequestTag;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,7 @@
 package dev.casty.runtime.host;
 
+import dev.casty.runtime.delivery.CallSignal;
+import dev.casty.runtime.delivery.RequestTag;
 import java.util.Objects;
 
 /**

@@ -2,7 +2,7 @@ package dev.casty.runtime.retry;
 
 import dev.casty.ActorFailedException;
 import dev.casty.Supervision;
-import dev.casty.runtime.host.DeliveryTerms;
+import dev.casty.runtime.delivery.DeliveryTerms;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.RetrySettings;
 import java.time.Duration;

@@ -13,7 +13,7 @@ import dev.casty.runtime.cell.LocalReceivers;
 import dev.casty.runtime.cell.TopLevelActors;
 import dev.casty.runtime.dispatch.Dispatcher;
 import dev.casty.runtime.effects.ActorEffects;
-import dev.casty.runtime.effects.SystemEffects;
+import dev.casty.runtime.effects.context.SystemEffects;
 import dev.casty.runtime.event.EventBus;
 import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.host.MarkedFeature;

@@ -2,9 +2,9 @@ package dev.casty.runtime.ask;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.runtime.delivery.DeliveryPosition;
 import dev.casty.runtime.event.EventBus;
 import dev.casty.runtime.host.ActorEndpoint;
-import dev.casty.runtime.host.DeliveryPosition;
 import dev.casty.runtime.host.PendingAsk;
 import java.util.ArrayList;
 import java.util.List;

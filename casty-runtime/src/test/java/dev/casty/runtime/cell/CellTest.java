@@ -16,7 +16,7 @@ import dev.casty.codec.Surroundings;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.cell.Script.Body;
 import dev.casty.runtime.dispatch.Dispatcher;
-import dev.casty.runtime.effects.SystemEffects;
+import dev.casty.runtime.effects.context.SystemEffects;
 import dev.casty.runtime.event.EventBus;
 import dev.casty.runtime.manual.ManualDispatcher;
 import dev.casty.runtime.manual.ManualTime;

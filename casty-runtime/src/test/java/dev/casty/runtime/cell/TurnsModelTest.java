@@ -6,7 +6,7 @@ import dev.casty.depth.Depth;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.dispatch.Dispatcher;
 import dev.casty.runtime.dispatch.Task;
-import dev.casty.runtime.effects.SystemEffects;
+import dev.casty.runtime.effects.context.SystemEffects;
 import dev.casty.runtime.event.EventBus;
 import dev.casty.runtime.mailbox.QueueNode;
 import dev.casty.runtime.telemetry.SystemListeners;

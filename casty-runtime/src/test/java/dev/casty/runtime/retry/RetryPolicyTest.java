@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.ActorFailedException;
 import dev.casty.Supervision;
-import dev.casty.runtime.host.DeliveryTerms;
+import dev.casty.runtime.delivery.DeliveryTerms;
 import dev.casty.spi.RetrySettings;
 import java.io.IOException;
 import java.util.List;

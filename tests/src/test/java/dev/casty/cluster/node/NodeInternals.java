@@ -31,7 +31,7 @@ public final class NodeInternals {
 
     /** Whether a replicated actor is passivated on this node, which would reactivate it. */
     public static boolean isPassivated(ClusterSystem system, String key) {
-        return onLoop(system, () -> node(system).wiring().replication().actors().passivatedTarget(key) != null);
+        return onLoop(system, () -> node(system).wiring().sharding().actors().passivatedTarget(key) != null);
     }
 
     /**
@@ -40,7 +40,7 @@ public final class NodeInternals {
      */
     public static boolean expireLeaseDuringPassivation(ClusterSystem system, String key) {
         return onLoop(system, () -> {
-            var cell = node(system).wiring().replication().actors().hosted(key);
+            var cell = node(system).wiring().sharding().actors().hosted(key);
             long end = System.nanoTime() + TIMEOUT_NANOS;
             while (cell != null && !cell.hasPassivated() && System.nanoTime() < end) {
                 LockSupport.parkNanos(CHECK_NANOS);
@@ -48,7 +48,7 @@ public final class NodeInternals {
             if (cell == null || !cell.hasPassivated()) {
                 return false;
             }
-            Objects.requireNonNull(node(system).wiring().replication().owners())
+            Objects.requireNonNull(node(system).wiring().sharding().owners())
                     .shards()
                     .leaseLost();
             return true;

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.casty.AskException;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
-import dev.casty.cluster.storage.FailureReceipt;
+import dev.casty.cluster.replicated.journal.FailureReceipt;
 import dev.casty.depth.Seeds;
 import dev.casty.journal.Entry;
 import dev.casty.journal.OpenJournal;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.ActorSystem;
 import dev.casty.cluster.Consistency;
-import dev.casty.cluster.quorum.ReplicatedName;
-import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.shard.Shard;
+import dev.casty.cluster.shard.ShardedName;
 import dev.casty.depth.Seeds;
 import dev.casty.depth.Slow;
 import dev.casty.journal.FileJournal;
@@ -82,8 +82,7 @@ class KeyLookupTest {
             IntStream.range(0, 3).forEach(node -> cluster.provide(node, Starts.class, new Starts()));
             var inFirstShard = IntStream.iterate(0, key -> key + 1)
                     .mapToObj(key -> WalletRef.of(cluster.node(0), "k" + key))
-                    .filter(each ->
-                            ReplicatedName.parse(each.path()).shard().equals(new Shard(Consistency.QUORUM, 3, 0)))
+                    .filter(each -> ShardedName.parse(each.path()).shard().equals(new Shard(Consistency.QUORUM, 3, 0)))
                     .findFirst()
                     .orElseThrow();
             inFirstShard.ask(new Wallet.Add(1));

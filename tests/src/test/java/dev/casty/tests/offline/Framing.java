@@ -1,14 +1,14 @@
 package dev.casty.tests.offline;
 
-import dev.casty.cluster.eventual.VersionStore;
 import dev.casty.cluster.hosting.PlainEntries;
-import dev.casty.cluster.hosting.ReplicatedEntry;
+import dev.casty.cluster.hosting.ShardedEntry;
 import dev.casty.cluster.offline.ClusterStateForm;
-import dev.casty.cluster.quorum.OfflineReplica;
-import dev.casty.cluster.quorum.ReplicaHead;
-import dev.casty.cluster.quorum.ReplicaState;
-import dev.casty.cluster.versions.VectorVersion;
-import dev.casty.cluster.versions.VersionedState;
+import dev.casty.cluster.replicated.eventual.VersionStore;
+import dev.casty.cluster.replicated.quorum.OfflineReplica;
+import dev.casty.cluster.replicated.quorum.ReplicaHead;
+import dev.casty.cluster.replicated.quorum.ReplicaState;
+import dev.casty.cluster.replicated.versions.VectorVersion;
+import dev.casty.cluster.replicated.versions.VersionedState;
 import dev.casty.journal.Entry;
 import dev.casty.journal.WakeTime;
 import dev.casty.tests.guarantees.program.Program;
@@ -55,7 +55,7 @@ enum Framing {
         boolean startsWithSpec = this == SHARED || root.equals(localPath) || !states.containsKey(root);
         var wrapped = new ArrayList<Entry>();
         for (var each : own) {
-            wrapped.add(ReplicatedEntry.wrap(
+            wrapped.add(ShardedEntry.wrap(
                     wrapped.isEmpty() && startsWithSpec ? Entry.Kind.SNAPSHOT : each.kind(), each.payload(), spec));
         }
         var journaled = switch (this) {

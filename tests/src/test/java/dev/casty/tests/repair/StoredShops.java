@@ -3,7 +3,7 @@ package dev.casty.tests.repair;
 import static org.awaitility.Awaitility.await;
 
 import dev.casty.ActorSystem;
-import dev.casty.cluster.quorum.ReplicatedName;
+import dev.casty.cluster.shard.ShardedName;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -55,7 +55,7 @@ final class StoredShops {
                         .mapToObj(each -> PREFIX + each)
                         .toArray(String[]::new);
                 var ranges = Stream.of(keys)
-                        .mapToInt(each -> ReplicatedName.parse(each).shard().range())
+                        .mapToInt(each -> ShardedName.parse(each).shard().range())
                         .toArray();
                 execute(actors, sequence, keys, ranges, PREFIX + original);
                 execute(entries, sequence, keys, PREFIX + original);

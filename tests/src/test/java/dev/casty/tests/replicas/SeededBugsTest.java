@@ -16,8 +16,8 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Checks that {@link ReplicasSeedsTest} finds deliberate bugs. The searches run at night, because they test the tests and
- * may need hundreds of seeds. Other builds check that epochs and fencing are safe without leases.
+ * Checks that {@link ReplicasSeedsTest} finds deliberate bugs. The searches run at night, because they test the tests
+ * and may need hundreds of seeds. Other builds check that epochs and fencing are safe without leases.
  */
 @Slow
 class SeededBugsTest {
@@ -85,7 +85,7 @@ class SeededBugsTest {
         find(
                 SeededBug.inCluster()
                         .change(
-                                "quorum/QuorumPrimary.java",
+                                "replicated/quorum/QuorumPrimary.java",
                                 "streams.durableOn(shard.requiredAcks())",
                                 "streams.durableOn(1)"),
                 All.class);
@@ -97,7 +97,7 @@ class SeededBugsTest {
         find(
                 SeededBug.inCluster()
                         .change(
-                                "quorum/QuorumPrimary.java",
+                                "replicated/quorum/QuorumPrimary.java",
                                 "if (known < shard.readQuorum(replicaSet.previous().size()))",
                                 "if (known < 0)"),
                 All.class);
@@ -116,11 +116,17 @@ class SeededBugsTest {
         find(
                 withoutLeases()
                         .change(
-                                "quorum/BackupReplica.java",
+                                "replicated/quorum/BackupReplica.java",
                                 "if (request.epoch() < newest)",
                                 "if (request.epoch() < 0)")
-                        .change("quorum/BackupReplica.java", " && store.epoch(start.shard()) == start.epoch()", "")
-                        .change("quorum/QuorumPrimary.java", "if (store.epoch(shard) != epoch)", "if (epoch < 0)"),
+                        .change(
+                                "replicated/quorum/BackupReplica.java",
+                                " && store.epoch(start.shard()) == start.epoch()",
+                                "")
+                        .change(
+                                "replicated/quorum/QuorumPrimary.java",
+                                "if (store.epoch(shard) != epoch)",
+                                "if (epoch < 0)"),
                 Changes.class);
     }
 

@@ -1,7 +1,7 @@
 package dev.casty.tests.routing;
 
-import dev.casty.cluster.quorum.ReplicatedName;
-import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.shard.Shard;
+import dev.casty.cluster.shard.ShardedName;
 import java.util.List;
 import java.util.stream.LongStream;
 
@@ -20,6 +20,6 @@ final class Notebooks {
     }
 
     private static Shard shardOf(long key) {
-        return ReplicatedName.ofShared("notebook-" + key).shard();
+        return ShardedName.ofShared("notebook-" + key).shard();
     }
 }

@@ -52,7 +52,7 @@ class DatabaseCopyTest {
 
     @Test
     void bothSidesLogTheReasonOnce() {
-        try (var warnings = new CapturedWarnings("dev.casty.cluster.admission")) {
+        try (var warnings = new CapturedWarnings("dev.casty.cluster.sharedjournal.admission")) {
             ClusterSimulation.runWithSharedJournal(1, 1, cluster -> {
                 cluster.startOnCopyOfSharedJournal();
                 cluster.advance(Duration.ofSeconds(10));

@@ -3,9 +3,9 @@ package dev.casty.tests.shared;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.Cancellable;
-import dev.casty.cluster.quorum.ReplicatedName;
-import dev.casty.cluster.quorum.SharedStateStore;
+import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.sharedjournal.FencedPrimary;
+import dev.casty.cluster.sharedjournal.SharedStateStore;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** The journal rejects the writes of a former owner, even if that owner hasn't noticed the change. */
 class FencedPrimaryTest {
-    private static final ReplicatedName CART = ReplicatedName.ofShared("cart");
+    private static final ShardedName CART = ShardedName.ofShared("cart");
 
     private final SharedMemoryJournal journal = new SharedMemoryJournal();
     private final List<String> outcomes = new ArrayList<>();

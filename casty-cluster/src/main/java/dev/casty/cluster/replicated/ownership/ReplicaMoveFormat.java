@@ -1,8 +1,8 @@
 package dev.casty.cluster.replicated.ownership;
 
 import dev.casty.cluster.ownership.OwnershipLog;
-import dev.casty.cluster.quorum.ReplicaStore;
-import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.replicated.quorum.ReplicaStore;
+import dev.casty.cluster.shard.Shard;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

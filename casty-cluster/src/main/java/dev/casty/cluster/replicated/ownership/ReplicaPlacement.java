@@ -5,7 +5,7 @@ import dev.casty.cluster.ownership.OwnershipContext;
 import dev.casty.cluster.ownership.RosterTracker;
 import dev.casty.cluster.ownership.ShardAssignment;
 import dev.casty.cluster.ownership.ShardLifecycle;
-import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.shard.Shard;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;

@@ -1,6 +1,6 @@
 package dev.casty.cluster.replicated.ownership;
 
-import dev.casty.cluster.quorum.ReplicationMessage;
+import dev.casty.cluster.replicated.quorum.ReplicationMessage;
 
 /** Sends messages of the replication protocol to other nodes, addressed by storage ID. Called on the loop. */
 @FunctionalInterface

@@ -2,7 +2,7 @@ package dev.casty.cluster.replicated.ownership;
 
 import dev.casty.cluster.ownership.OwnedShard;
 import dev.casty.cluster.ownership.StoreNetwork;
-import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.shard.Shard;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;

@@ -2,9 +2,9 @@ package dev.casty.cluster.replicated.ownership;
 
 import dev.casty.cluster.ownership.OwnedShard;
 import dev.casty.cluster.ownership.StoreNetwork;
-import dev.casty.cluster.quorum.QuorumPrimary;
-import dev.casty.cluster.quorum.ReplicaStore;
-import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.replicated.quorum.QuorumPrimary;
+import dev.casty.cluster.replicated.quorum.ReplicaStore;
+import dev.casty.cluster.shard.Shard;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;

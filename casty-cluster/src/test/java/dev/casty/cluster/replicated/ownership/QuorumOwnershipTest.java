@@ -15,12 +15,12 @@ import dev.casty.cluster.ownership.ShardAssignment;
 import dev.casty.cluster.ownership.ShardLifecycle;
 import dev.casty.cluster.ownership.ShardOwner;
 import dev.casty.cluster.ownership.StartupHold;
-import dev.casty.cluster.quorum.BackupReplica;
-import dev.casty.cluster.quorum.Baseline;
-import dev.casty.cluster.quorum.ReplicaStore;
-import dev.casty.cluster.quorum.ReplicatedName;
-import dev.casty.cluster.quorum.ReplicationMessage;
-import dev.casty.cluster.quorum.Shard;
+import dev.casty.cluster.replicated.quorum.BackupReplica;
+import dev.casty.cluster.replicated.quorum.ReplicaStore;
+import dev.casty.cluster.replicated.quorum.ReplicationMessage;
+import dev.casty.cluster.shard.Baseline;
+import dev.casty.cluster.shard.Shard;
+import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.simulated.SimulatedLoop;
 import dev.casty.cluster.simulated.VirtualScheduler;
 import dev.casty.journal.Entry;
@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 /** Tests what an owner records for a shard whose replicas stop responding after its placement has changed. */
 class QuorumOwnershipTest {
     private static final String KEY = "quorum-3:/cart";
-    private static final Shard SHARD = ReplicatedName.parse(KEY).shard();
+    private static final Shard SHARD = ShardedName.parse(KEY).shard();
     private static final long SECOND = 1_000_000_000;
     private static final long SELF = 1;
     private static final List<Long> FIRST_REPLICAS = List.of(SELF, 2L, 3L);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.cluster.certificates.Credentials;
-import dev.casty.cluster.identity.NodeIdentity;
+import dev.casty.cluster.sharedjournal.identity.NodeIdentity;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.SslHandler;

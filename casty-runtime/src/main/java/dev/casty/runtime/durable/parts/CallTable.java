@@ -3,13 +3,13 @@ package dev.casty.runtime.durable.parts;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.journal.WakeTime;
-import dev.casty.runtime.host.DeliveryPosition;
+import dev.casty.runtime.delivery.DeliveryPosition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the calls whose results a durable actor has yet to handle, by delivery id. The {@link Outbox} transports a call;
- * this table keeps its deadline and its outcome. A call whose receiver has promised to announce its deferred reply needs
- * no running actor. Confined to the actor's thread.
+ * Stores the calls whose results a durable actor has yet to handle, by delivery id. The {@link Outbox} transports a
+ * call; this table keeps its deadline and its outcome. A call whose receiver has promised to announce its deferred
+ * reply needs no running actor. Confined to the actor's thread.
  */
 public final class CallTable extends KeyedPart<CallTable.Call> {
     private static final int OWN_PARTS = 9;

@@ -3,8 +3,8 @@ package dev.casty.runtime.durable.parts;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.journal.WakeTime;
-import dev.casty.runtime.host.DeliveryPosition;
-import dev.casty.runtime.host.RequestTag;
+import dev.casty.runtime.delivery.DeliveryPosition;
+import dev.casty.runtime.delivery.RequestTag;
 import dev.casty.runtime.host.StoredReplyTo;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,7 +33,9 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
 
     private static final int OWN_PARTS = 3;
 
-    /** The size of the replies to {@code once} requests that a tombstone keeps, which replicas must be able to store. */
+    /**
+     * The size of the replies to {@code once} requests that a tombstone keeps, which replicas must be able to store.
+     */
     private static final long TOMBSTONE_REPLY_BYTES = 1 << 20;
 
     private static final StoredReply DISCARDED = StoredReply.none("");
@@ -166,7 +168,9 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
         }
     }
 
-    /** Discards the oldest replies to {@code once} requests beyond a size. The requests stay, so none is handled again. */
+    /**
+     * Discards the oldest replies to {@code once} requests beyond a size. The requests stay, so none is handled again.
+     */
     public void limitReplies(long maxBytes) {
         while (replyBytes > maxBytes) {
             var oldest = Objects.requireNonNull(get(withReply.getFirst()), "request");

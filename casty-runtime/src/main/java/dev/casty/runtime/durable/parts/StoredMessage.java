@@ -4,7 +4,7 @@ import dev.casty.codec.CodecException;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Surroundings;
 import dev.casty.codec.Unpacker;
-import dev.casty.runtime.host.DeliveryTerms;
+import dev.casty.runtime.delivery.DeliveryTerms;
 import dev.casty.runtime.signature.Signatures;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.MessageCodecs;
@@ -31,7 +31,9 @@ public record StoredMessage(
     /** Precedes the type of a call in the outbox, so that older versions can't send it as a plain delivery. */
     private static final String CALL = "@call:";
 
-    /** Precedes the terms, which follow the message where older versions ignore them. No value begins with this byte. */
+    /**
+     * Precedes the terms, which follow the message where older versions ignore them. No value begins with this byte.
+     */
     private static final byte TERMS = (byte) 0xc1;
 
     private static final int USUAL_TERMS_BYTES = 4;

@@ -1,8 +1,0 @@
-/**
- * Replicates actors with the consistency level {@code ONE}, whose owner needs no agreement. Versions that diverge
- * during a partition are merged when it heals.
- */
-@NullMarked
-package dev.casty.cluster.eventual;
-
-import org.jspecify.annotations.NullMarked;

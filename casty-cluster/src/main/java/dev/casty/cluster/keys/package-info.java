@@ -1,5 +1,0 @@
-/** Finds and lists the keyed actors that have a state in replicas, by querying the owners of their shards. */
-@NullMarked
-package dev.casty.cluster.keys;
-
-import org.jspecify.annotations.NullMarked;

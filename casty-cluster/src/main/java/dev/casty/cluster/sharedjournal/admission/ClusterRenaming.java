@@ -1,0 +1,59 @@
+package dev.casty.cluster.sharedjournal.admission;
+
+import dev.casty.journal.Entry;
+import dev.casty.journal.JournalException;
+import dev.casty.journal.OpenJournal;
+import dev.casty.journal.Receipt;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/** Changes the cluster id that a shared journal records for the {@link ClusterIdCheck}. */
+public final class ClusterRenaming {
+    /** The key under which a shared journal stores the register. */
+    private static final String KEY = "register:/" + ClusterIdCheck.REGISTER;
+
+    private ClusterRenaming() {}
+
+    /**
+     * Records {@code to} in a journal that records {@code from}, {@code to} or no id. Blocks until that is durable.
+     *
+     * @throws IllegalArgumentException if {@code to} is blank, or if the journal records a third id
+     */
+    public static void rename(OpenJournal journal, String from, String to) {
+        Objects.requireNonNull(from, "from");
+        if (Objects.requireNonNull(to, "to").isBlank()) {
+            throw new IllegalArgumentException("the new cluster id must not be blank");
+        }
+        var stored = journal.read(KEY);
+        var recorded = stored.entries().isEmpty()
+                ? from
+                : new String(stored.entries().getLast().payload(), StandardCharsets.UTF_8);
+        if (!recorded.equals(from) && !recorded.equals(to)) {
+            throw new IllegalArgumentException(
+                    "the journal belongs to the cluster '" + recorded + "', not '" + from + "'; nothing was changed");
+        }
+        write(journal, stored.sequence() + 1, to.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static void write(OpenJournal journal, long sequence, byte[] id) {
+        var written = new CompletableFuture<Boolean>();
+        journal.append(KEY, sequence, Entry.Kind.SNAPSHOT, id, new Receipt() {
+            @Override
+            public void safe() {
+                written.complete(true);
+            }
+
+            @Override
+            public void failed(JournalException cause) {
+                written.completeExceptionally(cause);
+            }
+        });
+        try {
+            written.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof JournalException cause ? cause : e;
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package dev.casty.cluster.sharedjournal.admission;
+
+import dev.casty.cluster.lease.RegisterClient;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * Writes and looks up the marker registers with which processes prove that they use the same shared journal. Each
+ * process writes one at startup, named after its random uid. A copy of the journal lacks the markers of processes that
+ * start later, and the original lacks the markers that are written to the copy. Runs on the loop.
+ */
+public final class ProcessMarkers {
+    private static final byte[] VALUE = {1};
+
+    private final long self;
+    private final RegisterClient registers;
+    private final LongSupplier generation;
+    /** The journal generation in which this process wrote its marker; -1 before that. */
+    private long writtenIn = -1;
+
+    /** Creates the markers as seen by the process with the uid {@code self}. */
+    public ProcessMarkers(long self, RegisterClient registers, LongSupplier generation) {
+        this.self = self;
+        this.registers = registers;
+        this.generation = generation;
+    }
+
+    private static String register(long uid) {
+        return "process/" + Long.toHexString(uid);
+    }
+
+    /** Writes this process's marker unless it {@link #isWritten}. Runs {@code done} even if the write fails. */
+    void write(Runnable done) {
+        if (isWritten()) {
+            done.run();
+            return;
+        }
+        long current = generation.getAsLong();
+        registers.change(register(self), 0, VALUE, register -> {
+            writtenIn = register == null || register.version() == 0 ? -1 : current;
+            done.run();
+        });
+    }
+
+    /** Returns whether other processes can find this one's marker. A journal that loses commits may lose it too. */
+    boolean isWritten() {
+        return writtenIn == generation.getAsLong();
+    }
+
+    /** Reports whether the journal has the marker of a process. Reports nothing if the journal doesn't answer. */
+    void find(long uid, Consumer<Boolean> found) {
+        registers.read(register(uid), register -> {
+            if (register != null) {
+                found.accept(register.version() > 0);
+            }
+        });
+    }
+}
