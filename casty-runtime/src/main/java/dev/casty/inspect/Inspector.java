@@ -44,6 +44,8 @@ public interface Inspector {
      * no journal or the journal has no entries for the actor. The future fails with a
      * {@link dev.casty.journal.JournalException} if the journal can't be read.
      *
+     * <p>With replicas, a node reads its own replica, which may be outdated unless the node owns the actor.
+     *
      * <p>Any journal other than a file journal has to be read between two of the actor's messages. In that case, the
      * result is also empty if a handler keeps the actor busy for more than 500 ms.
      *

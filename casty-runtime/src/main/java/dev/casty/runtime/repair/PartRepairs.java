@@ -225,12 +225,14 @@ public final class PartRepairs {
 
     /** Reports a loss before it is committed, because this node may never learn the outcome of the commit. */
     private void report(EffectReport effect) {
+        var consequence = effect.id().endsWith(EffectIds.DEFERRED)
+                ? "The reply to " + effect.message() + " will not be sent to " + effect.receiver()
+                        + "; drop the call there too, or it waits forever unless it has a deadline"
+                : effect.message() + " will not be sent to " + effect.receiver()
+                        + "; send a new message if it is still needed";
         var request = "operator has asked to " + (effect.kind() == Kind.REMINDER ? "cancel " : "drop ") + effect.id()
                 + " of " + effect.actor();
-        events.warn(
-                PartRepairs.class,
-                "An " + request + ". " + effect.message() + " will not be sent to " + effect.receiver()
-                        + "; send a new message if it is still needed");
+        events.warn(PartRepairs.class, "An " + request + ". " + consequence);
         events.publish(new SystemEvent.DeadLetter(effect.receiver(), effect.message(), "an " + request));
     }
 

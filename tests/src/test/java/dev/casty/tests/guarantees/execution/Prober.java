@@ -90,9 +90,12 @@ final class Prober {
                         await(application.ask(application.node(0), name, actor, List.of(new Command.Delete()))));
     }
 
-    /** Asks the nodes in turn, because only the actor's owner is sure to know its history. */
+    /** Asks the node on which the actor runs, because a former replica keeps an outdated history. If there is none, asks all. */
     private void inspect(String name, ActorRef actor) {
-        for (var node : deployment.nodes()) {
+        var owners = deployment.nodes().stream()
+                .filter(node -> await(node.inspector().actor(actor.path())).isPresent())
+                .toList();
+        for (var node : owners.isEmpty() ? deployment.nodes() : owners) {
             await(node.inspector().history(actor.path())).ifPresent(history -> {
                 var pending = history.pending();
                 var reminders = pending.reminders().stream()

@@ -8,6 +8,7 @@ import dev.casty.tests.guarantees.trace.Observation.Attempt;
 import dev.casty.tests.guarantees.trace.Observation.Effect;
 import dev.casty.tests.guarantees.trace.Observation.Identified;
 import dev.casty.tests.guarantees.trace.Observation.OpenCalls;
+import dev.casty.tests.guarantees.trace.Observation.RepairRequested;
 import dev.casty.tests.guarantees.trace.Observation.Resolved;
 import dev.casty.tests.guarantees.trace.Observation.Result;
 import dev.casty.tests.guarantees.trace.Observation.Rewound;
@@ -46,11 +47,21 @@ final class Calls {
                 .flatMap(each -> each.effects().stream())
                 .map(history::effect)
                 .filter(each -> !(each.isInvocationWithoutDeadline() && history.isVoidedByImport(each)))
+                .filter(each -> !isReplyDropped(history, each))
                 .map(each -> Violation.of(Kind.RESULT_LOST, "%s has no result", each));
         var unhandled = history.effects().stream()
                 .filter(each -> each.isInvocationWithoutDeadline() && isUnhandled(history, each))
                 .map(each -> Violation.of(Kind.DELIVERY_LOST, "%s had the attempts %s", each, history.attempts(each)));
         return Stream.concat(withoutResult, unhandled).toList();
+    }
+
+    /** A call without a deadline stays open if an operator drops its reply at the receiver, but not the call itself. */
+    private static boolean isReplyDropped(History history, Effect call) {
+        return call.isInvocationWithoutDeadline()
+                && history.all(RepairRequested.class).stream()
+                        .anyMatch(each -> each.remedy() == Remedy.DROP
+                                && each.actor().equals(call.receiver())
+                                && history.targets(each, call));
     }
 
     /** Even if its caller is deleted, a call is completed. Only the receiver's deletion ends it in the stash. */

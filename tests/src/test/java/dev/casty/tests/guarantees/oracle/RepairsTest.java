@@ -8,6 +8,7 @@ import dev.casty.tests.guarantees.program.Remedy;
 import dev.casty.tests.guarantees.trace.Observation.DeadLetter;
 import dev.casty.tests.guarantees.trace.Observation.Injected;
 import dev.casty.tests.guarantees.trace.Observation.Inspected;
+import dev.casty.tests.guarantees.trace.Observation.OpenCalls;
 import dev.casty.tests.guarantees.trace.Observation.Parked;
 import dev.casty.tests.guarantees.trace.Observation.RepairRequested;
 import dev.casty.tests.guarantees.trace.Observation.Repaired;
@@ -44,6 +45,21 @@ class RepairsTest {
         var set = trace.request("a", 0, new Command.Remind("ring", 5_000, false, List.of()));
         repair(remedy, name);
         trace.read("a", trace.handle(trace.effect(set, 0), set.id()));
+
+        assertThat(trace.violations()).isEqualTo(Stream.ofNullable(expected).toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"b, 0,", "a, 0, RESULT_LOST", "b, 1000, RESULT_LOST"})
+    void onlyDroppingTheReplyToACallWithoutADeadlineLeavesItOpen(String droppedAt, int millis, Kind expected) {
+        var sent = trace.request("a", 0, new Command.Invoke("b", millis, true, List.of()));
+        var call = trace.effect(sent, 0);
+        var handled = trace.attempt(call, 0, Result.HANDLED);
+        trace.add(at -> new RepairRequested(at, Remedy.DROP, droppedAt, handled.deliveryId()));
+        trace.settle();
+        trace.read("a", sent.id());
+        trace.read("b", handled.id());
+        trace.add(at -> new OpenCalls(at, "a", List.of(call.id())));
 
         assertThat(trace.violations()).isEqualTo(Stream.ofNullable(expected).toList());
     }
