@@ -110,8 +110,9 @@ public final class DirectoryLookup implements ActorLocator {
                 registrar.spawned(registration.name(), spawn.encoded(), spawn.spec());
             }
             var cell = cells.hosted(registration.name());
-            if (cell != null && cell.isTerminating() && target.isKeyed()) {
-                locateAgain(target); // its next incarnation starts once this one is deregistered
+            if (cell != null && cell.isTerminating() && (target.isKeyed() || !target.isSpawnPending())) {
+                // A stop may wait for the disk, and the route would repeat the lookup without a pause until then.
+                locateAgain(target);
             } else if (cell != null) {
                 target.found(cell);
             } else {

@@ -29,6 +29,7 @@ public final class DeliveryTrailer {
     private static final String GENERATION = "casty-gen";
     private static final String TERMS = "casty-terms";
     private static final String PREVIOUS = "casty-prev";
+    private static final String GIVEN_UP = "casty-given-up";
 
     /**
      * A generation that matches no receiver, and a predecessor that none has handled. A compensation or a delivery
@@ -57,6 +58,9 @@ public final class DeliveryTrailer {
         }
         if (needsTerms(delivery)) {
             headers.put(PREVIOUS, Long.toString(delivery.previous()));
+        }
+        if (delivery.isGivenUp()) {
+            headers.put(GIVEN_UP, "1");
         }
         others.forEach(headers::putIfAbsent);
         return headers;
@@ -144,6 +148,7 @@ public final class DeliveryTrailer {
                 bytes.getLong(start + Long.BYTES),
                 hiddenPrevious == null ? previous : numberIn(hiddenPrevious, UNREACHABLE),
                 generation == null ? -1 : numberIn(generation, UNREACHABLE),
-                terms == null ? null : decode(terms));
+                terms == null ? null : decode(terms),
+                headers.containsKey(GIVEN_UP));
     }
 }

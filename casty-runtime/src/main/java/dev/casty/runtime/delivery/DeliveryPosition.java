@@ -11,15 +11,22 @@ import org.jspecify.annotations.Nullable;
  *     the negated number that the delivery had at first
  * @param generation the journal generation in which the sender read its state; negative if it has none
  * @param terms null if an older version has sent the delivery, or if it never reaches a handler
+ * @param isGivenUp whether the sender is about to dead-letter the delivery. The receiver then doesn't handle it, and
+ *     rejects every attempt that is still in transit
  */
 public record DeliveryPosition(
         long sequence,
         long number,
         long previous,
         long generation,
-        @Nullable DeliveryTerms terms) {
+        @Nullable DeliveryTerms terms,
+        boolean isGivenUp) {
     public DeliveryPosition(long sequence, long number, long previous, long generation) {
         this(sequence, number, previous, generation, null);
+    }
+
+    public DeliveryPosition(long sequence, long number, long previous, long generation, @Nullable DeliveryTerms terms) {
+        this(sequence, number, previous, generation, terms, false);
     }
 
     /** Whether the receiver must not be created for this delivery. */

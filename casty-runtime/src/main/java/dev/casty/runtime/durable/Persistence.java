@@ -320,6 +320,9 @@ public final class Persistence {
 
     /** Called before the stop hook, whose write is the last one that can include a snapshot. */
     public void beforeStopHook() {
+        if (isTombstone()) {
+            commit(null, null); // outcomes that were written with the hook's change would begin an incarnation
+        }
         stopping = true;
     }
 

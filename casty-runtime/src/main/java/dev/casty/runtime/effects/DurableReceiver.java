@@ -11,6 +11,7 @@ import dev.casty.runtime.effects.context.EffectContext;
 import dev.casty.runtime.effects.context.EffectMessage;
 import dev.casty.runtime.effects.context.StashedEffects;
 import dev.casty.runtime.host.Descriptions;
+import dev.casty.runtime.host.GivenUpDelivery;
 import dev.casty.runtime.host.MissingActor;
 import java.util.Objects;
 import java.util.Optional;
@@ -37,7 +38,7 @@ final class DurableReceiver {
         long last = marks.last(delivered.sequence());
         if (delivered.delivery().crossesGenerations(activation.generation)) {
             delivered.rejectAsOfOtherGeneration();
-        } else if (delivered.isClosing() && last > 0) {
+        } else if (delivered.isClosing() && (last > 0 || marks.givenUp(delivered.sequence()) > 0)) {
             marks.close(delivered.sequence(), activation.wallMillis());
             if (activation.parts.hasRequests()) {
                 activation.parts.requests().releaseUpTo(delivered.sequence(), Long.MAX_VALUE);
@@ -46,6 +47,11 @@ final class DurableReceiver {
             scheduleExpiry();
         } else if (delivered.number() <= last) {
             activation.host.persistence().effects().whenDurable(delivered.replyEffect(null));
+        } else if (delivered.number() <= marks.givenUp(delivered.sequence())) {
+            activation.host.persistence().effects().whenDurable(givenUp(delivered));
+        } else if (delivered.delivery().isGivenUp()) {
+            marks.giveUp(delivered.sequence(), delivered.number());
+            activation.commitRefusal(givenUp(delivered));
         } else if (delivered.previous() > last || stashed.holdsBack(delivered.delivery())) {
             delivered.rejectAsEarly();
         } else if (delivered.delivery().isToExisting()
@@ -62,6 +68,11 @@ final class DurableReceiver {
             return new Incoming(delivered);
         }
         return null;
+    }
+
+    private static FailureReply givenUp(DeliveredMessage delivered) {
+        return new FailureReply(
+                delivered, () -> GivenUpDelivery.failure(delivered.delivery().id()));
     }
 
     void removeExpiredMarks() {

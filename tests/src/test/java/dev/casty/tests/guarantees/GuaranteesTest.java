@@ -29,6 +29,8 @@ class GuaranteesTest {
 
     private final Checker checker = new Checker(new Selection(
             EnumSet.complementOf(EnumSet.of(Feature.DEPLOY)), Selection.ALL.faults(), Selection.ALL.kinds()));
+    private final Checker deploying = new Checker(new Selection(
+            Selection.ALL.features(), Selection.ALL.faults(), Selection.ALL.kinds(), Set.of(Feature.DEPLOY)));
 
     @ParameterizedTest
     @EnumSource
@@ -42,8 +44,7 @@ class GuaranteesTest {
     @ParameterizedTest
     @EnumSource
     void generatedProgramsKeepTheGuaranteesAcrossDeployments(Storage storage) {
-        var deploying = new Checker(new Selection(
-                Selection.ALL.features(), Selection.ALL.faults(), Selection.ALL.kinds(), Set.of(Feature.DEPLOY)));
+
         int seeds = storage == Storage.FILE ? Depth.of(10, 50, 2_000) : Depth.of(2, 10, 500);
         Seeds.forEach(seeds, seed -> check(deploying, storage, seed));
     }
@@ -62,6 +63,18 @@ class GuaranteesTest {
         // These seeds were found without the added features, which would make them different programs.
         var features = EnumSet.complementOf(EnumSet.copyOf(Feature.ADDED));
         check(new Checker(new Selection(features, Selection.ALL.faults(), Selection.ALL.kinds())), storage, seed);
+    }
+
+    @Slow
+    @ParameterizedTest(name = "{2}")
+    @CsvSource({
+        "SHARED, 6441, an attempt that was lost arrives after its delivery has been given up",
+        "SHARED, 6366, later deliveries are rejected as early while the first is being given up",
+        "SHARED, 6128, a stop hook writes on a tombstone that has an unwritten outcome",
+        "SHARED, 5719, a message looks for a named actor whose stop waits for the database"
+    })
+    void rareDeploymentsThatOnceFailedKeepTheGuarantees(Storage storage, long seed, String scenario) {
+        check(deploying, storage, seed);
     }
 
     @Test

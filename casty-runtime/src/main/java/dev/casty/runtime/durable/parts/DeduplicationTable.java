@@ -76,8 +76,23 @@ public final class DeduplicationTable implements StatePart {
         change(findOrAdd(sequence), number, 0);
     }
 
+    /** Returns the highest number of a sequence that its sender has given up, or 0 if there is none. */
+    public long givenUp(long sequence) {
+        return last(~sequence);
+    }
+
+    /** Records that a delivery must never be accepted. It has a mark of its own, which older versions keep but ignore. */
+    public void giveUp(long sequence, long number) {
+        mark(~sequence, number);
+    }
+
     /** Records that the sender has closed a sequence. */
     public void close(long sequence, long nowMillis) {
+        closeMark(sequence, nowMillis);
+        closeMark(~sequence, nowMillis);
+    }
+
+    private void closeMark(long sequence, long nowMillis) {
         var mark = find(sequence);
         if (mark != null && !mark.isClosed()) {
             change(mark, mark.last, Math.max(1, nowMillis));

@@ -103,6 +103,11 @@ public final class FailureTracker {
         return attempts;
     }
 
+    /** Returns the history of an effect, or null if it has not failed. */
+    public synchronized @Nullable Failing of(String key) {
+        return find(key);
+    }
+
     /** Returns the remaining backoff of an effect; zero or less if it may be attempted now. */
     public synchronized long waitNanos(String key) {
         var known = find(key);

@@ -45,7 +45,8 @@ final class DeliveryAttempt implements DeferredEffect, DeliveredMessage.Sender, 
                 entry.number(),
                 destination.channel.predecessorOf(delivery),
                 activation.generation,
-                sender.terms().ofAttempt(destination, delivery, content));
+                sender.terms().ofAttempt(destination, delivery, content),
+                delivery.givingUpFor != null);
         var receiver = resolve(destination.receiver);
         var own = ObservedMessage.followUp(content, receiver, ObservedMessage.unwrap(content));
         message = new DeliveredMessage(own, receiver, number, activation.system.events(), this)

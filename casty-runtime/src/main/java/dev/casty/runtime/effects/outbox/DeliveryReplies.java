@@ -160,7 +160,7 @@ final class DeliveryReplies {
             var attempts = activation.handlerFailed(subject(), terms(), message(), cause);
             if (attempts.isExhausted()) {
                 activation.failures.clear(subject().key());
-                call.finalFailure = cause;
+                call.finalFailure = Descriptions.withRootCause(cause);
                 call.attempts = attempts.total();
                 sender.advance(from);
             } else {

@@ -2,6 +2,7 @@ package dev.casty.runtime.effects.outbox;
 
 import dev.casty.ActorFailedException;
 import dev.casty.ActorStoppedException;
+import dev.casty.MailboxFullException;
 import dev.casty.UnhandledMessageException;
 import dev.casty.codec.CodecException;
 import dev.casty.journal.JournalException;
@@ -9,15 +10,26 @@ import dev.casty.runtime.delivery.DeliveryTerms;
 import dev.casty.runtime.effects.context.ActivationTimer;
 import dev.casty.runtime.effects.context.EffectContext;
 import dev.casty.runtime.effects.context.FailureTracker.Subject;
+import dev.casty.runtime.host.Descriptions;
+import dev.casty.runtime.host.GivenUpDelivery;
 import dev.casty.runtime.host.MissingActor;
 import dev.casty.runtime.retry.AttemptHistory;
 import dev.casty.runtime.retry.RetryPolicy;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 
 /** Applies the retry policy to the failed attempts of an {@link OutboxSender}. Confined to the actor's thread. */
 final class DeliveryRetries {
     /** More than ten minutes, after which no copy of a call is still in transit to a receiver that is gone. */
     private static final int MAX_WITHDRAWALS_IF_GONE = 40;
+
+    /**
+     * How long a lost attempt is waited for if the receiver doesn't exist, and so can't record that it must reject it.
+     * Nodes buffer a message for seconds, and ignore a peer that has been paused for longer than that.
+     */
+    private static final long LOST_ATTEMPT_NANOS = TimeUnit.MINUTES.toNanos(2);
+
+    private static final long GIVE_UP_RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final EffectContext activation;
     private final OutboxSender sender;
@@ -44,27 +56,52 @@ final class DeliveryRetries {
         boolean isGone = failure instanceof ActorStoppedException && !destination.receiver.hasLastingPath();
         boolean isMissing =
                 delivery.storedKind() == DeliveryTerms.Kind.TO_EXISTING && MissingActor.isReportedBy(failure);
-        if (isGone || isMissing || isHandlerFailure(failure)) {
+        boolean isAnswered = isGone || isMissing || isHandlerFailure(failure);
+        delivery.hasLostAttempt |= !isAnswered && !(failure instanceof MailboxFullException);
+        if (delivery.givingUpFor != null) {
+            boolean mayBeCreated =
+                    isMissing && activation.nanoTime() - delivery.givingUpSinceNanos < LOST_ATTEMPT_NANOS;
+            boolean isSettled = isAnswered && !mayBeCreated;
+            delivery.finalFailure = isSettled ? delivery.givingUpFor : null;
+            backOff(destination, isSettled ? 0 : GIVE_UP_RETRY_NANOS);
+        } else if (isAnswered) {
             var terms = sender.terms().of(destination, delivery);
-            boolean isLast =
-                    (isPermanent || isGone || isMissing) && !terms.kind().isNeverGivenUp();
+            boolean isLast = (isPermanent || isGone || isMissing || GivenUpDelivery.isReportedBy(failure))
+                    && !terms.kind().isNeverGivenUp();
             var attempts =
                     activation.failures.failed(subject, policy(destination, delivery, terms, failure), isLast, failure);
             if (attempts.isExhausted()) {
-                delivery.finalFailure = failure;
-                delivery.attempts = attempts.total();
+                delivery.hasLostAttempt &= !GivenUpDelivery.isReportedBy(failure);
+                giveUp(destination, delivery, Descriptions.withRootCause(failure), attempts);
             }
             backOff(destination, attempts);
+        } else if (isCurrentRound && Objects.requireNonNull(destination.channel.head()).givingUpFor != null) {
+            backOff(destination, GIVE_UP_RETRY_NANOS); // the head's history is exhausted, so it has no backoff left
         } else if (isCurrentRound) {
             var head = Objects.requireNonNull(destination.channel.head(), "head");
             var attempts = activation.failures.missed(Subject.of(head.entry, destination.receiver.path()), failure);
             if (failure instanceof ActorStoppedException
                     && attempts.misses() > MAX_WITHDRAWALS_IF_GONE
                     && sender.isWithdrawn(head)) {
-                head.finalFailure = failure;
+                head.finalFailure = Descriptions.withRootCause(failure);
             }
             backOff(destination, attempts);
         }
+    }
+
+    /** A dead letter must never be handled, so a durable receiver first has to fence off any attempt that is lost. */
+    private void giveUp(Destination destination, PendingDelivery delivery, String cause, AttemptHistory attempts) {
+        delivery.attempts = attempts.total();
+        if (delivery.hasLostAttempt && needsFence(destination, delivery)) {
+            delivery.givingUpFor = cause;
+            delivery.givingUpSinceNanos = activation.nanoTime();
+        } else {
+            delivery.finalFailure = cause;
+        }
+    }
+
+    private static boolean needsFence(Destination destination, PendingDelivery delivery) {
+        return destination.channel.isPipelined() && !delivery.entry.message().isCall();
     }
 
     /** Whether the message reached a handler, or never can. Other failures say nothing about the message. */
@@ -109,6 +146,10 @@ final class DeliveryRetries {
     /** Resumes a recovered channel, after the rest of the backoff that an earlier activation has begun. */
     void resume(Destination destination) {
         var head = destination.channel.head();
+        var failing = head == null ? null : activation.failures.of(head.entry.id());
+        if (head != null && failing != null && failing.attempts().isExhausted() && needsFence(destination, head)) {
+            giveUp(destination, head, failing.lastCause(), failing.attempts());
+        }
         long wait = head == null ? 0 : activation.failures.waitNanos(head.entry.id());
         if (wait > 0) {
             backOff(destination, wait);

@@ -42,6 +42,7 @@ final class OutboxRecovery {
             for (var entry : sequence.pending()) {
                 var delivery = new PendingDelivery(entry);
                 delivery.isCommitted = true;
+                delivery.hasLostAttempt = true;
                 if (entry.number() > lastOriginal) {
                     resent.add(() -> destination.channel.add(delivery));
                 } else {

@@ -211,6 +211,7 @@ public final class OutboxSender {
 
     private DeliveryAttempt newAttempt(Destination destination, PendingDelivery delivery, long nowNanos) {
         var attempt = new DeliveryAttempt(this, destination, delivery, nowNanos);
+        delivery.hasLostAttempt |= delivery.lastAttempt != null;
         delivery.lastAttempt = attempt;
         return attempt;
     }
@@ -307,8 +308,7 @@ public final class OutboxSender {
         sendNext(destination);
     }
 
-    private void deadLetter(Destination destination, PendingDelivery head, Throwable failure) {
-        var cause = Descriptions.withRootCause(failure);
+    private void deadLetter(Destination destination, PendingDelivery head, String cause) {
         var reply = head.reply;
         var content = head.content;
         if (destination.current == head.entry.sequence()) {

@@ -27,9 +27,18 @@ final class PendingDelivery {
     @Nullable
     Object reply;
 
-    /** The failure after which the delivery is not attempted again. */
+    /** The description of the failure after which the delivery is not attempted again. */
     @Nullable
-    Throwable finalFailure;
+    String finalFailure;
+
+    /** Whether an attempt whose outcome is unknown, such as one of an earlier activation, may yet be handled. */
+    boolean hasLostAttempt;
+
+    /** The final failure, until the receiver has confirmed that it will reject a lost attempt. */
+    @Nullable
+    String givingUpFor;
+
+    long givingUpSinceNanos;
 
     /** The number of attempts up to the final failure. */
     int attempts;

@@ -105,7 +105,7 @@ class DeliveryChannelTest {
     @Test
     void nothingPassesADeliveryThatIsAboutToBeDeadLettered() {
         List.of(first, second).forEach(channel::add);
-        first.finalFailure = new IllegalStateException();
+        first.finalFailure = "failed";
         assertThat(send()).isEmpty();
 
         channel.removeHead();
