@@ -29,7 +29,7 @@ class SchemaGatePropertyTest {
     private static final List<SourceChange> CHANGES = List.of(SourceChange.values());
 
     /** Consecutive seeds share a program, and apply each change to it in turn. */
-    private static final int SEEDS = Depth.of(3, CHANGES.size() - 1, 40 * CHANGES.size());
+    private static final int SEEDS = Depth.of(5, CHANGES.size() - 1, 40 * CHANGES.size());
 
     @TempDir
     Path folder;
