@@ -6,6 +6,7 @@ module dev.casty {
     requires transitive io.netty.buffer;
     requires transitive io.netty.common;
     requires org.slf4j;
+    requires static transitive java.sql;
     requires static jdk.httpserver;
     requires static jdk.jfr;
 
@@ -14,6 +15,7 @@ module dev.casty {
     exports dev.casty.health;
     exports dev.casty.inspect;
     exports dev.casty.journal;
+    exports dev.casty.query;
     exports dev.casty.spi;
     exports dev.casty.stream;
     exports dev.casty.telemetry;
@@ -40,11 +42,16 @@ module dev.casty {
             dev.casty.cluster;
     exports dev.casty.runtime.layout to
             dev.casty.cluster;
+    exports dev.casty.runtime.readmodel to
+            dev.casty.cluster,
+            dev.casty.postgres,
+            dev.casty.testkit;
     exports dev.casty.runtime.signature to
             dev.casty.cluster,
             dev.casty.journal.tool;
     exports dev.casty.runtime.spec to
             dev.casty.cluster,
+            dev.casty.postgres,
             dev.casty.testkit;
     exports dev.casty.runtime.stream to
             dev.casty.cluster;

@@ -4,6 +4,7 @@ import dev.casty.inspect.Inspector;
 import dev.casty.journal.Journal;
 import dev.casty.runtime.host.SystemConfig;
 import dev.casty.runtime.system.LocalSystem;
+import dev.casty.stream.Projections;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.SystemListener;
 import java.time.Duration;
@@ -125,6 +126,15 @@ public interface ActorSystem extends AutoCloseable {
      */
     default Inspector inspector() {
         throw new UnsupportedOperationException(this + " does not support inspection");
+    }
+
+    /**
+     * Returns the projections of this system's event log. Does not block.
+     *
+     * @throws UnsupportedOperationException if this system is not implemented by Casty
+     */
+    default Projections projections() {
+        throw new UnsupportedOperationException(this + " does not support projections");
     }
 
     /**

@@ -40,6 +40,7 @@ class ArchitectureTest {
             "dev.casty.runtime.host",
             "dev.casty.runtime.effects.outbox.ReplyReleases", // for a constant, which the compiler inlines
             "dev.casty.runtime.layout",
+            "dev.casty.runtime.readmodel",
             "dev.casty.runtime.spec",
             "dev.casty.runtime.journal.ForwardingJournal",
             "dev.casty.runtime.tracked.OrderMarks",

@@ -10,6 +10,7 @@ import dev.casty.postgres.database.DataSources;
 import dev.casty.postgres.database.Database;
 import dev.casty.postgres.database.LocalRoute;
 import dev.casty.postgres.database.Purpose;
+import dev.casty.postgres.database.ReadModelTables;
 import dev.casty.postgres.database.Schema;
 import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.database.Tables;
@@ -18,6 +19,7 @@ import dev.casty.postgres.journal.PostgresLog;
 import dev.casty.postgres.journal.SharedLog;
 import dev.casty.postgres.journal.StateRefresh;
 import dev.casty.postgres.journal.TableUpgrade;
+import dev.casty.runtime.spec.TypeIndex;
 import java.net.InetAddress;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -219,6 +221,16 @@ public final class PostgresJournal implements SharedJournal {
      */
     public long refreshStates() {
         return StateRefresh.run(database, migrates);
+    }
+
+    /**
+     * Returns the idempotent DDL for this program's {@linkplain dev.casty.annotation.View views} and its event log, which is
+     * empty if it has neither. The journal applies it when it opens, unless {@link #migrate} is off. In that case run it after
+     * {@link #script()}, and again before you deploy a changed view. Its {@code CREATE INDEX} blocks writers, so add
+     * {@code CONCURRENTLY} for a large table.
+     */
+    public String readModelScript() {
+        return new ReadModelTables(TypeIndex.load().all().values(), database.tables()).script(database.tables());
     }
 
     Database database() {

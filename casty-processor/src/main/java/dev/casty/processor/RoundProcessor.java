@@ -2,6 +2,7 @@ package dev.casty.processor;
 
 import dev.casty.processor.generate.DiagramWriter;
 import dev.casty.processor.generate.Generator;
+import dev.casty.processor.generate.ProjectorWriter;
 import dev.casty.processor.generate.output.GeneratedFile;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.UnionModel;
@@ -9,6 +10,7 @@ import dev.casty.processor.model.declaration.Declaration;
 import dev.casty.processor.read.ActorReader;
 import dev.casty.processor.read.MigrationReader;
 import dev.casty.processor.read.MisplacedAnnotationReader;
+import dev.casty.processor.read.ProjectionReader;
 import dev.casty.processor.read.UnionReader;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.GeneratedNames;
@@ -21,6 +23,7 @@ import dev.casty.processor.validate.KeyPrefixCheck;
 import dev.casty.processor.validate.KotlinWarnings;
 import dev.casty.processor.validate.NameCollisionCheck;
 import dev.casty.processor.validate.PlacementValidator;
+import dev.casty.processor.validate.ProjectionValidator;
 import dev.casty.processor.validate.state.MigrationMethodRule;
 import dev.casty.processor.validate.union.UnionValidator;
 import java.io.IOException;
@@ -56,6 +59,7 @@ final class RoundProcessor {
     private final Reporter reporter;
     private final ActorValidator actorValidator = new ActorValidator();
     private final UnionValidator unionValidator = new UnionValidator();
+    private final ProjectionValidator projectionValidator = new ProjectionValidator();
     private final PlacementValidator placementValidator = new PlacementValidator();
     private final NameCollisionCheck nameCollisions = new NameCollisionCheck();
     private final KeyPrefixCheck keyPrefixes = new KeyPrefixCheck();
@@ -106,7 +110,11 @@ final class RoundProcessor {
                 .flatMap(List::stream)
                 .toList());
         var migrations = misplacedMigrations(present, round);
-        var results = Stream.of(deferred.stream().flatMap(this::find), actors.stream(), unions.stream())
+        var results = Stream.of(
+                        deferred.stream().flatMap(this::find),
+                        actors.stream(),
+                        unions.stream(),
+                        annotated(round, "dev.casty.annotation.Projection").stream())
                 .flatMap(each -> each)
                 .distinct()
                 .map(each -> process(each, compilation))
@@ -183,6 +191,17 @@ final class RoundProcessor {
             // Schema violations don't affect code generation.
             var errors = isValid ? schemaGate.check(actor, compilation) : violations;
             return new Result(actor.declaration(), actor.resolved(), errors, Generator.generate(actor, isValid));
+        }
+        if (ProjectionReader.isProjection(type)) {
+            var projection = ProjectionReader.read(compilation, type);
+            var violations = projection.resolved() ? projectionValidator.validate(projection) : List.<Violation>of();
+            return new Result(
+                    projection.declaration(),
+                    projection.resolved(),
+                    violations,
+                    projection.resolved() && violations.isEmpty()
+                            ? List.of(ProjectorWriter.write(projection))
+                            : List.of());
         }
         var union = UnionReader.read(compilation, type);
         diagramUnions.put(union.declaration().name().canonicalName(), union);

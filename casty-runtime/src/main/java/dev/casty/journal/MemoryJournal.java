@@ -1,6 +1,9 @@
 package dev.casty.journal;
 
 import dev.casty.runtime.journal.index.DueTimeHeap;
+import dev.casty.runtime.readmodel.LogStore;
+import dev.casty.runtime.readmodel.MemoryLog;
+import dev.casty.runtime.readmodel.ReadModels;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -30,6 +33,7 @@ public final class MemoryJournal implements Journal {
     private long forgotten;
 
     private final DueTimeHeap<Kept> dueTimes = DueTimeHeap.empty();
+    private final MemoryLog log = new MemoryLog();
     private boolean open;
 
     private static final class Kept extends DueTimeHeap.Timed {
@@ -61,7 +65,7 @@ public final class MemoryJournal implements Journal {
     }
 
     /** Returns false without storing the entry if its sequence number does not follow the previous one. */
-    private synchronized boolean append(String key, long sequence, Entry entry) {
+    private synchronized boolean append(String key, long sequence, Entry entry, Receipt receipt) {
         var known = kept.get(key);
         if (sequence == 1 && known != null && known.entries.isEmpty()) {
             kept.remove(key);
@@ -77,6 +81,7 @@ public final class MemoryJournal implements Journal {
             kept.put(key, known);
         }
         known.sequence = sequence;
+        log.append(receipt);
         dueTimes.set(known, WakeTime.of(entry.payload()));
         if (entry.kind() != Entry.Kind.CHANGE) {
             known.entries.clear();
@@ -122,7 +127,7 @@ public final class MemoryJournal implements Journal {
         open = false;
     }
 
-    private final class Opened implements OpenJournal {
+    private final class Opened implements OpenJournal, ReadModels {
         private volatile boolean closed;
 
         @Override
@@ -134,7 +139,7 @@ public final class MemoryJournal implements Journal {
         public void append(String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
             if (closed) {
                 receipt.failed(new JournalException("the journal is closed"));
-            } else if (MemoryJournal.this.append(key, sequence, new Entry(kind, payload))) {
+            } else if (MemoryJournal.this.append(key, sequence, new Entry(kind, payload), receipt)) {
                 receipt.safe();
             } else {
                 receipt.failed(new JournalException("entry " + sequence + " of " + key
@@ -151,6 +156,11 @@ public final class MemoryJournal implements Journal {
         @Override
         public String kind() {
             return "memory";
+        }
+
+        @Override
+        public LogStore logStore() {
+            return log;
         }
 
         @Override

@@ -3,13 +3,12 @@ package dev.casty.journal;
 import dev.casty.codec.CodecException;
 import dev.casty.runtime.inspection.ReservedFields;
 import dev.casty.runtime.inspection.StoredState;
-import dev.casty.runtime.journal.StateForm;
+import dev.casty.runtime.journal.StateForms;
 import dev.casty.runtime.json.JsonState;
 import dev.casty.runtime.spec.TypeIndex;
 import dev.casty.spi.ActorType;
 import java.util.List;
 import java.util.Map;
-import java.util.ServiceLoader;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,9 +24,7 @@ public final class QueryableStates {
 
     private final TypeIndex types = TypeIndex.load();
     private final Map<String, ActorType<?, ?>> byName = types.all();
-    private final List<StateForm> forms = ServiceLoader.load(StateForm.class).stream()
-            .map(ServiceLoader.Provider::get)
-            .toList();
+    private final StateForms forms = new StateForms();
 
     /** Creates an instance that knows all of the application's actor classes. */
     public QueryableStates() {}
@@ -70,7 +67,7 @@ public final class QueryableStates {
      * @throws CodecException if the actor's class is not part of this application, or the entries can't be decoded
      */
     public @Nullable QueryableState of(String key, Stored stored) {
-        var entries = entries(key, stored.entries());
+        var entries = forms.unwrap(key, stored.entries());
         if (ReservedFields.isTombstone(entries)) {
             return null;
         }
@@ -79,17 +76,6 @@ public final class QueryableStates {
         return type == null || type.queryable() == null
                 ? null
                 : JsonState.of(type, field -> value(state, type.key(field).name()), state.behaviors());
-    }
-
-    /**
-     * Unwraps the actor's own entries from their storage format. Returns none if the key doesn't belong to an actor.
-     */
-    private List<Entry> entries(String key, List<Entry> entries) {
-        var form = forms.stream().filter(each -> each.covers(key)).findFirst();
-        if (entries.isEmpty() || form.isEmpty()) {
-            return entries;
-        }
-        return form.get().path(key) == null ? List.of() : form.get().read(key, entries);
     }
 
     private static byte[] value(StoredState state, String field) {

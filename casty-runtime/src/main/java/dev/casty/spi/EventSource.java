@@ -12,4 +12,9 @@ import java.util.concurrent.Flow;
 public interface EventSource {
     /** Returns a publisher of an actor's events after a position. Thread-safe, and doesn't block. */
     Flow.Publisher<Emitted<Object>> eventsOf(GeneratedRef emitter, EventPosition after);
+
+    /** Returns the system's queries on views and on the event log. */
+    default QuerySource queries() {
+        throw new UnsupportedOperationException(this + " does not support queries");
+    }
 }

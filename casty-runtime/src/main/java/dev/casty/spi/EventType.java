@@ -1,6 +1,8 @@
 package dev.casty.spi;
 
+import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The generated descriptor of the events that an actor class emits. Immutable.
@@ -11,8 +13,10 @@ public final class EventType {
     private final Protocol protocol;
     private final int keep;
     private final List<Class<?>> followers;
+    private final @Nullable Duration logRetention;
 
-    private EventType(Protocol protocol, int keep, List<Class<?>> followers) {
+    private EventType(Protocol protocol, int keep, List<Class<?>> followers, @Nullable Duration logRetention) {
+        this.logRetention = logRetention;
         this.protocol = protocol;
         this.keep = keep;
         this.followers = followers;
@@ -20,7 +24,17 @@ public final class EventType {
 
     /** Creates a descriptor. For generated code. */
     public static EventType of(MessageSet events, MessageCodecs codecs, int keep, Class<?>... followers) {
-        return new EventType(new Protocol(events, codecs), keep, List.of(followers));
+        return new EventType(new Protocol(events, codecs), keep, List.of(followers), null);
+    }
+
+    /** Returns a copy whose events are logged. For generated code, which passes {@code Long.MAX_VALUE} for no limit. */
+    public EventType logged(long retentionMillis) {
+        return new EventType(protocol, keep, followers, Duration.ofMillis(retentionMillis));
+    }
+
+    /** Returns how long the event log keeps the events, or null if they are not logged. */
+    public @Nullable Duration logRetention() {
+        return logRetention;
     }
 
     /** Returns the event classes and their codecs. */

@@ -5,6 +5,7 @@ import dev.casty.Recipient;
 import dev.casty.UnionRef;
 import dev.casty.stream.Emitted;
 import dev.casty.stream.EventPosition;
+import dev.casty.stream.History;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -140,6 +141,12 @@ public abstract class GeneratedRef implements ActorRef {
         }
         return (Flow.Publisher<Emitted<E>>)
                 (Flow.Publisher<?>) source.eventsOf(this, Objects.requireNonNull(after, "after"));
+    }
+
+    /** Implements {@code history}. */
+    @SuppressWarnings("unchecked") // the actor's type decodes only events of the declared type
+    protected final <E> History<E> loggedEvents() {
+        return (History<E>) QuerySource.of(target.system()).history(type(), path());
     }
 
     @Override

@@ -94,6 +94,11 @@ public abstract class StateType<A> {
         return null;
     }
 
+    /** Returns the descriptor of the class's {@code @View}, or null if it has none. */
+    public @Nullable ViewType<A, ?> view() {
+        return null;
+    }
+
     /** Returns the dirty-checking strategy for a field. */
     public abstract Detection detection(int field);
 

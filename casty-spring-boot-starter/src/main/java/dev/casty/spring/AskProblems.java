@@ -12,6 +12,8 @@ import dev.casty.cluster.NodeUnreachableException;
 import dev.casty.cluster.OwnerUnavailableException;
 import dev.casty.cluster.QuorumUnavailableException;
 import dev.casty.journal.JournalUnavailableException;
+import dev.casty.query.InvalidQueryException;
+import dev.casty.query.ViewNotReadyException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.Ordered;
@@ -33,7 +35,13 @@ final class AskProblems {
     private static final Logger LOG = LoggerFactory.getLogger(AskProblems.class);
 
     /** Spring calls this if any exception in the chain of causes has one of these classes. */
-    @ExceptionHandler({AskException.class, InvalidKeyException.class, JournalUnavailableException.class})
+    @ExceptionHandler({
+        AskException.class,
+        InvalidKeyException.class,
+        InvalidQueryException.class,
+        ViewNotReadyException.class,
+        JournalUnavailableException.class
+    })
     ResponseEntity<ProblemDetail> handle(Exception thrown) throws Exception {
         for (var each : DeclaredStatus.chain(thrown).toList()) {
             if (each instanceof AskException failure) {
@@ -44,6 +52,14 @@ final class AskProblems {
             if (each instanceof InvalidKeyException) {
                 LOG.debug("A request had an invalid key", each);
                 return problem(HttpStatus.BAD_REQUEST, "A key or id is empty, too long or not valid Unicode.");
+            }
+            if (each instanceof InvalidQueryException) {
+                LOG.debug("A request had an invalid query", each);
+                return problem(HttpStatus.BAD_REQUEST, "A page token, page size or filter value is invalid.");
+            }
+            if (each instanceof ViewNotReadyException) {
+                LOG.warn("A request failed because {}", each.getMessage());
+                return problem(HttpStatus.SERVICE_UNAVAILABLE, "This list is being prepared.");
             }
             if (each instanceof JournalUnavailableException) {
                 LOG.warn(

@@ -21,6 +21,8 @@ final class CastyRuntimeHints implements RuntimeHintsRegistrar {
                 .registerPattern("db/casty-postgres/*")
                 .registerPattern("db/casty-upgrade/*")
                 .registerPattern("db/casty-outbox/*")
+                .registerPattern("db/casty-events/*")
+                .registerPattern("db/casty-views/*")
                 .registerPattern("dev/casty/dashboard/page/*")
                 .registerPattern("META-INF/resources/webjars/preact/*/dist/preact.module.js");
         hints.proxies().registerJdkProxy(Qualifier.class);

@@ -11,6 +11,9 @@ import dev.casty.journal.SharedJournal;
 import dev.casty.journal.Stored;
 import dev.casty.journal.SupersededException;
 import dev.casty.journal.WakeTime;
+import dev.casty.runtime.readmodel.LogStore;
+import dev.casty.runtime.readmodel.MemoryLog;
+import dev.casty.runtime.readmodel.ReadModels;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -39,6 +42,7 @@ public final class SharedMemoryJournal implements SharedJournal {
 
     private final Map<String, Row> rows = new TreeMap<>();
     private final Map<Integer, Long> tokens = new HashMap<>();
+    private final MemoryLog log = new MemoryLog();
     private volatile long generation;
     private int nodes;
     private boolean isOpenExclusively;
@@ -129,6 +133,7 @@ public final class SharedMemoryJournal implements SharedJournal {
         source.rows.forEach((key, row) -> rows.put(key, row.copy()));
         tokens.clear();
         tokens.putAll(source.tokens);
+        log.replaceContents(source.log);
     }
 
     private synchronized Stored read(String key) {
@@ -142,7 +147,7 @@ public final class SharedMemoryJournal implements SharedJournal {
 
     /** Appends the entry and returns null, or returns the reason for rejecting it. */
     private synchronized @Nullable JournalException append(
-            @Nullable Claim claim, String key, long sequence, Entry entry) {
+            @Nullable Claim claim, String key, long sequence, Entry entry, Receipt receipt) {
         if (claim != null && claim.token() != tokens.getOrDefault(claim.range(), Long.MIN_VALUE)) {
             return new SupersededException("entry " + sequence + " of " + key + " has the token " + claim.token()
                     + ", but its range " + claim.range() + " is fenced with " + tokens.get(claim.range()));
@@ -157,6 +162,7 @@ public final class SharedMemoryJournal implements SharedJournal {
                     + row.sequence + ": an earlier entry was rejected, or another writer has used this key");
         }
         row.add(claim, sequence, entry);
+        log.append(receipt);
         return null;
     }
 
@@ -186,7 +192,7 @@ public final class SharedMemoryJournal implements SharedJournal {
         onClose.run();
     }
 
-    private final class Opened implements OpenSharedJournal {
+    private final class Opened implements OpenSharedJournal, ReadModels {
         private final Runnable onClose;
         private volatile boolean closed;
 
@@ -222,7 +228,7 @@ public final class SharedMemoryJournal implements SharedJournal {
         private void append(@Nullable Claim claim, String key, long sequence, Entry entry, Receipt receipt) {
             var rejection = closed
                     ? new JournalException("the journal is closed")
-                    : SharedMemoryJournal.this.append(claim, key, sequence, entry);
+                    : SharedMemoryJournal.this.append(claim, key, sequence, entry, receipt);
             if (rejection == null) {
                 receipt.safe();
             } else {
@@ -239,6 +245,11 @@ public final class SharedMemoryJournal implements SharedJournal {
         public CompletableFuture<List<String>> keys(Set<Integer> ranges) {
             return CompletableFuture.completedFuture(
                     SharedMemoryJournal.this.keys(each -> ranges.contains(each.range)));
+        }
+
+        @Override
+        public LogStore logStore() {
+            return log;
         }
 
         @Override

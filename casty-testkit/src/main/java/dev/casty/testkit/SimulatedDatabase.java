@@ -10,10 +10,14 @@ import dev.casty.journal.OpenSharedJournal;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.SharedJournal;
 import dev.casty.journal.Stored;
+import dev.casty.runtime.readmodel.Attachments;
+import dev.casty.runtime.readmodel.LogStore;
+import dev.casty.runtime.readmodel.ReadModels;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -148,7 +152,20 @@ final class SimulatedDatabase {
         });
     }
 
-    private final class Connection implements OpenSharedJournal {
+    private record Acknowledgement(CompletableFuture<Boolean> result, Attachments attachments)
+            implements Receipt, Attachments.Carrier {
+        @Override
+        public void safe() {
+            result.complete(true);
+        }
+
+        @Override
+        public void failed(JournalException cause) {
+            result.completeExceptionally(cause);
+        }
+    }
+
+    private final class Connection implements OpenSharedJournal, ReadModels {
         private final int node;
         private final OpenSharedJournal delegate;
         /** A node learns of a new generation from the first answer in it, as if it had to reconnect. */
@@ -188,17 +205,8 @@ final class SimulatedDatabase {
         }
 
         private void write(Consumer<Receipt> request, Receipt receipt) {
-            CompletableFuture<Boolean> written = call(result -> request.accept(new Receipt() {
-                @Override
-                public void safe() {
-                    result.complete(true);
-                }
-
-                @Override
-                public void failed(JournalException cause) {
-                    result.completeExceptionally(cause);
-                }
-            }));
+            CompletableFuture<Boolean> written =
+                    call(result -> request.accept(new Acknowledgement(result, Attachments.of(receipt))));
             var unused = written.whenComplete((ignored, failure) -> {
                 if (failure instanceof JournalException cause) {
                     receipt.failed(cause);
@@ -251,6 +259,17 @@ final class SimulatedDatabase {
         @Override
         public CompletableFuture<Long> countStates() {
             return delegate.countStates();
+        }
+
+        @Override
+        public LogStore logStore() {
+            return new SimulatedLog(Objects.requireNonNull(ReadModels.logOf(delegate), "log"), this::requireReachable);
+        }
+
+        private void requireReachable() {
+            if (isCut(node)) {
+                throw new JournalUnavailableException("the database is unreachable", null);
+            }
         }
 
         @Override

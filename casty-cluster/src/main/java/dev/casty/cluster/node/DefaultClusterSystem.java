@@ -23,9 +23,11 @@ import dev.casty.spi.EventSource;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.KeyType;
 import dev.casty.spi.KeyedSystem;
+import dev.casty.spi.QuerySource;
 import dev.casty.spi.Target;
 import dev.casty.stream.Emitted;
 import dev.casty.stream.EventPosition;
+import dev.casty.stream.Projections;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.SystemListener;
 import java.time.InstantSource;
@@ -176,6 +178,7 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
         new JoinWait(node, config).await();
         node.recordClusterId();
         requireOwnJournal();
+        node.local().startReadModels();
     }
 
     private void requireOwnJournal() {
@@ -282,6 +285,16 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
     @Override
     public Flow.Publisher<Emitted<Object>> eventsOf(GeneratedRef emitter, EventPosition after) {
         return node.local().eventsOf(emitter, after);
+    }
+
+    @Override
+    public QuerySource queries() {
+        return node.local().queries();
+    }
+
+    @Override
+    public Projections projections() {
+        return node.local().projections();
     }
 
     @Override

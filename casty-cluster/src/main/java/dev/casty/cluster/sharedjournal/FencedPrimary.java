@@ -15,6 +15,7 @@ import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
 import dev.casty.journal.SupersededException;
 import dev.casty.journal.WakeTime;
+import dev.casty.runtime.readmodel.Attachments;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
@@ -182,7 +183,7 @@ public final class FencedPrimary implements ShardPrimary {
     }
 
     /** Translates journal failures, so that the actor knows whether its in-memory state is still valid. */
-    private class TranslatingReceipt implements Receipt {
+    private class TranslatingReceipt implements Receipt, Attachments.Carrier {
         private final String key;
         private final Receipt receipt;
 
@@ -213,6 +214,11 @@ public final class FencedPrimary implements ShardPrimary {
         @Override
         public @Nullable QueryableState queryableState() {
             return receipt.queryableState();
+        }
+
+        @Override
+        public Attachments attachments() {
+            return Attachments.of(receipt);
         }
     }
 

@@ -187,7 +187,8 @@ public final class Connector {
         return tables;
     }
 
-    private Connection borrow() throws SQLException {
+    /** Returns a connection without any check. Its user must check each transaction with a {@link DatabaseCheck}. */
+    public Connection borrow() throws SQLException {
         var result = new CompletableFuture<Connection>();
         Thread.ofPlatform().name("casty-postgres-login").daemon().start(() -> login(result));
         long limitMillis = Math.max(MIN_CONNECT_MILLIS, database.timeout().toMillis());

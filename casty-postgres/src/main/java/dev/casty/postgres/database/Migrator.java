@@ -184,7 +184,7 @@ public final class Migrator {
     }
 
     /** Runs a migration in a transaction that excludes other migrations, and retries it after a lock conflict. */
-    private <T> T withRetries(DatabaseConnection.Work<T> migration) throws SQLException {
+    <T> T withRetries(DatabaseConnection.Work<T> migration) throws SQLException {
         long deadline = System.nanoTime() + MAX_WAIT.toNanos();
         while (true) {
             try {

@@ -75,7 +75,7 @@ public final class Schema {
         return from == 0 ? steps + upgrade() : steps;
     }
 
-    private String read(String file) {
+    String read(String file) {
         try (var script = Schema.class.getResourceAsStream("/" + file)) {
             if (script == null) {
                 throw new IllegalStateException("the jar of casty-postgres lacks " + file);

@@ -7,6 +7,7 @@ import dev.casty.journal.QueryableStates;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.Reconnecting;
 import dev.casty.postgres.database.SqlErrorKind;
+import dev.casty.postgres.database.ViewTable;
 import dev.casty.postgres.journal.batch.BatchWrite;
 import dev.casty.postgres.journal.batch.EntryRun;
 import dev.casty.postgres.journal.lease.LeaseLostException;
@@ -15,6 +16,7 @@ import dev.casty.postgres.journal.lease.WriterSession;
 import dev.casty.postgres.journal.query.LoadBatch;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +42,7 @@ final class Committer implements AutoCloseable {
     private final long timeoutNanos;
     private final String tables;
     private final QueryableStates states;
+    private final Collection<ViewTable> views;
 
     /** The last session that has resolved the outcome of its predecessors. */
     private WriterSession resolved;
@@ -69,7 +72,9 @@ final class Committer implements AutoCloseable {
             Reconnecting<WriterSession> sessions,
             WriterHealth health,
             Duration timeout,
-            QueryableStates states) {
+            QueryableStates states,
+            Collection<ViewTable> views) {
+        this.views = views;
         this.states = states;
         this.sessions = sessions;
         this.health = health;
@@ -200,7 +205,7 @@ final class Committer implements AutoCloseable {
     private BatchWrite.Outcome send(WriterSession session, List<EntryRun> runs, LoadBatch loads) throws SQLException {
         inDoubt = new InDoubt(runs, false);
         try {
-            var outcome = session.write(runs, states, loads);
+            var outcome = session.write(runs, states, views, loads);
             inDoubt = null;
             return outcome;
         } catch (SQLException e) {

@@ -7,19 +7,26 @@ import dev.casty.postgres.database.Database;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.Migrator;
 import dev.casty.postgres.database.Purpose;
+import dev.casty.postgres.database.ReadModelTables;
 import dev.casty.postgres.database.Schema;
 import dev.casty.postgres.database.SearchPath;
 import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.database.TableFormat;
+import dev.casty.postgres.database.ViewTable;
 import dev.casty.postgres.journal.batch.KeyColumn;
 import dev.casty.postgres.journal.lease.Generations;
 import dev.casty.postgres.journal.lease.WriterLease;
 import dev.casty.postgres.journal.lease.WriterSession;
 import dev.casty.postgres.journal.query.Query;
+import dev.casty.postgres.readmodel.PostgresReadModels;
+import dev.casty.postgres.readmodel.ViewRegistry;
+import dev.casty.runtime.spec.TypeIndex;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.BiFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +42,9 @@ final class JournalConnections {
     private final OpenOptions options;
     private final Connector connector;
     private final boolean isShared;
+    private final ReadModelTables readModels;
+    private final UUID holder = WriterLease.newHolder();
+    private final ViewRegistry registry;
 
     /** Stays at 0 for a single process, whose batch counter detects every loss that concerns it. */
     private final Generations generations = new Generations();
@@ -46,11 +56,30 @@ final class JournalConnections {
         this.database = database;
         this.options = options;
         this.isShared = isShared;
-        connector = new Connector(database, Purposes.journal(options.version(), isShared));
+        readModels = new ReadModelTables(
+                options.isTool() ? List.of() : TypeIndex.load().all().values(), database.tables());
+        registry = new ViewRegistry(holder, isShared, options.lease());
+        connector = new Connector(database, readModels.addTo(Purposes.journal(options.version(), isShared)));
     }
 
     QueryableStates states() {
         return states;
+    }
+
+    Collection<ViewTable> views() {
+        return readModels.views().values();
+    }
+
+    /** Opens the views and the event log. They connect only when they are used. */
+    PostgresReadModels readModels(WriterLease lease) {
+        return new PostgresReadModels(
+                readModels,
+                registry,
+                database,
+                () -> connect(lease),
+                derive(Purpose.onPrimary(), lease),
+                options.readers(),
+                options.migrates());
     }
 
     Query.Context context() {
@@ -94,12 +123,17 @@ final class JournalConnections {
         if (options.version() >= Schema.STATES) {
             KeyColumn.addIfWanted(connection, states, options.migrates());
         }
+        readModels.require(connection, options.migrates());
     }
 
     private WriterSession acquire(DatabaseConnection connection) throws SQLException {
+        // Before the lease, because other nodes take an unknown holder for a release without these views.
+        for (var each : views()) {
+            registry.register(connection, each);
+        }
         var session = isShared
-                ? WriterLease.acquireShared(connection, options.lease(), generations)
-                : WriterLease.acquireExclusive(connection, options.lease());
+                ? WriterLease.acquireShared(connection, holder, options.lease(), generations)
+                : WriterLease.acquireExclusive(connection, holder, options.lease());
         if (!options.isTool()) {
             SearchPath.recordOwner(connection, database.tables());
             suggestUpgrade(connection);

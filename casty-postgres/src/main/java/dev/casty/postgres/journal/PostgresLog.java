@@ -27,6 +27,10 @@ import dev.casty.postgres.journal.query.Query;
 import dev.casty.postgres.journal.query.RangeFilter;
 import dev.casty.postgres.journal.query.ReaderPool;
 import dev.casty.postgres.journal.query.StateQuery;
+import dev.casty.postgres.readmodel.PostgresReadModels;
+import dev.casty.runtime.readmodel.LogStore;
+import dev.casty.runtime.readmodel.ReadModels;
+import dev.casty.runtime.readmodel.ViewStore;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.JournalWrite;
 import java.util.List;
@@ -39,7 +43,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** An open journal with its writer, readers and maintenance. A {@link SharedLog} adds what a cluster node needs. */
-public final class PostgresLog implements OpenJournal {
+public final class PostgresLog implements OpenJournal, ReadModels {
     private static final int HEARTBEATS_PER_LEASE = 5;
 
     /** With the default timeout, a load waits 20 ms for a commit. A longer timeout suggests a slower database. */
@@ -57,6 +61,7 @@ public final class PostgresLog implements OpenJournal {
     private final Committer committer;
     private final GroupCommitWriter writer;
     private final Maintenance maintenance;
+    private final PostgresReadModels readModels;
 
     PostgresLog(JournalConnections connections, WriterSession first, DatabaseConnection reader, OpenOptions options) {
         this.connections = connections;
@@ -66,7 +71,7 @@ public final class PostgresLog implements OpenJournal {
         health = new WriterHealth(reader.tables().describe(), timeout);
         readers = new ReaderPool(reader, () -> connections.connect(lease), options.readers(), timeout);
         var sessions = new Reconnecting<>(first, () -> connections.renew(lease));
-        committer = new Committer(first, sessions, health, timeout, connections.states());
+        committer = new Committer(first, sessions, health, timeout, connections.states(), connections.views());
         writer = new GroupCommitWriter(
                 committer,
                 readers,
@@ -75,6 +80,7 @@ public final class PostgresLog implements OpenJournal {
                 options.lease().dividedBy(HEARTBEATS_PER_LEASE),
                 timeout.dividedBy(RIDES_PER_TIMEOUT));
         maintenance = new Maintenance(readers, metrics, context);
+        readModels = connections.readModels(lease);
     }
 
     /** Opens the journal for this process alone. */
@@ -157,6 +163,16 @@ public final class PostgresLog implements OpenJournal {
     }
 
     @Override
+    public @Nullable ViewStore viewStore() {
+        return readModels.viewStore();
+    }
+
+    @Override
+    public @Nullable LogStore logStore() {
+        return readModels.logStore();
+    }
+
+    @Override
     public boolean wakesActors() {
         return true;
     }
@@ -207,6 +223,7 @@ public final class PostgresLog implements OpenJournal {
 
     @Override
     public void close() {
+        readModels.close();
         maintenance.close();
         writer.close();
         readers.close();

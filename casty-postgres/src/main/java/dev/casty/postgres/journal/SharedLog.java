@@ -18,6 +18,9 @@ import dev.casty.postgres.journal.batch.PendingEntry;
 import dev.casty.postgres.journal.query.Query;
 import dev.casty.postgres.journal.query.RangeFilter;
 import dev.casty.postgres.journal.query.StateQuery;
+import dev.casty.runtime.readmodel.LogStore;
+import dev.casty.runtime.readmodel.ReadModels;
+import dev.casty.runtime.readmodel.ViewStore;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.JournalWrite;
 import java.util.List;
@@ -29,7 +32,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster node's view of tables that all nodes share. */
-public final class SharedLog implements OpenSharedJournal {
+public final class SharedLog implements OpenSharedJournal, ReadModels {
     private final PostgresLog log;
     private final RegisterWriter registers;
     private final Query.Context context;
@@ -167,6 +170,16 @@ public final class SharedLog implements OpenSharedJournal {
     @Override
     public String kind() {
         return log.kind();
+    }
+
+    @Override
+    public @Nullable ViewStore viewStore() {
+        return log.viewStore();
+    }
+
+    @Override
+    public @Nullable LogStore logStore() {
+        return log.logStore();
     }
 
     @Override

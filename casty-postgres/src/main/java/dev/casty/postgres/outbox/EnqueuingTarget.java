@@ -3,6 +3,7 @@ package dev.casty.postgres.outbox;
 import dev.casty.ActorSystem;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.KeyedMessages;
+import dev.casty.postgres.database.DatabaseCheck;
 import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.Target;
@@ -48,7 +49,7 @@ public record EnqueuingTarget(
 
     /** The row count is also zero if a trigger has redirected the row, which must not be inserted twice. */
     private void insertAfterCheck(KeyedMessages.Encoded message, String expected) throws SQLException {
-        var actual = database.require(connection, receiver);
+        var actual = database.require(connection, () -> "a message to " + receiver + " must be enqueued");
         if (!actual.equals(expected)) {
             insert(message, actual); // a transaction stays on its server
         }

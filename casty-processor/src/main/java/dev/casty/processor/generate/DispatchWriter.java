@@ -41,6 +41,7 @@ final class DispatchWriter {
             RetryWriter::emit,
             DispatchWriter::addState,
             KeyWriter::addDescriptor,
+            ViewWriter::addDescriptor,
             DispatchWriter::addSensitive,
             DispatchWriter::addMessageCodecs,
             HookWriter::addHooks,

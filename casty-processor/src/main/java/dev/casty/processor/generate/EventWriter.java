@@ -43,6 +43,16 @@ final class EventWriter {
                     .addParameter(POSITION, "after")
                     .addStatement("return eventsAfter(after)")
                     .build());
+            if (emits.isLogged()) {
+                ref.addMethod(MethodSpec.methodBuilder("history")
+                        .addJavadoc("Returns this actor's events in the event log. Does not block.\n")
+                        .addModifiers(modifiers(actor, emits))
+                        .returns(ParameterizedTypeName.get(
+                                POSITION.peerClass("History"),
+                                emits.type().value().box()))
+                        .addStatement("return loggedEvents()")
+                        .build());
+            }
         }
     }
 

@@ -28,6 +28,7 @@ final class RefWriter {
             RefWriter::addConstructor,
             RefWriter::addSpecs,
             KeyWriter::addLookups,
+            ViewWriter::addToRef,
             RefWriter::addCodec,
             RefWriter::addType,
             RefWriter::addSendsOfSupertypes,

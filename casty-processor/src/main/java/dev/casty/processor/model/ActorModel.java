@@ -49,6 +49,7 @@ public record ActorModel(
         SupervisionModel supervision,
         KeyModel key,
         EventModel emits,
+        List<ViewModel> views,
         Durability durability,
         List<ExceptionModel> exceptions,
         TypeTable types,

@@ -2,6 +2,7 @@ package dev.casty.processor.model;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
+import dev.casty.processor.model.SupervisionModel.DurationText;
 import dev.casty.processor.model.SupervisionModel.Value;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.declaration.Parameter;
@@ -34,11 +35,16 @@ public sealed interface EventModel {
             Visibility visibility,
             List<Event> events,
             Value<Integer> keep,
+            Value<DurationText> log,
             List<Follower> followers)
             implements EventModel {
         /** Returns a copy from which no code for followers is generated. */
         public Emits withoutFollowers() {
-            return new Emits(type, visibility, events, keep, List.of());
+            return new Emits(type, visibility, events, keep, log, List.of());
+        }
+
+        public boolean isLogged() {
+            return !log.value().text().isEmpty();
         }
     }
 

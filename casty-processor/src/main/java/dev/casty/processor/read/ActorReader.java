@@ -105,6 +105,7 @@ public final class ActorReader {
                 new DurabilityReader(compilation, types, actor, table).read(hierarchy, behaviors, members, methods);
         var exceptions = new ExceptionReader(compilation, types, table, actor).read(hierarchy, behaviors);
         var events = new EventReader(compilation, types, table, actor);
+        var views = new ViewReader(compilation, types, methods).read(members);
         var shapes = table.read();
         var followers = new FollowerReader(
                 compilation,
@@ -128,6 +129,7 @@ public final class ActorReader {
                 supervision,
                 KeyReader.read(types, actor),
                 withPeers ? events.read(followers) : new EventModel.Silent(),
+                views,
                 durability,
                 exceptions,
                 shapes,

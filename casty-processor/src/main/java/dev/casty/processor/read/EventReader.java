@@ -4,17 +4,21 @@ import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
 import dev.casty.processor.model.EventModel;
 import dev.casty.processor.model.EventModel.Event;
+import dev.casty.processor.model.SupervisionModel.DurationText;
+import dev.casty.processor.model.SupervisionModel.Parsed;
 import dev.casty.processor.model.SupervisionModel.Value;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.declaration.Visibility;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.Declarations;
+import dev.casty.processor.read.element.DurationParser;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.SealedTypes;
 import dev.casty.processor.read.element.StableNames;
 import dev.casty.processor.read.type.TypeReader;
 import dev.casty.processor.read.type.TypeTableReader;
+import java.time.Duration;
 import java.util.List;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.AnnotationValue;
@@ -26,6 +30,7 @@ final class EventReader {
     static final ClassName EMITS = KnownTypes.annotation("Emits");
 
     private static final int DEFAULT_KEEP = 1_000;
+    private static final int DEFAULT_KEEP_IF_LOGGED = 100;
 
     private final Compilation compilation;
     private final TypeReader types;
@@ -71,6 +76,7 @@ final class EventReader {
                 compilation.classOf(type).map(Declarations::effectiveVisibility).orElse(Visibility.PUBLIC),
                 leaves.stream().map(EventReader::event).toList(),
                 keep(annotation),
+                log(annotation),
                 followers.read(annotation, leaves));
     }
 
@@ -83,6 +89,26 @@ final class EventReader {
         AnnotationValue value = Annotations.value(annotation, "keep").orElse(null);
         return value != null && value.getValue() instanceof Integer keep
                 ? new Value<>(keep, Origin.of(actor, annotation, value))
-                : new Value<>(DEFAULT_KEEP, Origin.of(actor, annotation));
+                : new Value<>(
+                        isLogged(annotation) ? DEFAULT_KEEP_IF_LOGGED : DEFAULT_KEEP, Origin.of(actor, annotation));
+    }
+
+    static boolean isLogged(AnnotationMirror emits) {
+        return !logText(emits).isEmpty();
+    }
+
+    private static String logText(AnnotationMirror emits) {
+        return Annotations.value(emits, "log")
+                .flatMap(each -> Annotations.text(each.getValue()))
+                .orElse("");
+    }
+
+    private Value<DurationText> log(AnnotationMirror annotation) {
+        var text = logText(annotation);
+        return new Value<>(
+                text.equals("forever")
+                        ? new Parsed(text, Duration.ofMillis(Long.MAX_VALUE))
+                        : DurationParser.parse(text),
+                Origin.of(actor, annotation));
     }
 }

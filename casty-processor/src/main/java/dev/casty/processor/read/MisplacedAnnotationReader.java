@@ -45,7 +45,8 @@ public final class MisplacedAnnotationReader {
     private static final List<ClassName> STATE_METHODS = List.of(KnownTypes.SAVE_STATE, KnownTypes.LOAD_STATE);
 
     /** The annotations that take effect only in an actor, not in its behaviors. */
-    private static final List<ClassName> ACTOR_ONLY = Stream.of(HOOKS, STATE_METHODS, List.of(KnownTypes.ON_RESULT))
+    private static final List<ClassName> ACTOR_ONLY = Stream.of(
+                    HOOKS, STATE_METHODS, List.of(KnownTypes.ON_RESULT, ViewReader.VIEW))
             .flatMap(List::stream)
             .toList();
 
@@ -130,6 +131,9 @@ public final class MisplacedAnnotationReader {
                 ElementFilter.typesIn(type.getEnclosedElements()).stream()
                         .flatMap(MisplacedAnnotationReader::misplacedIn));
         if (Annotations.anyUnknown(type)) {
+            return nested;
+        }
+        if (ProjectionReader.isProjection(type)) {
             return nested;
         }
         return Annotations.has(type, KnownTypes.ACTOR)

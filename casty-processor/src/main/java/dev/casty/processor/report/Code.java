@@ -105,7 +105,12 @@ public enum Code {
     UNHANDLED_EVENT("0745", "A follower has no handler for an event"),
     MISSING_FOLLOWER_KEY("0746", "An event cannot supply a follower's key"),
     UNUSED_KEY_COMPONENT("0747", "A follower's key doesn't come from the component with its name"),
-    CHANGED_ROUTE("0748", "The source of a follower's key has changed");
+    CHANGED_ROUTE("0748", "The source of a follower's key has changed"),
+
+    INVALID_VIEW("0761", "A @View method is invalid"),
+    INVALID_COLUMN("0762", "A component cannot be a column of a view"),
+    INVALID_PROJECTION("0763", "A projection or one of its methods is invalid"),
+    UNPROJECTED_EVENT("0764", "An event doesn't have exactly one handler in a projection");
 
     private final String number;
     private final String title;

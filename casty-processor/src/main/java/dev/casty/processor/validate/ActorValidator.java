@@ -41,6 +41,7 @@ import dev.casty.processor.validate.state.QueryableRule;
 import dev.casty.processor.validate.state.StableNameRule;
 import dev.casty.processor.validate.state.StateMethodRule;
 import dev.casty.processor.validate.state.UnusedKeyComponentRule;
+import dev.casty.processor.validate.state.ViewRule;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -82,6 +83,7 @@ public final class ActorValidator {
             new StateMethodRule(),
             new MigrationMethodRule(),
             new QueryableRule(),
+            new ViewRule(),
             new EmitsRule(),
             new FollowerRule(),
             new StableNameRule(),

@@ -5,6 +5,7 @@ import dev.casty.journal.JournalException;
 import dev.casty.journal.QueryableState;
 import dev.casty.runtime.durable.format.ChangeEntry;
 import dev.casty.runtime.host.DeferredEffect;
+import dev.casty.runtime.readmodel.Attachments;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A journal entry that absorbs an actor's later changes until it is written, with the effects that wait only for it.
  */
-final class CoalescedEntry implements Draft {
+final class CoalescedEntry implements Draft, Attachments.Carrier {
     /** Limits coalescing, so that an actor that outruns the disk waits in the journal's bounded queue. */
     private static final int MAX_CHANGES = 32;
     /** A generous upper bound for the size of a coalesced entry. */
@@ -24,6 +25,8 @@ final class CoalescedEntry implements Draft {
     private volatile @Nullable ChangeEntry changes;
     /** The state after the last change. */
     private volatile @Nullable QueryableState queryableState;
+
+    private volatile Attachments attachments;
 
     /** The name of the last change's message, for the entry's stamp. */
     private String message;
@@ -43,6 +46,7 @@ final class CoalescedEntry implements Draft {
             @Nullable ChangeEntry changes,
             String message,
             @Nullable QueryableState queryableState,
+            Attachments attachments,
             List<DeferredEffect> effects) {
         this.appender = appender;
         this.sequence = sequence;
@@ -50,6 +54,7 @@ final class CoalescedEntry implements Draft {
         this.message = message;
         this.queryableState = queryableState;
         this.effects = effects;
+        this.attachments = attachments;
     }
 
     /** Returns the changes so far, or null if no more can be added, for example because the entry is being written. */
@@ -60,13 +65,18 @@ final class CoalescedEntry implements Draft {
 
     /** Replaces the changes with a superset. Returns false if the entry is full or is already being written. */
     synchronized boolean coalesce(
-            ChangeEntry merged, String newMessage, @Nullable QueryableState newState, List<DeferredEffect> newEffects) {
+            ChangeEntry merged,
+            String newMessage,
+            @Nullable QueryableState newState,
+            Attachments attached,
+            List<DeferredEffect> newEffects) {
         if (changes == null || size == MAX_CHANGES || !merged.isSmall()) {
             return false;
         }
         changes = merged;
         message = newMessage;
         queryableState = newState;
+        attachments = attachments.then(attached);
         if (size == 1) {
             effects = new ArrayList<>(effects);
         }
@@ -90,6 +100,11 @@ final class CoalescedEntry implements Draft {
     @Override
     public @Nullable QueryableState queryableState() {
         return queryableState;
+    }
+
+    @Override
+    public Attachments attachments() {
+        return attachments;
     }
 
     private synchronized List<DeferredEffect> close() {

@@ -10,6 +10,7 @@ import dev.casty.runtime.durable.format.ChangeEntry;
 import dev.casty.runtime.durable.format.EntryStamp;
 import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.runtime.host.StateLostException;
+import dev.casty.runtime.readmodel.Attachments;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.List;
@@ -69,19 +70,13 @@ final class JournalAppender {
         this.onReceipt = onReceipt;
     }
 
-    /**
-     * Appends an entry.
-     *
-     * @param effects the effects that wait only for this entry. The thread that delivers the receipt releases them,
-     *     without having to wake the actor
-     */
-    void append(String path, Entry.Kind kind, byte[] payload, List<DeferredEffect> effects) {
-        append(path, kind, payload, null, effects);
+    void append(String path, Entry.Kind kind, byte[] payload, Attachments attached) {
+        append(path, kind, payload, null, attached, List.of());
     }
 
     /** Appends a snapshot that is itself a change, so that later effects wait for it. */
-    void replace(String path, byte[] snapshot, @Nullable Supplier<QueryableState> state) {
-        append(path, Entry.Kind.SNAPSHOT, snapshot, queryableState(state), List.of());
+    void replace(String path, byte[] snapshot, @Nullable Supplier<QueryableState> state, Attachments attached) {
+        append(path, Entry.Kind.SNAPSHOT, snapshot, queryableState(state), attached, List.of());
         lastChange = lastAppended;
     }
 
@@ -90,9 +85,10 @@ final class JournalAppender {
             Entry.Kind kind,
             byte[] payload,
             @Nullable QueryableState state,
+            Attachments attached,
             List<DeferredEffect> effects) {
         latest = null;
-        var entry = newEntry(null, state, effects);
+        var entry = newEntry(null, state, attached, effects);
         boolean isStamped = kind != Entry.Kind.DELETION
                 && payload.length <= Math.min(MAX_STAMPED_BYTES, journal.maxPayloadBytes(path) - EntryStamp.MAX_BYTES);
         journal.append(path, lastAppended, kind, isStamped ? stamp(payload, messageName()) : payload, entry);
@@ -101,14 +97,19 @@ final class JournalAppender {
         }
     }
 
-    /** Appends changes that later ones may be {@linkplain #coalesce coalesced} with. */
-    void append(String path, ChangeEntry changes, List<DeferredEffect> effects) {
+    /**
+     * Appends changes that later ones may be {@linkplain #coalesce coalesced} with.
+     *
+     * @param effects the effects that wait only for this entry. The thread that delivers the receipt releases them, without
+     *     having to wake the actor
+     */
+    void append(String path, ChangeEntry changes, Attachments attached, List<DeferredEffect> effects) {
         var state = queryableState(changes.queryable());
         if (!changes.isSmall()) {
-            append(path, Entry.Kind.CHANGE, changes.payload(), state, effects);
+            append(path, Entry.Kind.CHANGE, changes.payload(), state, attached, effects);
             return;
         }
-        var entry = newEntry(changes, state, effects);
+        var entry = newEntry(changes, state, attached, effects);
         latest = entry;
         journal.append(path, lastAppended, entry);
         lastChange = lastAppended;
@@ -124,9 +125,12 @@ final class JournalAppender {
     }
 
     private CoalescedEntry newEntry(
-            @Nullable ChangeEntry changes, @Nullable QueryableState state, List<DeferredEffect> effects) {
+            @Nullable ChangeEntry changes,
+            @Nullable QueryableState state,
+            Attachments attached,
+            List<DeferredEffect> effects) {
         OUTSTANDING_RECEIPTS.getAndAdd(this, 1);
-        return new CoalescedEntry(this, ++lastAppended, changes, messageName(), state, effects);
+        return new CoalescedEntry(this, ++lastAppended, changes, messageName(), state, attached, effects);
     }
 
     /** Computes the state on the actor's thread, rather than on the journal's, which all actors share. */
@@ -147,11 +151,11 @@ final class JournalAppender {
     }
 
     /** Replaces the {@linkplain #pendingChanges pending} changes with a superset. Returns false if it is too late. */
-    boolean coalesce(ChangeEntry merged, List<DeferredEffect> effects) {
+    boolean coalesce(ChangeEntry merged, Attachments attached, List<DeferredEffect> effects) {
         var entry = latest;
         return entry != null
                 && entry.changes() != null
-                && entry.coalesce(merged, messageName(), queryableState(merged.queryable()), effects);
+                && entry.coalesce(merged, messageName(), queryableState(merged.queryable()), attached, effects);
     }
 
     // ---- receipts, on any thread

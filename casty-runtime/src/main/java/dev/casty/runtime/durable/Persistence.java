@@ -7,6 +7,7 @@ import dev.casty.runtime.dispatch.Dispatcher;
 import dev.casty.runtime.durable.fields.StateTracker;
 import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.runtime.layout.AmbiguousStateException;
+import dev.casty.runtime.readmodel.Attachments;
 import dev.casty.spi.Restored;
 import dev.casty.spi.StateType;
 import java.util.List;
@@ -232,9 +233,12 @@ public final class Persistence {
     private void delete() {
         deleting = false;
         var current = state.tracker();
+        if (current != null) {
+            current.unlist();
+        }
         deleted = current == null || !leaveTombstone(current);
-        if (state.unload() && deleted) {
-            writer.delete();
+        if (state.unload() && deleted && current != null) {
+            writer.delete(current.takeAttachments());
         }
         snapshots.reset();
         // Before the reply is released, so that its receiver finds the name free.
@@ -285,7 +289,7 @@ public final class Persistence {
     /** Deletes a tombstone that has nothing left to keep. The actor must stop afterwards. */
     public void removeTombstone() {
         state.unload();
-        writer.delete();
+        writer.delete(Attachments.NONE);
         deleted = true;
     }
 

@@ -6,6 +6,7 @@ import dev.casty.journal.WakeTime;
 import dev.casty.runtime.dispatch.Dispatcher;
 import dev.casty.runtime.dispatch.Task;
 import dev.casty.runtime.durable.format.FormatGuard;
+import dev.casty.runtime.readmodel.Attachments;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -214,7 +215,7 @@ final class SnapshotWriter {
         count(Entry.Kind.SNAPSHOT, snapshot);
         int max = journal.maxPayloadBytes(key);
         if (snapshot.length <= max) {
-            appender.append(key, Entry.Kind.SNAPSHOT, snapshot, List.of());
+            appender.append(key, Entry.Kind.SNAPSHOT, snapshot, Attachments.NONE);
             return;
         }
         Log.LOG.warn(

@@ -8,6 +8,7 @@ import dev.casty.runtime.durable.format.ChangeEntry;
 import dev.casty.runtime.durable.format.FormatGuard;
 import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.runtime.layout.AdaptingJournal;
+import dev.casty.runtime.readmodel.Attachments;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -68,10 +69,11 @@ final class StateWriter {
         }
         reportFeature(changes.payload());
         var simple = effects.takeSimple();
-        if (pending != null && changes.isCoalesced() && appender.coalesce(changes, simple)) {
+        var attached = state.takeAttachments();
+        if (pending != null && changes.isCoalesced() && appender.coalesce(changes, attached, simple)) {
             snapshots.onCoalesced(pending.payload(), changes.payload());
         } else {
-            append(changes.isCoalesced() ? state.withoutPending(changes) : changes, simple);
+            append(changes.isCoalesced() ? state.withoutPending(changes) : changes, attached, simple);
         }
         if (snapshots.isDue()) {
             snapshots.take(state.snapshot(instance), state.isSelfContained());
@@ -114,7 +116,7 @@ final class StateWriter {
         reportFeature(payload);
         stored = true;
         snapshots.onChange(payload);
-        appender.append(key, Entry.Kind.CHANGE, payload, List.of());
+        appender.append(key, Entry.Kind.CHANGE, payload, state.takeAttachments());
         if (state.isDeleted() && snapshots.isDue()) {
             snapshots.take(state::tombstone, true);
         }
@@ -131,7 +133,7 @@ final class StateWriter {
         snapshots.reset();
         snapshots.count(Entry.Kind.SNAPSHOT, snapshot);
         stored = true;
-        appender.replace(key, snapshot, queryable);
+        appender.replace(key, snapshot, queryable, state.takeAttachments());
         announceWakeTime(state);
     }
 
@@ -154,10 +156,10 @@ final class StateWriter {
         return stored;
     }
 
-    private void append(ChangeEntry changes, List<DeferredEffect> simple) {
+    private void append(ChangeEntry changes, Attachments attached, List<DeferredEffect> simple) {
         snapshots.onChange(changes.payload());
         stored = true;
-        appender.append(key, changes, simple);
+        appender.append(key, changes, attached, simple);
     }
 
     /** Snapshots a small, fragmented state, so that reactivation takes one read and the index stays small. */
@@ -175,9 +177,9 @@ final class StateWriter {
         }
     }
 
-    void delete() {
+    void delete(Attachments attached) {
         if (stored) {
-            appender.append(key, Entry.Kind.DELETION, NOTHING, List.of());
+            appender.append(key, Entry.Kind.DELETION, NOTHING, attached);
             stored = false;
         }
     }

@@ -6,6 +6,7 @@ import dev.casty.runtime.durable.parts.StoredMessage;
 import dev.casty.runtime.effects.context.ActivationTimer;
 import dev.casty.runtime.effects.context.EffectContext;
 import dev.casty.runtime.host.Descriptions;
+import dev.casty.runtime.readmodel.LogRecord;
 import dev.casty.runtime.telemetry.EffectCounters.Count;
 import dev.casty.spi.EventType;
 import dev.casty.stream.EventPosition;
@@ -32,7 +33,19 @@ public final class EventEmitter {
 
     /** Adds an event to the running handler's change. */
     public void emit(Object event) {
-        log.add(encode(event), type.keep(), activation::newId);
+        var stored = encode(event);
+        log.add(stored, type.keep(), activation::newId);
+        if (type.logRetention() != null) {
+            log.addRecord(new LogRecord(
+                    0,
+                    activation.type().stableName(),
+                    LogRecord.emitterOf(activation.path),
+                    position().text(),
+                    activation.wallMillis(),
+                    stored.type(),
+                    stored.signature(),
+                    stored.bytes()));
+        }
         activation.count(Count.EMITTED_EVENTS);
         if (activation.system.eventWatches().end(activation.path)) {
             log.backlog().keepAfter(log.window().end());

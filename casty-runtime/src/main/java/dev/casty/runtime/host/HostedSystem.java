@@ -91,6 +91,9 @@ public interface HostedSystem extends ActorSystem, EventSource, HealthChecks {
     @Nullable
     WakeUpPoller ownWakeUpPoller();
 
+    /** Starts the backfill of views and the retention of the event log. Call it when the node has joined. */
+    void startReadModels();
+
     // ---- sending for the host's targets; as for any actor, a durable sender's changes are committed first
 
     void tell(ActorEndpoint to, Object message);

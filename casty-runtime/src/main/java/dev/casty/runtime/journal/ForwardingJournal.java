@@ -9,6 +9,9 @@ import dev.casty.journal.Obstacle;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
+import dev.casty.runtime.readmodel.LogStore;
+import dev.casty.runtime.readmodel.ReadModels;
+import dev.casty.runtime.readmodel.ViewStore;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.JournalWrite;
 import java.util.List;
@@ -25,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A {@link Draft} is finished immediately and passed to this journal's other {@code append} method, so a decorator
  * that overrides that method sees every write. To let changes coalesce in the delegate, override both.
  */
-public abstract class ForwardingJournal implements OpenJournal {
+public abstract class ForwardingJournal implements OpenJournal, ReadModels {
     private final OpenJournal delegate;
 
     protected ForwardingJournal(OpenJournal delegate) {
@@ -120,6 +123,16 @@ public abstract class ForwardingJournal implements OpenJournal {
     @Override
     public boolean keepsQueryableStates() {
         return delegate.keepsQueryableStates();
+    }
+
+    @Override
+    public @Nullable ViewStore viewStore() {
+        return ReadModels.viewsOf(delegate);
+    }
+
+    @Override
+    public @Nullable LogStore logStore() {
+        return ReadModels.logOf(delegate);
     }
 
     @Override

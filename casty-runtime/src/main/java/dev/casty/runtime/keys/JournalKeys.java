@@ -7,10 +7,11 @@ import dev.casty.runtime.inspection.ReservedFields;
 import dev.casty.runtime.inspection.StoredState;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.KeyType;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,15 +45,30 @@ public record JournalKeys(
     }
 
     private List<String> withState(List<String> names, ReadWindow window) {
+        var found = new ArrayList<String>();
+        read(names, window, (name, entries) -> {
+            if (isState.test(entries)) {
+                found.add(name);
+            }
+        });
+        return found;
+    }
+
+    private void read(List<String> names, ReadWindow window, BiConsumer<String, List<Entry>> reader) {
         var states = names.stream().map(name -> journal.readAsync(scope + name)).toList();
-        return IntStream.range(0, names.size())
-                .filter(at -> {
-                    var entries = reads.await(states.get(at)).entries();
-                    window.record(entries);
-                    return isState.test(entries);
-                })
-                .mapToObj(names::get)
-                .toList();
+        for (int at = 0; at < names.size(); at++) {
+            var entries = reads.await(states.get(at)).entries();
+            window.record(entries);
+            reader.accept(names.get(at), entries);
+        }
+    }
+
+    /** Passes every name of the class to a reader, with whatever entries the journal has under it. Blocks. */
+    public void forEachState(BiConsumer<String, List<Entry>> reader) {
+        var listing = new Listing();
+        for (var names = listing.nextNames(); names != null; names = listing.nextNames()) {
+            read(names, listing.window, reader);
+        }
     }
 
     @Override
@@ -67,6 +83,12 @@ public record JournalKeys(
 
         @Nullable
         List<String> next() {
+            var names = nextNames();
+            return names == null ? null : withState(names, window);
+        }
+
+        @Nullable
+        List<String> nextNames() {
             if (unread.isEmpty()) {
                 if (cursor == null) {
                     return null;
@@ -79,9 +101,9 @@ public record JournalKeys(
                         .toList();
             }
             var batch = unread.subList(0, Math.min(window.size(), unread.size()));
-            var found = withState(batch, window);
+
             unread = unread.subList(batch.size(), unread.size());
-            return found;
+            return batch;
         }
     }
 }

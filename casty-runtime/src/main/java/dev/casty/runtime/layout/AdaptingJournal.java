@@ -12,6 +12,7 @@ import dev.casty.journal.Receipt;
 import dev.casty.journal.SharedJournal;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.journal.ForwardingJournal;
+import dev.casty.runtime.readmodel.Attachments;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -111,7 +112,12 @@ public class AdaptingJournal extends ForwardingJournal implements StoredPaths {
         return new Place(stored, layout.keyOf(path, stored), sequence > AWAY ? sequence - AWAY : sequence);
     }
 
-    private record ConvertedDraft(Draft change, Layout to) implements Draft {
+    private record ConvertedDraft(Draft change, Layout to) implements Draft, Attachments.Carrier {
+        @Override
+        public Attachments attachments() {
+            return Attachments.of(change);
+        }
+
         @Override
         public byte[] finish() {
             return EntryConverter.convert(new Entry(Entry.Kind.CHANGE, change.finish()), to)

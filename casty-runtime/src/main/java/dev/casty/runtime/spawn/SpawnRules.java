@@ -4,6 +4,7 @@ import dev.casty.ActorSpec;
 import dev.casty.Provisions;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.host.HostedActor;
+import dev.casty.spi.ActorType;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,9 @@ public final class SpawnRules {
         default Provisions provisions() {
             return Provisions.none();
         }
+
+        /** Throws if the storage can't support the view or the event log of a durable class. */
+        default void admit(ActorType<?, ?> type) {}
     }
 
     /** Rejects a name that can't be part of a path. */
@@ -98,6 +102,7 @@ public final class SpawnRules {
                     + " casty.postgres.enabled to true. A shared journal only stores actors with a ClusterScope, and"
                     + " their descendants");
         }
+        resources.admit(spec.type());
         if (!named) {
             throw new IllegalArgumentException(name + " is @Durable, and its state is stored under its path: spawn it"
                     + " and all its ancestors with actor(name, spec), or spawn it with .durable(false)");

@@ -22,8 +22,12 @@ import dev.casty.runtime.host.SystemConfig;
 import dev.casty.runtime.host.SystemHost;
 import dev.casty.runtime.host.WakeUpGate;
 import dev.casty.runtime.host.WakeUpPoller;
+import dev.casty.runtime.keys.BlockingReads;
 import dev.casty.runtime.layout.StoredPaths;
 import dev.casty.runtime.operations.SystemOperations;
+import dev.casty.runtime.projection.SystemProjections;
+import dev.casty.runtime.query.SystemQueries;
+import dev.casty.runtime.readmodel.ReadModels;
 import dev.casty.runtime.spawn.Reactivation;
 import dev.casty.runtime.spawn.SpawnRules;
 import dev.casty.runtime.spec.TypeIndex;
@@ -65,6 +69,8 @@ final class CellEnvironment implements Environment {
     private final EventStreams streams;
     private final Reactivator reactivator;
     private final SystemOperations operations;
+    private final SystemQueries queries;
+    private final SystemProjections projections;
     private final @Nullable WakeUpPoller wakeUpPoller;
     private final AtomicLong lastNumber = new AtomicLong();
 
@@ -105,6 +111,16 @@ final class CellEnvironment implements Environment {
                 this::surroundings);
         effects = new SystemEffects(platform, events, gate, streams.watches());
         reactivator = new Reactivator(this, actors, gate);
+        // A cluster node's journal holds all states only if it is shared, and then it maps paths to keys.
+        var complete = host == null || journal instanceof StoredPaths ? journal : null;
+        queries = new SystemQueries(
+                complete,
+                host == null ? "/" : "shared:/",
+                new BlockingReads(platform, config.askTimeout()),
+                config.provisions(),
+                this::surroundings);
+        projections =
+                new SystemProjections(ReadModels.logOf(complete), platform, effects, queries.decoding(), this::types);
         operations =
                 new SystemOperations(config.name(), this, platform, new ActorTree(actors), this::types, journal, host);
         wakeUpPoller = journal == null ? null : newWakeUpPoller(journal, this::wake);
@@ -116,6 +132,29 @@ final class CellEnvironment implements Environment {
 
     SystemOperations operations() {
         return operations;
+    }
+
+    SystemQueries queries() {
+        return queries;
+    }
+
+    SystemProjections projections() {
+        return projections;
+    }
+
+    /** Starts the backfill of views and the retention of the event log, once background work may run. */
+    void startReadModels() {
+        effects.wakeControl().whenOpen(queries::startBackfill);
+        var log = ReadModels.logOf(journal);
+        if (log != null) {
+            log.emitters().forEach(projections::maintain);
+        }
+    }
+
+    @Override
+    public void admit(ActorType<?, ?> type) {
+        queries.check(type);
+        projections.maintain(type);
     }
 
     EventStreams streams() {

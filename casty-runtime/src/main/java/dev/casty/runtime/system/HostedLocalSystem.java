@@ -107,6 +107,11 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
         return environment.newWakeUpPoller(polled, wake);
     }
 
+    @Override
+    public void startReadModels() {
+        environment.startReadModels();
+    }
+
     // ---- sending for the host's targets
 
     @Override

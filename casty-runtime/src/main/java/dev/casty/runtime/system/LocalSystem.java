@@ -31,9 +31,11 @@ import dev.casty.spi.EventSource;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.KeyType;
 import dev.casty.spi.KeyedSystem;
+import dev.casty.spi.QuerySource;
 import dev.casty.spi.Target;
 import dev.casty.stream.Emitted;
 import dev.casty.stream.EventPosition;
+import dev.casty.stream.Projections;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.Measure;
 import dev.casty.telemetry.SystemListener;
@@ -83,6 +85,8 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
         }
         environment = new CellEnvironment(this, config, platform, listeners, actors, journal, host);
         operations = environment.operations();
+        healthChecks.add(environment.queries()::health);
+        healthChecks.add(environment.projections()::health);
         keyed = new LocalKeyedActors(environment, new BlockingReads(platform, config.askTimeout()));
     }
 
@@ -119,6 +123,7 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
         if (poller != null) {
             poller.start();
         }
+        environment.startReadModels();
         return this;
     }
 
@@ -182,6 +187,16 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
     }
 
     @Override
+    public final QuerySource queries() {
+        return environment.queries();
+    }
+
+    @Override
+    public final Projections projections() {
+        return environment.projections();
+    }
+
+    @Override
     public final void startBackgroundWork() {
         environment.startBackgroundWork();
     }
@@ -237,6 +252,7 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
         if (journal != null) {
             figures.addAll(journal.figures());
             figures.addAll(operations.figures());
+            figures.addAll(environment.projections().figures());
             // At least a second, because the wall clock may have been set back.
             figures.add(STALLED.of(journal.obstacle()
                     .map(each -> Math.max(1, each.since().until(clock().instant(), ChronoUnit.SECONDS)))
@@ -269,6 +285,7 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
 
     private void stopWakeUps() {
         operations.close();
+        environment.projections().close();
         environment.effects().close();
         environment.eventBus().close();
         environment.streams().close();

@@ -40,7 +40,7 @@ public final class BatchStatement {
      * @param claims whether entries belong to ranges
      * @param clears whether the batch has a snapshot or a deletion
      */
-    static String of(RunSql runs, boolean claims, boolean clears, StateRows states) {
+    static String of(RunSql runs, boolean claims, boolean clears, SideRows sides) {
         return String.join(
                 "\n",
                 "WITH " + GIVEN,
@@ -51,7 +51,7 @@ public final class BatchStatement {
                 "RETURNING 1)",
                 runs.upsert("batch, given g", "true"),
                 runs.entries(clears),
-                states.sql(),
+                sides.sql(),
                 RESULT,
                 claims ? ", ARRAY (SELECT place::integer FROM fence)" : ", '{}'::integer[]");
     }

@@ -19,7 +19,7 @@ public final class BatchWrite {
     private final RunColumns columns;
     private final ClaimColumns claims;
     private final boolean clears;
-    private final StateRows states;
+    private final SideRows sides;
     private final List<Object> counter;
 
     /**
@@ -37,10 +37,10 @@ public final class BatchWrite {
      *
      * @param counter the parameters of {@link BatchCounter#ADVANCE}
      */
-    public BatchWrite(DatabaseConnection connection, List<EntryRun> runs, StateRows states, List<Object> counter) {
+    public BatchWrite(DatabaseConnection connection, List<EntryRun> runs, SideRows sides, List<Object> counter) {
         this.connection = connection;
         this.runs = runs;
-        this.states = states;
+        this.sides = sides;
         this.counter = counter;
         columns = new RunColumns(runs);
         clears = runs.stream().anyMatch(EntryRun::clears);
@@ -62,7 +62,7 @@ public final class BatchWrite {
     private Outcome write() throws SQLException {
         return connection
                 .query(
-                        BatchStatement.of(RunSql.of(connection.format()), !claims.isEmpty(), clears, states),
+                        BatchStatement.of(RunSql.of(connection.format()), !claims.isEmpty(), clears, sides),
                         this::outcome,
                         parameters())
                 .getFirst();
@@ -72,7 +72,7 @@ public final class BatchWrite {
         var parameters = new ArrayList<>(columns.parameters());
         parameters.addAll(claims.parameters());
         parameters.addAll(counter);
-        states.addParameters(runs, parameters);
+        parameters.addAll(sides.parameters());
         return parameters.toArray();
     }
 

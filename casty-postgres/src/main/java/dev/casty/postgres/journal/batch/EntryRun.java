@@ -7,6 +7,7 @@ import dev.casty.journal.QueryableState;
 import dev.casty.journal.SharedJournal;
 import dev.casty.journal.SupersededException;
 import dev.casty.journal.WakeTime;
+import dev.casty.runtime.readmodel.Attachments;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +31,7 @@ public final class EntryRun {
     private long wakeMillis = WakeTime.NEVER;
     private @Nullable QueryableState queryableState;
     private boolean changesQueryableState;
+    private Attachments attachments = Attachments.NONE;
     private @Nullable JournalException refusal;
 
     private EntryRun(PendingEntry first) {
@@ -116,6 +118,7 @@ public final class EntryRun {
             payloads.add(payload);
             payloadBytes += payload.length;
         }
+        attachments = attachments.then(entry.attachments());
         var state = entry.queryableState();
         if (state != null || entry.kind() == Kind.DELETION) {
             queryableState = QueryableState.DELETED.equals(state) ? null : state;
@@ -181,6 +184,10 @@ public final class EntryRun {
     @Nullable
     QueryableState queryableState() {
         return queryableState;
+    }
+
+    Attachments attachments() {
+        return attachments;
     }
 
     boolean changesQueryableState() {

@@ -39,7 +39,7 @@ public final class OptimisticWrite {
     private final Map<Shape, String> statements = new HashMap<>();
 
     /** The parts that a batch needs. Its statement returns a row if the lease, the counter and the tokens match. */
-    private record Shape(RunSql runs, boolean claims, boolean creates, boolean changes, boolean clears, String states) {
+    private record Shape(RunSql runs, boolean claims, boolean creates, boolean changes, boolean clears, String sides) {
         String sql() {
             return String.join(
                     "\n",
@@ -48,7 +48,7 @@ public final class OptimisticWrite {
                     "RETURNING 1)",
                     creates ? CREATED + runs.create() : "",
                     changes ? runs.update(CHANGED) + runs.entries(clears) : "",
-                    states,
+                    sides,
                     "SELECT " + (changes ? ALL_CHANGED : "1") + " FROM batch");
         }
     }
@@ -63,7 +63,7 @@ public final class OptimisticWrite {
      * @param counter the parameters of {@link BatchCounter#ADVANCE}
      * @param loads a query for the same round trip, or null
      */
-    public boolean execute(List<EntryRun> runs, StateRows states, List<Object> counter, @Nullable Piggyback loads)
+    public boolean execute(List<EntryRun> runs, SideRows sides, List<Object> counter, @Nullable Piggyback loads)
             throws SQLException {
         var created = new ArrayList<EntryRun>();
         var changed = new ArrayList<EntryRun>(runs.size());
@@ -85,7 +85,7 @@ public final class OptimisticWrite {
                 !created.isEmpty(),
                 !changed.isEmpty(),
                 clears,
-                states.sql());
+                sides.sql());
 
         var parameters = new ArrayList<>(counter);
         parameters.addAll(claims.parameters());
@@ -95,7 +95,7 @@ public final class OptimisticWrite {
         if (shape.changes()) {
             parameters.addAll(new RunColumns(changed).parameters());
         }
-        states.addParameters(runs, parameters);
+        parameters.addAll(sides.parameters());
         if (shape.changes()) {
             parameters.add(changed.size());
         }

@@ -7,6 +7,7 @@ import dev.casty.journal.JournalException;
 import dev.casty.journal.QueryableState;
 import dev.casty.journal.Receipt;
 import dev.casty.postgres.journal.queue.QueuedTask;
+import dev.casty.runtime.readmodel.Attachments;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +46,7 @@ public final class PendingEntry implements QueuedTask {
         this.receipt = receipt;
         var state = receipt.queryableState();
         bytes = 2L * key.length()
+                + Attachments.of(receipt).bytes()
                 + (payload != null ? payload.length : receipt instanceof Draft draft ? draft.maxBytes() : 0)
                 + (state == null || state.json() == null ? 0 : state.json().length());
     }
@@ -85,6 +87,11 @@ public final class PendingEntry implements QueuedTask {
     @Nullable
     QueryableState queryableState() {
         return receipt.queryableState();
+    }
+
+    /** Returns the attachments after {@link #finish}. */
+    Attachments attachments() {
+        return Attachments.of(receipt);
     }
 
     void assignTo(EntryRun owner) {

@@ -65,7 +65,7 @@ public final class WriterLease {
     private final @Nullable Generations generations;
 
     private final BatchCounter counter;
-    private final UUID holder = newHolder();
+    private final UUID holder;
     private final String name = "process " + ProcessHandle.current().pid() + " on " + host();
 
     private volatile long session;
@@ -77,8 +77,9 @@ public final class WriterLease {
 
     private record Renewal(long session, long batches, long generation, boolean wasMissing) {}
 
-    private WriterLease(long id, Duration duration, @Nullable Generations generations) {
+    private WriterLease(long id, UUID holder, Duration duration, @Nullable Generations generations) {
         this.id = id;
+        this.holder = holder;
         this.duration = duration;
         this.generations = generations;
         counter = new BatchCounter(id);
@@ -88,7 +89,7 @@ public final class WriterLease {
      * Returns a random UUID of version 8, which shows that its process supports table version 3. Earlier releases use
      * version 4. A column for this purpose would need a migration before the first rolling upgrade.
      */
-    private static UUID newHolder() {
+    public static UUID newHolder() {
         var random = UUID.randomUUID();
         return new UUID((random.getMostSignificantBits() & ~0xF000L) | 0x8000L, random.getLeastSignificantBits());
     }
@@ -105,9 +106,15 @@ public final class WriterLease {
 
     /** Acquires the tables for this process alone. Blocks until it is clear whether their last user is still alive. */
     public static WriterSession acquireExclusive(DatabaseConnection connection, Duration duration) throws SQLException {
+        return acquireExclusive(connection, newHolder(), duration);
+    }
+
+    /** Acquires the exclusive lease for a holder from {@link #newHolder}. */
+    public static WriterSession acquireExclusive(DatabaseConnection connection, UUID holder, Duration duration)
+            throws SQLException {
         var everyone = new CompetingWriters(connection, "id >= 0");
         everyone.awaitAbsence(duration);
-        var lease = new WriterLease(EXCLUSIVE, duration, null);
+        var lease = new WriterLease(EXCLUSIVE, holder, duration, null);
         var session = lease.acquire(connection);
         if (session == null) {
             throw everyone.conflict();
@@ -122,13 +129,14 @@ public final class WriterLease {
     }
 
     /** Acquires a lease for one node of a cluster. */
-    public static WriterSession acquireShared(DatabaseConnection connection, Duration duration, Generations generations)
+    public static WriterSession acquireShared(
+            DatabaseConnection connection, UUID holder, Duration duration, Generations generations)
             throws SQLException {
         long id;
         do {
             id = ThreadLocalRandom.current().nextLong(MIN_NODE_ID, MAX_NODE_ID);
         } while (connection.update(ADD, id) == 0);
-        var lease = new WriterLease(id, duration, generations);
+        var lease = new WriterLease(id, holder, duration, generations);
         var session = lease.acquire(connection);
         if (session == null) {
             throw new JournalException("another process has taken the new row " + id + " of the writer table");

@@ -4,13 +4,15 @@ import dev.casty.journal.QueryableStates;
 import dev.casty.postgres.database.ConnectionHolder;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.TableFormat;
+import dev.casty.postgres.database.ViewTable;
 import dev.casty.postgres.journal.batch.BatchWrite;
 import dev.casty.postgres.journal.batch.EntryRun;
 import dev.casty.postgres.journal.batch.OptimisticWrite;
-import dev.casty.postgres.journal.batch.StateRows;
+import dev.casty.postgres.journal.batch.SideRows;
 import dev.casty.postgres.journal.batch.StateTable;
 import dev.casty.postgres.journal.query.LoadBatch;
 import java.sql.SQLException;
+import java.util.Collection;
 import java.util.List;
 
 /** The connection that currently holds a {@link WriterLease}. */
@@ -59,13 +61,14 @@ public final class WriterSession implements ConnectionHolder {
     }
 
     /** Writes the next batch: all of these runs, or none. The loads may get their result in the same round trip. */
-    public BatchWrite.Outcome write(List<EntryRun> runs, QueryableStates queryable, LoadBatch loads)
+    public BatchWrite.Outcome write(
+            List<EntryRun> runs, QueryableStates queryable, Collection<ViewTable> views, LoadBatch loads)
             throws SQLException {
-        var rows = states.rowsFor(runs, queryable, connection);
+        var rows = new SideRows(runs, states.rowsFor(runs, queryable, connection), views);
         return TableFormat.run(connection, format -> write(runs, rows, loads));
     }
 
-    private BatchWrite.Outcome write(List<EntryRun> runs, StateRows rows, LoadBatch loads) throws SQLException {
+    private BatchWrite.Outcome write(List<EntryRun> runs, SideRows rows, LoadBatch loads) throws SQLException {
         if (fastPath.execute(runs, rows, lease.nextBatch(), loads.takeQuery(connection.format()))) {
             loads.committed();
             return BatchWrite.Outcome.WRITTEN;

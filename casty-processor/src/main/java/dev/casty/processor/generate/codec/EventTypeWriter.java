@@ -7,6 +7,7 @@ import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.EventModel.Emits;
+import dev.casty.processor.model.SupervisionModel.Parsed;
 
 /** Generates the descriptor of an actor's events, in a nested class that is loaded on first use. */
 public final class EventTypeWriter {
@@ -47,12 +48,16 @@ public final class EventTypeWriter {
         }
         code.add("\n.build(),$<$<\n$L", emits.keep().value());
         emits.followers().forEach(each -> code.add(",\n$T.class", each.name()));
+        code.add(")");
+        if (emits.log().value() instanceof Parsed retention) {
+            code.add("\n.logged($LL)", retention.duration().toMillis());
+        }
         dispatch.addMethod(SourceFile.overriding("events", EVENT_TYPE)
                 .addStatement("return $T.TYPE", holder)
                 .build());
         dispatch.addType(SourceFile.nestedClass(holder.simpleName())
-                .addField(SourceFile.constant(
-                        EVENT_TYPE, "TYPE", code.add(")$<$<").build()))
+                .addField(
+                        SourceFile.constant(EVENT_TYPE, "TYPE", code.add("$<$<").build()))
                 .build());
     }
 }

@@ -72,6 +72,15 @@ public final class StateWriter {
         if (durable.isQueryable() || durable.persisted().stream().anyMatch(Field::isQueryable)) {
             state.addMethod(queryable());
         }
+        if (!actor.views().isEmpty()) {
+            var view = ParameterizedTypeName.get(
+                    RuntimeTypes.STATE_TYPE.peerClass("ViewType"),
+                    actor.declaration().name(),
+                    RuntimeTypes.any());
+            state.addMethod(SourceFile.overriding("view", view)
+                    .addStatement("return TYPE.view")
+                    .build());
+        }
         dispatch.addType(state.build());
     }
 

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 /** Parses the duration strings in annotations, such as {@code "500ms"}, {@code "1m30s"} and {@code "2h"}. */
 public final class DurationParser {
     private static final Pattern FORM = Pattern.compile(
-            "(?:(?<hours>\\d+)h)?(?:(?<minutes>\\d+)m(?!s))?(?:(?<seconds>\\d+)s)?(?:(?<millis>\\d+)ms)?");
+            "(?:(?<days>\\d+)d)?(?:(?<hours>\\d+)h)?(?:(?<minutes>\\d+)m(?!s))?(?:(?<seconds>\\d+)s)?(?:(?<millis>\\d+)ms)?");
 
     private DurationParser() {}
 
@@ -27,7 +27,8 @@ public final class DurationParser {
     }
 
     private static Duration duration(Matcher parts) {
-        var duration = Duration.ofHours(number(parts, "hours"))
+        var duration = Duration.ofDays(number(parts, "days"))
+                .plusHours(number(parts, "hours"))
                 .plusMinutes(number(parts, "minutes"))
                 .plusSeconds(number(parts, "seconds"))
                 .plusMillis(number(parts, "millis"));

@@ -34,7 +34,7 @@ public final class SupervisionDurationRule implements Rule<ActorModel> {
         return value.value() instanceof Malformed(var text)
                 ? Optional.of(Violation.of(
                                 Code.BAD_DURATION, value.origin(), name + " = \"" + text + "\" is not a valid duration")
-                        .because("a duration is a number and a unit (ms, s, m or h), such as \"500ms\" or \"1m30s\"")
+                        .because("a duration is a number and a unit (ms, s, m, h or d), such as \"500ms\" or \"1m30s\"")
                         .help(suggestion(text)
                                 .map(near -> "did you mean \"" + near + "\"?")
                                 .orElse("use a value such as " + name + " = \"60s\"")))

@@ -142,7 +142,7 @@ public final class CallRule implements Rule<ActorModel> {
                             retention.origin(),
                             "time must be a positive duration, but is \""
                                     + retention.time().text() + "\"")
-                    .help("use hours, minutes and seconds, such as \"72h\" or \"1h30m\""));
+                    .help("use days, hours, minutes and seconds, such as \"72h\" or \"1h30m\""));
         }
         return retention.count() >= 1
                 ? Optional.empty()

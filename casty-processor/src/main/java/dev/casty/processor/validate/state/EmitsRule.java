@@ -4,6 +4,7 @@ import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.EventModel.Emits;
 import dev.casty.processor.model.EventModel.Event;
+import dev.casty.processor.model.SupervisionModel.Parsed;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.validate.rule.Rule;
@@ -19,7 +20,7 @@ public final class EmitsRule implements Rule<ActorModel> {
         if (!(actor.emits() instanceof Emits emits)) {
             return Stream.empty();
         }
-        return Stream.of(durable(actor, emits), type(actor, emits), names(actor, emits), keep(emits))
+        return Stream.of(durable(actor, emits), type(actor, emits), names(actor, emits), keep(emits), log(emits))
                 .flatMap(each -> each);
     }
 
@@ -71,6 +72,19 @@ public final class EmitsRule implements Rule<ActorModel> {
         return violations.build();
     }
 
+    private static Stream<Violation> log(Emits emits) {
+        var retention = emits.log().value();
+        return !emits.isLogged()
+                        || retention instanceof Parsed parsed
+                                && parsed.duration().isPositive()
+                ? Stream.empty()
+                : Stream.of(Violation.of(
+                                Code.BAD_DURATION,
+                                emits.log().origin(),
+                                "log = \"" + retention.text() + "\" is not a valid retention")
+                        .help("use \"forever\", or a positive duration such as \"90d\""));
+    }
+
     private static Stream<Violation> keep(Emits emits) {
         int keep = emits.keep().value();
         return keep >= 1 && keep <= MAX_KEEP
@@ -79,6 +93,6 @@ public final class EmitsRule implements Rule<ActorModel> {
                                 Code.KEEP_OUT_OF_RANGE,
                                 emits.keep().origin(),
                                 "keep must be between 1 and " + MAX_KEEP + ", but was " + keep)
-                        .help("keep as many events as a reader may miss; for a complete history, add a follower"));
+                        .help("keep as many events as a reader may miss; for a complete history, set log"));
     }
 }

@@ -18,6 +18,9 @@ import dev.casty.runtime.durable.format.StateDelta;
 import dev.casty.runtime.durable.format.StateEncoder;
 import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.json.JsonState;
+import dev.casty.runtime.readmodel.Attachments;
+import dev.casty.runtime.readmodel.LogRecord;
+import dev.casty.runtime.readmodel.ViewRow;
 import dev.casty.runtime.signature.Signatures;
 import dev.casty.runtime.tracked.EditRecorder;
 import dev.casty.spi.Restored;
@@ -25,6 +28,7 @@ import dev.casty.spi.StateType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +64,11 @@ public final class StateTracker<A> {
 
     /** Created on first use. */
     private @Nullable StateParts parts;
+
+    /** The last row that this activation has computed, and whether the next entry has to store it. */
+    private @Nullable ViewRow row;
+
+    private boolean isRowUnwritten;
 
     public StateTracker(StateType<A> type, Surroundings surroundings) {
         this.type = type;
@@ -301,6 +310,7 @@ public final class StateTracker<A> {
         var coalesced = pending == null ? null : own.mergedAfter(pending.merged(), encoder);
         var all = coalesced == null ? own : coalesced;
         var changes = new ChangeEntry(own, all, EntryWriter.write(type, all, encoder), queryable(actor));
+        updateRow(actor, fieldChanges);
         isTypeStored = true;
         namesClass = true;
         if (newBehaviors != null) {
@@ -318,6 +328,37 @@ public final class StateTracker<A> {
             parts.accept();
         }
         return changes;
+    }
+
+    /** The first change of an activation always writes the row, because the stored one may be from another release. */
+    private void updateRow(A actor, @Nullable FieldChange[] changes) {
+        var view = type.view();
+        if (view != null
+                && (!isTypeStored || isDeleted() || Arrays.stream(changes).anyMatch(Objects::nonNull))) {
+            var next = new ViewRow(view, view.values(actor));
+            isRowUnwritten |= !next.equals(row);
+            row = next;
+        }
+    }
+
+    /** Removes the actor from its view with the next entry. */
+    public void unlist() {
+        var view = type.view();
+        if (view != null) {
+            row = new ViewRow(view, null);
+            isRowUnwritten = true;
+        }
+    }
+
+    /** Returns the row and the events that the entry which is about to be appended must commit. */
+    public Attachments takeAttachments() {
+        var events = parts != null && parts.hasEvents() ? parts.events().takeRecords() : List.<LogRecord>of();
+        if (!isRowUnwritten && events.isEmpty()) {
+            return Attachments.NONE;
+        }
+        var attachments = new Attachments(isRowUnwritten ? row : null, events, false);
+        isRowUnwritten = false;
+        return attachments;
     }
 
     // ---- parts

@@ -4,9 +4,11 @@ import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.durable.format.StateEncoder;
+import dev.casty.runtime.readmodel.LogRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +44,10 @@ public final class EventLog implements StatePart {
     private final List<StoredEvent> added = new ArrayList<>();
     private @Nullable EventWindow replacement;
     private int newKeep;
+    private final List<LogRecord> addedRecords = new ArrayList<>();
+
+    /** The records of completed handlers, which go into the event log with the next entry. */
+    private List<LogRecord> unlogged = List.of();
 
     EventLog() {}
 
@@ -82,6 +88,18 @@ public final class EventLog implements StatePart {
             run = newId.getAsLong() | 1;
         }
         added.add(new StoredEvent(run, event));
+    }
+
+    /** Adds the log record of the event that was just added. */
+    public void addRecord(LogRecord record) {
+        addedRecords.add(record);
+    }
+
+    /** Returns the records for the entry that is about to be appended. */
+    public List<LogRecord> takeRecords() {
+        var records = unlogged;
+        unlogged = List.of();
+        return records;
     }
 
     private Incarnation successor() {
@@ -192,6 +210,9 @@ public final class EventLog implements StatePart {
             backlog.add(event, window);
             window.add(event);
         }
+        if (!addedRecords.isEmpty()) {
+            unlogged = Stream.concat(unlogged.stream(), addedRecords.stream()).toList();
+        }
         clearChange();
     }
 
@@ -205,6 +226,7 @@ public final class EventLog implements StatePart {
     }
 
     private void clearChange() {
+        addedRecords.clear();
         added.clear();
         replacement = null;
         newKeep = 0;

@@ -11,6 +11,7 @@ import dev.casty.spi.MessageCodecs;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,6 +72,22 @@ public record StoredMessage(
         if (number < 0) {
             throw new CodecException(receiver.name() + " no longer accepts " + type + " messages");
         }
+        Signatures.requireReadable(signature, codecs.signature(number));
+        return codecs.message(number).read(new Unpacker(Unpooled.wrappedBuffer(bytes), surroundings));
+    }
+
+    /**
+     * Decodes the message as an event of the given type.
+     *
+     * @throws CodecException if the class no longer emits it, or its type has changed incompatibly
+     */
+    public Object decodeEvent(ActorType<?, ?> emitter, Surroundings surroundings) {
+        int number = MessageCodecs.numberOfStoredEvent(emitter, type);
+        if (number < 0) {
+            throw new CodecException(emitter.name() + " does not emit " + type + " events in this release");
+        }
+        var codecs =
+                Objects.requireNonNull(emitter.events(), "events").protocol().codecs();
         Signatures.requireReadable(signature, codecs.signature(number));
         return codecs.message(number).read(new Unpacker(Unpooled.wrappedBuffer(bytes), surroundings));
     }

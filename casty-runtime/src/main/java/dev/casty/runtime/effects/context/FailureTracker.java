@@ -45,7 +45,7 @@ public final class FailureTracker {
     /** An effect with its history. {@code reports} counts how often listeners were told that it is stuck. */
     public record Failing(Subject subject, AttemptHistory attempts, String lastCause, int reports) {}
 
-    FailureTracker(String path, Class<?> actorClass, SystemEffects system) {
+    public FailureTracker(String path, Class<?> actorClass, SystemEffects system) {
         this.path = path;
         this.actorClass = actorClass;
         this.system = system;

@@ -1,15 +1,12 @@
-package dev.casty.postgres.outbox;
+package dev.casty.postgres.database;
 
-import dev.casty.ActorRef;
-import dev.casty.postgres.database.Connector;
-import dev.casty.postgres.database.DatabaseConnection;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.function.Supplier;
 
 /**
- * Checks that an application's connection leads to the journal's database, since a row in another database would never
- * be delivered. The {@link Connector} can't check it, because the application's user may have no access to the
+ * Checks that an application's connection leads to the journal's database, since an outbox message in another database would never be delivered, and a projection would miss its events. The {@link Connector} can't check it, because the application's user may have no access to the
  * journal's tables. Thread-safe.
  *
  * <p>Each insert compares the database's name and the server's start time. After a restart or a failover, the server's
@@ -18,7 +15,7 @@ import java.sql.SQLException;
  */
 public final class DatabaseCheck {
     /** An SQL expression that identifies a database until its server restarts. */
-    static final String SERVER =
+    public static final String SERVER =
             "current_database() || '/' || (extract(epoch FROM pg_postmaster_start_time()) * 1000000)::bigint";
 
     private static final String IDENTIFY =
@@ -63,16 +60,17 @@ public final class DatabaseCheck {
     }
 
     /** Returns the value of {@link #SERVER} that is known to be the journal's database. */
-    String lastAccepted() {
+    public String lastAccepted() {
         return accepted.server();
     }
 
     /**
      * Returns the connection's value of {@link #SERVER}.
      *
+     * @param rule returns what must happen in the journal's database, as the beginning of the error message
      * @throws IllegalStateException if the connection leads to another database
      */
-    String require(Connection connection, ActorRef receiver) throws SQLException {
+    public String require(Connection connection, Supplier<String> rule) throws SQLException {
         var actual = identityOf(new Session() {
             @Override
             public <T> T queryOne(String sql, DatabaseConnection.RowMapper<T> mapper) throws SQLException {
@@ -90,12 +88,12 @@ public final class DatabaseCheck {
         }
         var known = accepted;
         if (!actual.matches(known)) {
-            throw new IllegalStateException("a message to " + receiver + " must be enqueued in the journal's database "
+            throw new IllegalStateException(rule.get() + " in the journal's database "
                     + known.database() + ", but the connection leads to "
                     + (actual.database().equals(known.database())
                             ? "another server"
                             : "the database " + actual.database())
-                    + ", where it would never be delivered. Use one database for the application and the journal");
+                    + ". Use one database for the application and the journal");
         }
         accepted = new Identity(actual.server(), known.database(), known.systemId());
         return actual.server();

@@ -1,0 +1,112 @@
+package dev.casty.postgres.database;
+
+import dev.casty.journal.JournalException;
+import dev.casty.journal.JournalUnavailableException;
+import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
+import java.time.Duration;
+import java.util.Deque;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A few connections for idempotent work on the caller's thread, so that slow queries never delay commits or activations.
+ * They are opened on demand. Thread-safe.
+ */
+public final class ConnectionPool implements AutoCloseable {
+    private static final long MAX_IDLE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private final DatabaseConnection.Work<DatabaseConnection> connector;
+    private final Semaphore permits;
+    private final Duration timeout;
+
+    /** The most recently used connection is first. */
+    private final Deque<Idle> idle = new ConcurrentLinkedDeque<>();
+
+    private volatile boolean isClosed;
+
+    private record Idle(DatabaseConnection connection, long sinceNanos) {}
+
+    /** Work that may be repeated on another connection. */
+    public interface Use<T> {
+        T run(DatabaseConnection connection) throws SQLException;
+    }
+
+    public ConnectionPool(DatabaseConnection.Work<DatabaseConnection> connector, int size, Duration timeout) {
+        this.connector = connector;
+        this.timeout = timeout;
+        permits = new Semaphore(size, true);
+    }
+
+    /**
+     * Runs work, and repeats it once if an idle connection turns out to be broken.
+     *
+     * @param what the subject of the error message
+     * @throws JournalException if it fails
+     */
+    public <T> T run(String what, Use<T> work) {
+        try {
+            acquire();
+            try {
+                return attempt(work, idle.pollFirst());
+            } finally {
+                permits.release();
+                closeIdle();
+            }
+        } catch (SQLException e) {
+            var text = what + " failed: " + SqlErrorKind.describe(e);
+            throw SqlErrorKind.of(e) == SqlErrorKind.UNAVAILABLE
+                    ? new JournalUnavailableException(text, e)
+                    : new JournalException(text, e);
+        }
+    }
+
+    private void acquire() throws SQLException {
+        try {
+            if (isClosed || !permits.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
+                throw new SQLException(isClosed ? "the journal is closed" : "all read connections are busy", "08001");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new SQLException("interrupted while waiting for a connection", "08001", e);
+        }
+    }
+
+    private <T> T attempt(Use<T> work, @Nullable Idle reused) throws SQLException {
+        var connection = reused == null ? connector.run() : reused.connection();
+        try {
+            var result = work.run(connection);
+            idle.addFirst(new Idle(connection, System.nanoTime()));
+            return result;
+        } catch (SQLException e) {
+            connection.abandon();
+            if (reused != null
+                    && SqlErrorKind.of(e) == SqlErrorKind.UNAVAILABLE
+                    && !(e instanceof SQLTimeoutException)) {
+                return attempt(work, null);
+            }
+            throw e;
+        } catch (RuntimeException | Error e) {
+            connection.close();
+            throw e;
+        }
+    }
+
+    private void closeIdle() {
+        for (var oldest = idle.peekLast();
+                oldest != null && (isClosed || System.nanoTime() - oldest.sinceNanos() > MAX_IDLE_NANOS);
+                oldest = idle.peekLast()) {
+            if (idle.removeLastOccurrence(oldest)) {
+                oldest.connection().close();
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        closeIdle();
+    }
+}

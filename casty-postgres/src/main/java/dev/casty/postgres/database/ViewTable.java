@@ -1,0 +1,193 @@
+package dev.casty.postgres.database;
+
+import dev.casty.spi.ViewColumn;
+import dev.casty.spi.ViewType;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The table with the rows of one view, and its DDL. Immutable.
+ *
+ * <p>All versions of a view share the table, so that a query works on every node during a rolling deployment. Columns are
+ * only added, and their names end with their type. An actor that is deleted or not listed keeps a row without values, which
+ * stops a backfill from restoring an older one.
+ */
+public final class ViewTable {
+    private static final int MAX_NAME_LENGTH = 63;
+    private static final int HASH_LENGTH = 8;
+    private static final String ROWS = "rows_";
+
+    private static final Map<Class<?>, String> SQL_TYPES = Map.of(
+            String.class,
+            "text",
+            Boolean.class,
+            "bool",
+            Integer.class,
+            "int4",
+            Long.class,
+            "int8",
+            Double.class,
+            "float8",
+            BigDecimal.class,
+            "numeric",
+            Instant.class,
+            "timestamptz",
+            LocalDate.class,
+            "date",
+            UUID.class,
+            "uuid");
+
+    private final ViewType<?, ?> view;
+    private final String name;
+    private final List<Column> columns;
+
+    /**
+     * A column of the table.
+     *
+     * @param name its name in the table
+     * @param label its name in the SQL view
+     */
+    public record Column(String name, String label, String type, boolean isIndexed) {
+        /** Returns the expression that converts a text to this column's type. */
+        public String from(String text) {
+            return text + "::" + type;
+        }
+    }
+
+    public ViewTable(ViewType<?, ?> view, Tables tables) {
+        this.view = view;
+        name = identifier(view.name(), MAX_NAME_LENGTH - tables.prefix().length() - ROWS.length());
+        columns = view.columns().stream().map(ViewTable::column).toList();
+    }
+
+    private static Column column(ViewColumn column) {
+        var type = Objects.requireNonNull(SQL_TYPES.get(column.type()), "type");
+        var label = identifier(column.name(), MAX_NAME_LENGTH - type.length() - 1);
+        return new Column(label + "_" + type, label, type, column.isIndexed());
+    }
+
+    /** Converts a name to snake case. One that is too long or has other characters than ASCII ends with a hash. */
+    private static String identifier(String name, int maxLength) {
+        var snake = name.replaceAll("([a-z0-9])([A-Z])", "$1_$2")
+                .toLowerCase(Locale.ROOT)
+                .replaceAll("[^a-z0-9]", "_");
+        return snake.length() <= maxLength && name.matches("[A-Za-z][\\w.-]*")
+                ? snake
+                : "_" + snake.substring(0, Math.min(snake.length(), maxLength - HASH_LENGTH - 2)) + "_" + hash(name);
+    }
+
+    private static String hash(String text) {
+        return HexFormat.of().toHexDigits(text.hashCode());
+    }
+
+    public ViewType<?, ?> view() {
+        return view;
+    }
+
+    public List<Column> columns() {
+        return columns;
+    }
+
+    /** Returns the table's name without the prefix. */
+    public String table() {
+        return ROWS + name;
+    }
+
+    /** Returns the placeholder for the table in SQL text. */
+    public String placeholder() {
+        return "{" + table() + "}";
+    }
+
+    /** Returns one text for each column, each after a comma. */
+    public String each(Function<Column, String> text) {
+        return columns.stream().map(column -> ", " + text.apply(column)).collect(Collectors.joining());
+    }
+
+    /** Returns the statements that create the table, and add the columns that it lacks. */
+    String create() {
+        return """
+            CREATE TABLE IF NOT EXISTS %s (
+                key text COLLATE "C" PRIMARY KEY REFERENCES {actor} ON DELETE CASCADE,
+                changed_at timestamptz NOT NULL,
+                version integer NOT NULL,
+                listed boolean NOT NULL
+            ) WITH (fillfactor = 80, autovacuum_vacuum_scale_factor = 0.05);
+            """.formatted(placeholder())
+                + columns.stream()
+                        .map(each -> "ALTER TABLE " + placeholder() + " ADD COLUMN IF NOT EXISTS " + each.name() + " "
+                                + each.type() + (each.type().equals("text") ? " COLLATE \"C\";\n" : ";\n"))
+                        .collect(Collectors.joining());
+    }
+
+    public List<Column> indexed() {
+        return columns.stream().filter(Column::isIndexed).toList();
+    }
+
+    /** Returns the name of a column's index, without the prefix. */
+    public String index(Column column) {
+        return "index_" + hash(name) + hash(column.name());
+    }
+
+    /** Returns the statement that creates a column's index. */
+    public String createIndex(Column column, Tables tables, boolean concurrently) {
+        return "CREATE INDEX " + (concurrently ? "CONCURRENTLY " : "") + "IF NOT EXISTS "
+                + Tables.quote(tables.prefix() + index(column)) + " ON " + placeholder() + " (" + column.name()
+                + ", key) WHERE listed;\n";
+    }
+
+    String createIndexes(Tables tables) {
+        return indexed().stream().map(each -> createIndex(each, tables, false)).collect(Collectors.joining());
+    }
+
+    /** Returns the statement that defines the SQL view. It fails if that would remove or change a column. */
+    String replaceSqlView() {
+        return "CREATE OR REPLACE VIEW {view_" + name + "} AS SELECT substr(key, strpos(key, '/') + 1) AS actor_name"
+                + each(column -> column.name() + " AS " + Tables.quote(column.label())) + " FROM " + placeholder()
+                + " WHERE listed;\n";
+    }
+
+    String dropSqlView() {
+        return "DROP VIEW IF EXISTS {view_" + name + "};\n";
+    }
+
+    /** Returns the beginning of an insert, and the values of a row {@code s} with the columns of {@link #arrays}. */
+    public String insert(String changedAt) {
+        return "INSERT INTO " + placeholder() + " (key, changed_at, version, listed" + each(Column::name)
+                + ") SELECT s.key, " + changedAt + ", " + view.fingerprint() + ", s.listed"
+                + each(column -> column.from("s." + column.name()));
+    }
+
+    /** Returns a select list that takes the {@link #parameters}. */
+    public String arrays() {
+        return "unnest(?::text[]) AS key, unnest(?::boolean[]) AS listed"
+                + each(column -> "unnest(?::text[]) AS " + column.name());
+    }
+
+    /** Converts rows to one array per column. A null row is that of an actor that is not listed. */
+    public List<Object> parameters(List<String> keys, List<? extends @Nullable List<@Nullable Object>> rows) {
+        var listed = new boolean[rows.size()];
+        var values = new @Nullable String[columns.size()][rows.size()];
+        for (int at = 0; at < listed.length; at++) {
+            var row = rows.get(at);
+            listed[at] = row != null;
+            for (int column = 0; row != null && column < values.length; column++) {
+                values[column][at] = Objects.toString(row.get(column), null);
+            }
+        }
+        var parameters = new ArrayList<Object>(List.of(keys.toArray(String[]::new), listed));
+        parameters.addAll(Arrays.asList(values));
+        return parameters;
+    }
+}

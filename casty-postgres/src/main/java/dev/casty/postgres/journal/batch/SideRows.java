@@ -1,0 +1,101 @@
+package dev.casty.postgres.journal.batch;
+
+import dev.casty.postgres.database.ViewTable;
+import dev.casty.runtime.readmodel.Attachments;
+import dev.casty.runtime.readmodel.LogRecord;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The part of a batch that writes queryable states, view rows and logged events. It has only the statements that its runs
+ * need, as common table expressions that depend on {@code batch}.
+ */
+public final class SideRows {
+    /** The identity column is assigned in the order of the arrays. */
+    private static final String EVENTS = """
+        , logged AS (
+            INSERT INTO {event} (emitted_at, hash, emitter, emitter_type, position, type, signature, payload)
+            SELECT timestamptz 'epoch' + unnest(?::bigint[]) * interval '1 millisecond', unnest(?::integer[]),
+                unnest(?::text[]), unnest(?::text[]), unnest(?::text[]), unnest(?::text[]), unnest(?::text[]),
+                unnest(?::bytea[])
+            FROM batch
+        )
+        """;
+
+    private final List<Object> parameters = new ArrayList<>();
+    private String sql;
+
+    /** {@code views} has the tables of this program's views, in a fixed order. */
+    public SideRows(List<EntryRun> runs, StateRows states, Collection<ViewTable> views) {
+        sql = states.sql();
+        states.addParameters(runs, parameters);
+        if (runs.stream().anyMatch(each -> each.attachments() != Attachments.NONE)) {
+            views.forEach(each -> addRows(each, runs));
+            addEvents(runs.stream()
+                    .flatMap(each -> each.attachments().events().stream())
+                    .toList());
+        }
+    }
+
+    /** An update would keep the columns that only other releases know, so a row whose values must go is deleted first. */
+    private void addRows(ViewTable table, List<EntryRun> runs) {
+        var keys = new ArrayList<String>();
+        var rows = new ArrayList<@Nullable List<@Nullable Object>>();
+        var cleared = new ArrayList<String>();
+        for (var run : runs) {
+            var row = run.attachments().row();
+            if (row != null && row.view().name().equals(table.view().name())) {
+                keys.add(run.key());
+                rows.add(row.values());
+                if (row.values() == null || run.attachments().erases()) {
+                    cleared.add(run.key());
+                }
+            }
+        }
+        if (!cleared.isEmpty()) {
+            sql += ", old_%1$s AS (DELETE FROM %2$s USING batch WHERE key = ANY (?::text[]) RETURNING 1)"
+                    .formatted(table.table(), table.placeholder());
+            parameters.add(cleared.toArray(String[]::new));
+        }
+        if (!keys.isEmpty()) {
+            sql += ", new_" + table.table() + " AS (" + table.insert("now()") + " FROM (SELECT " + table.arrays()
+                    + " FROM batch) s"
+                    + (cleared.isEmpty() ? "" : " WHERE (SELECT count(*) FROM old_" + table.table() + ") >= 0")
+                    + " ON CONFLICT (key) DO UPDATE SET changed_at = excluded.changed_at, version = excluded.version,"
+                    + " listed = excluded.listed"
+                    + table.each(column -> column.name() + " = excluded." + column.name()) + ")";
+            parameters.addAll(table.parameters(keys, rows));
+        }
+    }
+
+    private void addEvents(List<LogRecord> events) {
+        if (!events.isEmpty()) {
+            sql += EVENTS;
+            parameters.add(events.stream()
+                    .mapToLong(each -> EntryRun.storable(each.timeMillis()))
+                    .toArray());
+            parameters.add(events.stream().mapToInt(LogRecord::hash).toArray());
+            Stream.<Function<LogRecord, String>>of(
+                            LogRecord::emitter,
+                            LogRecord::emitterType,
+                            LogRecord::position,
+                            LogRecord::type,
+                            LogRecord::signature)
+                    .forEach(
+                            column -> parameters.add(events.stream().map(column).toArray(String[]::new)));
+            parameters.add(events.stream().map(LogRecord::payload).toArray(byte[][]::new));
+        }
+    }
+
+    String sql() {
+        return sql;
+    }
+
+    List<Object> parameters() {
+        return parameters;
+    }
+}

@@ -1,0 +1,61 @@
+package dev.casty.postgres.readmodel;
+
+import dev.casty.postgres.database.ConnectionPool;
+import dev.casty.postgres.database.Connector;
+import dev.casty.postgres.database.Database;
+import dev.casty.postgres.database.DatabaseCheck;
+import dev.casty.postgres.database.DatabaseConnection;
+import dev.casty.postgres.database.ReadModelTables;
+import dev.casty.runtime.readmodel.LogStore;
+import dev.casty.runtime.readmodel.ReadModels;
+import dev.casty.runtime.readmodel.ViewStore;
+import org.jspecify.annotations.Nullable;
+
+/** The views and the event log of an open journal, which share a pool of connections. Thread-safe. */
+public final class PostgresReadModels implements ReadModels, AutoCloseable {
+    private final ConnectionPool pool;
+    private final PostgresViews views;
+    private final @Nullable LogStore log;
+
+    /**
+     * Creates the stores, without connecting.
+     *
+     * @param connections opens a connection like those of the journal's readers
+     * @param identity leads to the journal's database, for comparison with an application's connections
+     */
+    public PostgresReadModels(
+            ReadModelTables tables,
+            ViewRegistry registry,
+            Database database,
+            DatabaseConnection.Work<DatabaseConnection> connections,
+            Connector identity,
+            int readers,
+            boolean migrates) {
+        pool = new ConnectionPool(connections, readers, database.timeout());
+        views = new PostgresViews(
+                tables.views(),
+                registry,
+                pool,
+                new ViewUpkeep(tables.views(), registry, connections, database.timeout(), migrates),
+                database.timeout());
+        log = tables.emitters().isEmpty()
+                ? null
+                : new PostgresEventLog(tables.emitters(), pool, identity, new DatabaseCheck(identity));
+    }
+
+    @Override
+    public ViewStore viewStore() {
+        return views;
+    }
+
+    @Override
+    public @Nullable LogStore logStore() {
+        return log;
+    }
+
+    @Override
+    public void close() {
+        views.close();
+        pool.close();
+    }
+}

@@ -1,0 +1,98 @@
+package dev.casty.processor.generate;
+
+import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.CodeBlock;
+import com.palantir.javapoet.MethodSpec;
+import com.palantir.javapoet.ParameterizedTypeName;
+import com.palantir.javapoet.TypeName;
+import dev.casty.processor.generate.output.GeneratedFile;
+import dev.casty.processor.generate.output.RuntimeTypes;
+import dev.casty.processor.generate.output.SourceFile;
+import dev.casty.processor.model.ProjectionModel;
+import dev.casty.processor.model.declaration.Method;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
+import javax.lang.model.element.Modifier;
+
+/** Generates the class that passes logged events to the handlers of a projection. */
+public final class ProjectorWriter {
+    private static final ClassName PROJECTOR = ClassName.get("dev.casty.spi", "Projector");
+    private static final TypeName CONNECTIONS =
+            ParameterizedTypeName.get(ClassName.get(Supplier.class), ProjectionModel.CONNECTION);
+
+    private ProjectorWriter() {}
+
+    // final class RevenueProjector extends Projector {
+    //     RevenueProjector(Revenue projection) { super("revenue", 1, "shop.Account"); this.projection = projection; }
+    // }
+    public static GeneratedFile write(ProjectionModel projection) {
+        var owner = projection.declaration().name();
+        var file = new SourceFile(projection.declaration(), Set.of(), Set.of());
+        var type = file.visibleClassBuilder(projection.projector())
+                .addJavadoc("Runs a {@link $T}. Pass it to {@code system.projections().start}.\n", owner)
+                .superclass(PROJECTOR)
+                .addField(owner, "projection", Modifier.PRIVATE, Modifier.FINAL)
+                .addMethod(MethodSpec.constructorBuilder()
+                        .addJavadoc("Wraps an instance of the projection.\n")
+                        .addModifiers(Modifier.PUBLIC)
+                        .addParameter(owner, "projection")
+                        .addStatement(
+                                "super($S, $L$L)",
+                                projection.name(),
+                                projection.partitions(),
+                                projection.emitters().stream()
+                                        .map(each -> CodeBlock.of(", $S", each.stableName()))
+                                        .collect(CodeBlock.joining("")))
+                        .addStatement(
+                                "this.projection = $T.requireNonNull(projection, $S)", Objects.class, "projection")
+                        .build())
+                .addMethod(SourceFile.overriding(
+                                "projectionClass",
+                                ParameterizedTypeName.get(ClassName.get(Class.class), RuntimeTypes.any()))
+                        .addStatement("return $T.class", owner)
+                        .build())
+                .addMethod(handle(projection));
+        projection
+                .resets()
+                .forEach(each -> type.addMethod(SourceFile.overriding("reset", TypeName.BOOLEAN)
+                        .addParameter(CONNECTIONS, "connection")
+                        .addException(Exception.class)
+                        .addStatement(call(each, CodeBlock.of("")))
+                        .addStatement("return true")
+                        .build()));
+        return new GeneratedFile.Source(file.build(type));
+    }
+
+    // if (logged.event() instanceof Paid event) { projection.paid(narrow(logged, event), connection.get()); return; }
+    // throw unhandled(logged);
+    private static MethodSpec handle(ProjectionModel projection) {
+        var method = SourceFile.overriding("handle")
+                .addParameter(ParameterizedTypeName.get(ProjectionModel.LOGGED, RuntimeTypes.any()), "logged")
+                .addParameter(CONNECTIONS, "connection")
+                .addException(Exception.class);
+        for (var event : projection.events()) {
+            method.beginControlFlow(
+                    "if (logged.event() instanceof $T$L)",
+                    event.name(),
+                    event.handlers().isEmpty() ? "" : " event");
+            event.handlers()
+                    .forEach(each -> method.addStatement(call(
+                            each.method(),
+                            each.isWrapped()
+                                    ? CodeBlock.of("$T.<$T>narrow(logged, event)", PROJECTOR, each.event())
+                                    : CodeBlock.of("event"))));
+            method.addStatement("return").endControlFlow();
+        }
+        return method.addStatement("throw unhandled(logged)").build();
+    }
+
+    private static CodeBlock call(Method method, CodeBlock event) {
+        return CodeBlock.of(
+                "projection.$L($L)",
+                method.name(),
+                method.parameters().stream()
+                        .map(each -> ProjectionModel.isConnection(each) ? CodeBlock.of("connection.get()") : event)
+                        .collect(CodeBlock.joining(", ")));
+    }
+}

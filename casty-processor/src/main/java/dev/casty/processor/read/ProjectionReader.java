@@ -1,0 +1,154 @@
+package dev.casty.processor.read;
+
+import com.palantir.javapoet.ClassName;
+import dev.casty.processor.model.ProjectionModel;
+import dev.casty.processor.model.declaration.Method;
+import dev.casty.processor.model.declaration.Parameter;
+import dev.casty.processor.read.element.Annotations;
+import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.Declarations;
+import dev.casty.processor.read.element.KnownTypes;
+import dev.casty.processor.read.element.Members;
+import dev.casty.processor.read.element.SealedTypes;
+import dev.casty.processor.read.element.StableNames;
+import dev.casty.processor.read.element.TypeHierarchy;
+import dev.casty.processor.read.handler.MethodReader;
+import dev.casty.processor.read.type.TypeReader;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import javax.lang.model.element.AnnotationMirror;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.TypeMirror;
+
+/** Reads a {@code @Projection} class, and matches the events of its emitters with its handlers. */
+public final class ProjectionReader {
+    private static final ClassName PROJECTION = KnownTypes.annotation("Projection");
+    private static final ClassName ON_REBUILD = KnownTypes.annotation("OnRebuild");
+
+    private final Compilation compilation;
+    private final TypeElement type;
+    private final TypeReader types;
+    private final MethodReader methods;
+
+    /** The event type of each handler that has one. */
+    private final Map<ProjectionModel.Handler, TypeMirror> taken = new LinkedHashMap<>();
+
+    private ProjectionReader(Compilation compilation, TypeElement type) {
+        this.compilation = compilation;
+        this.type = type;
+        types = new TypeReader(compilation, type);
+        methods = new MethodReader(compilation, types, type, KnownTypes.ACTOR_CONTEXT);
+    }
+
+    public static boolean isProjection(TypeElement type) {
+        return Annotations.has(type, PROJECTION);
+    }
+
+    public static ProjectionModel read(Compilation compilation, TypeElement type) {
+        return new ProjectionReader(compilation, type)
+                .read(Annotations.find(type, PROJECTION).orElseThrow());
+    }
+
+    private ProjectionModel read(AnnotationMirror annotation) {
+        var members = Members.of(compilation.elements(), type, TypeHierarchy.of(type));
+        var handlers = members.stream()
+                .filter(each -> each.annotations().contains(KnownTypes.ON))
+                .map(each -> handler(each.method()))
+                .toList();
+        var resets = members.stream()
+                .filter(each -> each.annotations().contains(ON_REBUILD))
+                .map(each -> method(each.method()))
+                .toList();
+        var emitters = classes(annotation, "of");
+        var ignored = Annotations.find(type, FollowerReader.IGNORES)
+                .map(each -> classes(each, "value"))
+                .orElse(List.of());
+        var events = emitters.stream()
+                .flatMap(each -> Annotations.find(each, EventReader.EMITS).stream())
+                .flatMap(each -> classes(each, "value").stream())
+                .flatMap(each -> SealedTypes.expand(each).leaves().reversed().stream())
+                .distinct()
+                .map(each -> event(each, ignored))
+                .toList();
+        var name = ClassName.get(type);
+        return new ProjectionModel(
+                Declarations.read(type, types.origin(type)),
+                ClassName.get(name.packageName(), String.join("_", name.simpleNames()) + "Projector"),
+                Annotations.value(annotation, "value")
+                        .flatMap(each -> Annotations.text(each.getValue()))
+                        .orElse(""),
+                MigrationReader.number(annotation, "partitions").orElse(1),
+                emitters.stream().map(ProjectionReader::emitter).toList(),
+                handlers,
+                resets,
+                events,
+                types.isResolved());
+    }
+
+    private List<TypeElement> classes(AnnotationMirror annotation, String member) {
+        var classes = new ArrayList<TypeElement>();
+        Annotations.values(annotation, member)
+                .forEach(each ->
+                        FollowerReader.classOf(compilation, each).ifPresentOrElse(classes::add, types::markUnresolved));
+        return classes;
+    }
+
+    private static ProjectionModel.Emitter emitter(TypeElement emitter) {
+        var name = ClassName.get(emitter);
+        return new ProjectionModel.Emitter(
+                name,
+                StableNames.of(emitter, name.reflectionName()),
+                Annotations.find(emitter, EventReader.EMITS)
+                        .filter(EventReader::isLogged)
+                        .isPresent());
+    }
+
+    private Method method(ExecutableElement method) {
+        return methods.read(method, (mirror, erased) -> Parameter.Role.ARGUMENT);
+    }
+
+    private ProjectionModel.Handler handler(ExecutableElement element) {
+        var method = method(element);
+        var parameters = IntStream.range(0, method.parameters().size())
+                .filter(at -> !ProjectionModel.isConnection(method.parameters().get(at)))
+                .<TypeMirror>mapToObj(methods.typeOf(element).getParameterTypes()::get)
+                .toList();
+        if (parameters.size() != 1) {
+            return new ProjectionModel.Handler(method, null, false);
+        }
+        var wrapped = compilation.argument(parameters.getFirst(), ProjectionModel.LOGGED);
+        var event = compilation.types().erasure(wrapped.orElse(parameters.getFirst()));
+        var handler = new ProjectionModel.Handler(
+                method, types.read(event, element).name().withoutAnnotations(), wrapped.isPresent());
+        taken.put(handler, event);
+        return handler;
+    }
+
+    private ProjectionModel.Event event(TypeElement event, List<TypeElement> ignored) {
+        var matching = taken.entrySet().stream()
+                .filter(each -> isSubtype(event.asType(), each.getValue()))
+                .toList();
+        var specific = matching.stream()
+                .filter(each -> matching.stream()
+                        .noneMatch(other -> isSubtype(other.getValue(), each.getValue())
+                                && !isSubtype(each.getValue(), other.getValue())))
+                .map(Map.Entry::getKey)
+                .toList();
+        return new ProjectionModel.Event(
+                ClassName.get(event),
+                specific,
+                ignored.stream().anyMatch(each -> isSubtype(event.asType(), each.asType())),
+                compilation.isTypeVisible(event, type));
+    }
+
+    private boolean isSubtype(TypeMirror type, TypeMirror supertype) {
+        return compilation
+                .types()
+                .isSubtype(
+                        compilation.types().erasure(type), compilation.types().erasure(supertype));
+    }
+}

@@ -1,0 +1,107 @@
+package dev.casty.processor.read;
+
+import com.palantir.javapoet.ClassName;
+import dev.casty.processor.model.ViewModel;
+import dev.casty.processor.model.declaration.Parameter;
+import dev.casty.processor.model.declaration.Visibility;
+import dev.casty.processor.read.element.Annotations;
+import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.Declarations;
+import dev.casty.processor.read.element.KnownTypes;
+import dev.casty.processor.read.element.KotlinClass;
+import dev.casty.processor.read.element.Members;
+import dev.casty.processor.read.element.StableNames;
+import dev.casty.processor.read.handler.MethodReader;
+import dev.casty.processor.read.type.TypeReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.element.VariableElement;
+import javax.lang.model.util.ElementFilter;
+
+/** Reads the {@code @View} methods of an actor. */
+final class ViewReader {
+    static final ClassName VIEW = KnownTypes.annotation("View");
+    private static final ClassName INDEXED = KnownTypes.annotation("Indexed");
+
+    private final Compilation compilation;
+    private final TypeReader types;
+    private final MethodReader methods;
+
+    ViewReader(Compilation compilation, TypeReader types, MethodReader methods) {
+        this.compilation = compilation;
+        this.types = types;
+        this.methods = methods;
+    }
+
+    List<ViewModel> read(List<Members.Member> members) {
+        return members.stream()
+                .filter(each -> each.annotations().contains(VIEW))
+                .map(this::read)
+                .toList();
+    }
+
+    private ViewModel read(Members.Member member) {
+        var returned = methods.typeOf(member.method()).getReturnType();
+        var wrapped = compilation.argument(returned, ClassName.get(Optional.class));
+        var row = compilation
+                .classOf(wrapped.orElse(returned))
+                .filter(each ->
+                        each.getTypeParameters().isEmpty() && !components(each).isEmpty());
+        int version = member.declarations().stream()
+                .flatMap(each -> Annotations.find(each, VIEW).stream())
+                .findFirst()
+                .flatMap(each -> MigrationReader.number(each, "version"))
+                .orElse(1);
+        return new ViewModel(
+                methods.read(member.method(), (type, erased) -> Parameter.Role.ARGUMENT),
+                version,
+                row.map(ClassName::get).orElse(null),
+                row.map(Declarations::effectiveVisibility).orElse(Visibility.PUBLIC),
+                wrapped.isPresent(),
+                row.map(this::columns).orElse(List.of()));
+    }
+
+    /** Returns the fields that the row's constructor sets, in its order. A Kotlin data class has a component method for each. */
+    private static List<VariableElement> components(TypeElement row) {
+        var fields = ElementFilter.fieldsIn(row.getEnclosedElements()).stream()
+                .filter(each -> !each.getModifiers().contains(Modifier.STATIC))
+                .toList();
+        boolean isDataClass = KotlinClass.isKotlin(row)
+                && ElementFilter.methodsIn(row.getEnclosedElements()).stream()
+                        .anyMatch(each -> each.getSimpleName().contentEquals("component" + fields.size()));
+        return row.getKind() == ElementKind.RECORD || isDataClass ? fields : List.of();
+    }
+
+    private List<ViewModel.Column> columns(TypeElement row) {
+        var columns = new ArrayList<ViewModel.Column>();
+        for (var field : components(row)) {
+            var name = field.getSimpleName().toString();
+            var type = compilation.classOf(field.asType());
+            columns.add(new ViewModel.Column(
+                    name,
+                    StableNames.of(field),
+                    row.getKind() == ElementKind.RECORD ? name : "component" + (columns.size() + 1),
+                    types.read(field.asType(), field).name().withoutAnnotations(),
+                    type.filter(each -> each.getKind() == ElementKind.ENUM)
+                            .map(ViewReader::constants)
+                            .orElse(null),
+                    Annotations.has(field, INDEXED),
+                    Stream.concat(Stream.of(field, row), type.stream())
+                            .anyMatch(each -> Annotations.has(each, KnownTypes.SENSITIVE)),
+                    types.origin(field)));
+        }
+        return columns;
+    }
+
+    private static List<String> constants(TypeElement type) {
+        return type.getEnclosedElements().stream()
+                .filter(each -> each.getKind() == ElementKind.ENUM_CONSTANT)
+                .map(StableNames::of)
+                .toList();
+    }
+}

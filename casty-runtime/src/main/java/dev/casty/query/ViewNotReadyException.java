@@ -1,0 +1,16 @@
+package dev.casty.query;
+
+/**
+ * Thrown if a query might miss actors, because a new view or column is still being backfilled, or because a process that
+ * doesn't write it is running. Retry later.
+ *
+ * @since 0.1.0
+ */
+public final class ViewNotReadyException extends IllegalStateException {
+    private static final long serialVersionUID = 1;
+
+    /** Creates an exception that says what the view is waiting for. */
+    public ViewNotReadyException(String message) {
+        super(message);
+    }
+}

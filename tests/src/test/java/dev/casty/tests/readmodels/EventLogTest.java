@@ -1,0 +1,134 @@
+package dev.casty.tests.readmodels;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.casty.ActorFailedException;
+import dev.casty.ActorSystem;
+import dev.casty.journal.FileJournal;
+import dev.casty.journal.MemoryJournal;
+import dev.casty.stream.History;
+import dev.casty.stream.Logged;
+import dev.casty.testkit.Simulation;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class EventLogTest {
+    private static void onEachJournal(Consumer<ActorSystem> test) {
+        Simulation.run(1, new MemoryJournal(), sim -> test.accept(sim.system()));
+        try (var system = TestSchema.create().start()) {
+            test.accept(system);
+        }
+    }
+
+    private static <E> List<E> all(History<E> history, int size) {
+        var events = new ArrayList<E>();
+        var token = "";
+        do {
+            var page = history.page(size, token);
+            events.addAll(page.map(Logged::event).items());
+            token = page.next();
+        } while (!token.isEmpty());
+        return events;
+    }
+
+    @Test
+    void theHistoryHasEveryCommittedEventAndOutlivesTheState() {
+        onEachJournal(system -> {
+            var till = TillRef.of(system, 1);
+            till.ask(new Till.Sell(250));
+            TillRef.of(system, 2).ask(new Till.Sell(1));
+            assertThatThrownBy(() -> till.ask(new Till.SellAndFail())).isInstanceOf(ActorFailedException.class);
+            till.ask(new Till.Close());
+            till.ask(new Till.Sell(1));
+            var expected = new ArrayList<Till.Event>();
+            LongStream.rangeClosed(1, 250).forEach(each -> expected.add(new Till.Sold(each)));
+            expected.addAll(List.of(new Till.Closed(), new Till.Sold(1)));
+            assertThat(all(till.history(), 7)).isEqualTo(expected);
+            assertThat(all(till.history().newestFirst(), 126)).isEqualTo(expected.reversed());
+        });
+    }
+
+    @Test
+    void aLoggedEventHasItsEmitterPositionAndTime() {
+        onEachJournal(system -> {
+            var before = system.clock().instant().truncatedTo(ChronoUnit.MILLIS);
+            TillRef.of(system, 7).ask(new Till.Sell(2));
+            var last = TillRef.of(system, 7)
+                    .history()
+                    .newestFirst()
+                    .page(1)
+                    .items()
+                    .getFirst();
+            assertThat(List.of(last.emitter(), last.key(), last.position().number()))
+                    .isEqualTo(List.of("rm.till-7", "7", 2L));
+            assertThat(last.time()).isBetween(before, system.clock().instant());
+        });
+    }
+
+    @Test
+    void aFileJournalRefusesTheLogAndItsProjectionsByName(@TempDir Path directory) {
+        try (var system =
+                ActorSystem.builder().journal(FileJournal.at(directory)).build()) {
+            assertThatThrownBy(() -> TillRef.of(system, 1)).hasMessageContaining("Till logs its events");
+            assertThatThrownBy(() -> system.projections().start(new SalesInMemoryProjector(new SalesInMemory())))
+                    .hasMessageContaining("the projection sales needs");
+        }
+    }
+
+    @Test
+    void theRetentionWaitsForProjectionsAndThenPreventsASilentlyPartialRebuild() {
+        Simulation.run(1, new MemoryJournal(), sim -> {
+            var readings = new Sensor.Readings();
+            var projections = sim.system().projections();
+            var sensor = SensorRef.of(sim.system(), "a");
+            projections.start(new Sensor_ReadingsProjector(readings)).cancel();
+            sensor.ask(new Sensor.Reading(1));
+            sim.advance(Duration.ofDays(2));
+            assertThat(all(sensor.history(), 10)).hasSize(1);
+            assertThat(sim.system().health().toString()).contains("the projection readings");
+
+            projections.start(new Sensor_ReadingsProjector(readings));
+            sensor.ask(new Sensor.Reading(2));
+            sim.advance(Duration.ofHours(2));
+            assertThat(all(sensor.history(), 10)).containsExactly(new Sensor.Reading(2));
+            assertThatThrownBy(() -> projections.rebuild("readings")).hasMessageContaining("the retention has removed");
+            assertThat(readings.values).containsExactly(1, 2);
+
+            projections.rebuildFromRetained("readings");
+            assertThat(projections.await("readings", Duration.ofSeconds(1))).isTrue();
+            assertThat(readings.values).containsExactly(2);
+        });
+    }
+
+    @Test
+    void postgresPurgesOnlyExpiredEventsThatEveryProjectionHasPassed() {
+        var schema = TestSchema.create();
+        try (var system = schema.start()) {
+            var running = system.projections().start(new Sensor_ReadingsProjector(new Sensor.Readings()));
+            SensorRef.of(system, "a").ask(new Sensor.Reading(1));
+            TillRef.of(system, 1).ask(new Till.Sell(1));
+            assertThat(system.projections().await("readings", Duration.ofSeconds(30)))
+                    .isTrue();
+            running.cancel();
+            SensorRef.of(system, "a").ask(new Sensor.Reading(2));
+        }
+        schema.execute("UPDATE casty_event SET emitted_at = now() - interval '2 days'");
+        try (var system = schema.start()) {
+            await().untilAsserted(() ->
+                    assertThat(all(SensorRef.of(system, "a").history(), 10)).containsExactly(new Sensor.Reading(2)));
+            assertThat(all(TillRef.of(system, 1).history(), 10)).hasSize(1);
+            system.projections().start(new Sensor_ReadingsProjector(new Sensor.Readings()));
+            assertThatThrownBy(() -> system.projections().rebuild("readings"))
+                    .hasMessageContaining("the retention has removed");
+        }
+    }
+}

@@ -1,0 +1,237 @@
+package dev.casty.tests.readmodels;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.casty.ActorSystem;
+import dev.casty.AskException;
+import dev.casty.cluster.ClusterConfig;
+import dev.casty.cluster.ClusterSystem;
+import dev.casty.cluster.node.DefaultClusterSystem;
+import dev.casty.depth.Depth;
+import dev.casty.depth.Slow;
+import dev.casty.stream.ProjectionStatus;
+import dev.casty.testkit.postgres.PostgresServer;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PostgresProjectionsTest {
+    private static final String NAME = "sales.sql";
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final String SERIALS = "SELECT serial FROM sale ORDER BY arrival";
+
+    private final TestSchema schema = TestSchema.create();
+    private final SalesInSql sales = new SalesInSql(schema);
+
+    private static void catchUp(ActorSystem system) {
+        assertThat(system.projections().await(NAME, TIMEOUT)).isTrue();
+    }
+
+    @Test
+    void aNewProjectionStartsAtTheBeginningAndCanBeRebuilt() {
+        try (var system = schema.start()) {
+            TillRef.of(system, 1).ask(new Till.Sell(3));
+            system.projections().start(new SalesInSqlProjector(sales));
+            catchUp(system);
+            schema.execute("UPDATE sale SET serial = 0");
+            system.projections().rebuild(NAME);
+            catchUp(system);
+            assertThat(schema.strings(SERIALS)).containsExactly("1", "2", "3");
+            assertThat(system.projections().status())
+                    .containsExactly(new ProjectionStatus(NAME, 0, Duration.ZERO, 1, ""));
+        }
+    }
+
+    @Test
+    void anEventThatCommitsAfterALaterOneIsNotSkipped() throws SQLException {
+        try (var system = schema.start();
+                var slow = schema.connect();
+                var statement = slow.createStatement()) {
+            TillRef.of(system, 1).ask(new Till.Sell(1));
+            slow.setAutoCommit(false);
+            statement.execute(
+                    "INSERT INTO casty_event (emitted_at, hash, emitter, emitter_type, position, type, signature,"
+                            + " payload) SELECT emitted_at, hash, 'rm.till-2', emitter_type, position, type, signature,"
+                            + " payload FROM casty_event");
+            TillRef.of(system, 1).ask(new Till.Sell(1));
+            system.projections().start(new SalesInSqlProjector(sales));
+            assertThat(system.projections().await(NAME, Duration.ofMillis(1_500)))
+                    .isFalse();
+            slow.commit();
+            catchUp(system);
+            assertThat(schema.strings("SELECT till FROM sale ORDER BY arrival")).containsExactly("1", "2", "1");
+        }
+    }
+
+    @Test
+    void neitherAPermanentGapNorAnUnrelatedTransactionStallsIt() throws SQLException {
+        try (var system = schema.start();
+                var unrelated = schema.connect();
+                var statement = unrelated.createStatement()) {
+            unrelated.setAutoCommit(false);
+            statement.execute("CREATE TABLE other AS SELECT count(*) FROM casty_event");
+            schema.execute("SELECT nextval(pg_get_serial_sequence('casty_event', 'id'))");
+            system.projections().start(new SalesInSqlProjector(sales));
+            TillRef.of(system, 1).ask(new Till.Sell(1));
+            catchUp(system);
+            assertThat(schema.strings(SERIALS)).containsExactly("1");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"throw", "commit", "rollback", "swallow", "close"})
+    void aMisbehavingHandlerAppliesNothingTwiceAndSkipsNothing(String fault) {
+        sales.hook = (serial, connection) -> {
+            if (serial == 3) {
+                misbehave(fault, connection);
+            }
+        };
+        try (var system = schema.start()) {
+            TillRef.of(system, 1).ask(new Till.Sell(5));
+            system.projections().start(new SalesInSqlProjector(sales));
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(
+                                    system.projections().status().getFirst().error())
+                            .contains("Till.Sold number 3 of rm.till-1"));
+            assertThat(schema.strings(SERIALS)).containsExactly("1", "2");
+            sales.hook = (serial, connection) -> {};
+            catchUp(system);
+            assertThat(schema.strings(SERIALS)).containsExactly("1", "2", "3", "4", "5");
+        }
+    }
+
+    private static void misbehave(String fault, Connection connection) throws SQLException {
+        switch (fault) {
+            case "commit" -> connection.commit();
+            case "rollback" -> connection.rollback();
+            case "close" -> connection.close();
+            case "swallow" -> {
+                try (var statement = connection.createStatement()) {
+                    assertThatThrownBy(() -> statement.execute("SELECT 1 / 0")).isInstanceOf(SQLException.class);
+                }
+            }
+            default -> throw new SQLException("refused");
+        }
+    }
+
+    @Test
+    void aBlockedProjectionDoesNotSlowItsEmitters() {
+        var release = new CompletableFuture<Boolean>();
+        var entered = new CompletableFuture<Boolean>();
+        sales.hook = (serial, connection) -> {
+            entered.complete(true);
+            release.join();
+        };
+        try (var system = schema.start()) {
+            system.projections().start(new SalesInSqlProjector(sales));
+            TillRef.of(system, 1).ask(new Till.Sell(1));
+            entered.join();
+            assertThat(TillRef.of(system, 1).ask(new Till.Sell(99))).isEqualTo(100);
+            release.complete(true);
+            catchUp(system);
+            assertThat(schema.strings(SERIALS)).hasSize(100);
+        }
+    }
+
+    @Slow
+    @Test
+    void eachEventTakesEffectOnceWhileNodesAndTheDatabaseAreKilledInTurn() {
+        int events = Depth.of(5_000, 20_000, 100_000);
+        int kills = Depth.of(2, 4, 10);
+        try (var server = PostgresServer.start()) {
+            var own = TestSchema.on(server);
+            var projection = new SalesInSql(own);
+            var nodes = new CopyOnWriteArrayList<ClusterSystem>();
+            var isDone = new AtomicBoolean();
+            var sold = new AtomicLong();
+            try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+                try {
+                    IntStream.range(0, 3).forEach(any -> nodes.add(node(own, projection)));
+                    IntStream.range(0, 8)
+                            .forEach(any -> threads.execute(() -> {
+                                while (!isDone.get()) {
+                                    sell(nodes, sold);
+                                }
+                            }));
+                    for (int kill = 1; kill <= kills + 1; kill++) {
+                        long goal = sold.get() + events / (kills + 1) + 1;
+                        await().pollInterval(Duration.ofMillis(10))
+                                .atMost(TIMEOUT)
+                                .until(() -> sold.get() >= goal);
+                        if (kill % 2 == 0) {
+                            server.kill();
+                            server.startAgain();
+                        } else if (kill <= kills) {
+                            ((DefaultClusterSystem) nodes.removeFirst()).kill();
+                            nodes.add(node(own, projection));
+                        }
+                    }
+                } finally {
+                    isDone.set(true);
+                }
+            }
+            try {
+                await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> {
+                    catchUp(nodes.getLast());
+                    checkSales(own, nodes.getLast(), sold.get());
+                });
+            } finally {
+                nodes.forEach(ClusterSystem::close);
+            }
+        }
+    }
+
+    private static ClusterSystem node(TestSchema schema, SalesInSql projection) {
+        var node = ClusterSystem.start(ClusterConfig.local()
+                .port(0)
+                .journal(schema.journal())
+                .joinTimeout(TIMEOUT)
+                .build());
+        node.projections().start(new SalesInSqlProjector(projection));
+        return node;
+    }
+
+    private static void sell(List<ClusterSystem> nodes, AtomicLong sold) {
+        var random = ThreadLocalRandom.current();
+        var live = List.copyOf(nodes);
+        try {
+            TillRef.of(live.get(random.nextInt(live.size())), random.nextInt(100))
+                    .ask(new Till.Sell(3), Duration.ofSeconds(2));
+            sold.addAndGet(3);
+        } catch (AskException | IllegalStateException unknown) {
+            LockSupport.parkNanos(10_000_000);
+        }
+    }
+
+    private static void checkSales(TestSchema schema, ActorSystem system, long acknowledged) {
+        long stored = IntStream.range(0, 100)
+                .mapToLong(till -> TillRef.of(system, till).ask(new Till.Count()))
+                .sum();
+        assertThat(stored).isGreaterThanOrEqualTo(acknowledged);
+        assertThat(TillRef.view(system).stream()
+                        .mapToLong(each -> each.row().sales())
+                        .sum())
+                .isEqualTo(stored);
+        assertThat(schema.strings("SELECT count(*) FROM sale")).containsExactly(String.valueOf(stored));
+        assertThat(schema.strings(
+                        "SELECT till FROM (SELECT *, row_number() OVER (PARTITION BY till ORDER BY arrival) AS"
+                                + " place FROM sale) s WHERE place <> serial"))
+                .isEmpty();
+        System.out.println(
+                stored + " events took effect once and in order, of which " + acknowledged + " were acknowledged");
+    }
+}

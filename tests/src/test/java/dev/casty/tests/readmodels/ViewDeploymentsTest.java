@@ -1,0 +1,173 @@
+package dev.casty.tests.readmodels;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.casty.cluster.ClusterConfig;
+import dev.casty.cluster.ClusterSystem;
+import dev.casty.cluster.node.DefaultClusterSystem;
+import dev.casty.depth.Depth;
+import dev.casty.depth.Slow;
+import dev.casty.query.ViewNotReadyException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A view is added, changed and rolled back on the same tables. */
+@Slow
+class ViewDeploymentsTest {
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    private static final String MEMBER = """
+        @Actor @Durable @Keyed("member")
+        final class Member {
+            record Move(String city) {}
+            record Leave() {}
+            String city;
+            Member(int number) {}
+            @On int move(Move move) { city = move.city(); return 0; }
+            @On int leave(Leave leave, MemberContext ctx) { ctx.deleteState(); return 0; }
+            %s
+        }
+        """;
+
+    private static final String COMMANDS = """
+        case "move" -> MemberRef.of(system, Integer.parseInt(words[1])).ask(new Member.Move(words[2]), Duration.ofSeconds(30));
+        case "leave" -> MemberRef.of(system, Integer.parseInt(words[1])).ask(new Member.Leave());
+        case "fill" -> java.util.stream.IntStream.range(0, Integer.parseInt(words[1]))
+                .mapToObj(each -> MemberRef.of(system, each).askAsync(new Member.Move("Rome"), Duration.ofMinutes(1)))
+                .toList().stream().mapToInt(each -> each.join()).sum();
+        """;
+
+    private static final String QUERIES = COMMANDS + """
+        case "count" -> MemberRef.view(system).city(words[1]).count();
+        case "rows" -> MemberRef.view(system).city(words[1]).stream().map(each -> each.row()).distinct().toList();
+        """;
+
+    private static Application plain;
+    private static Application first;
+    private static Application second;
+
+    private final TestSchema schema = TestSchema.create();
+
+    @BeforeAll
+    static void compile(@TempDir Path folder) throws IOException {
+        TestSchema.assumeInstalled();
+        plain = Application.compile(folder, MEMBER.formatted(""), COMMANDS);
+        first = Application.compile(folder, MEMBER.formatted("""
+            record Row(@Indexed String city, String upper) {}
+            @View Row row() { return new Row(city, city.toUpperCase(Locale.ROOT)); }
+            """), QUERIES);
+        second = Application.compile(
+                folder,
+                MEMBER.formatted("""
+                    record Row(@Indexed String city, @Indexed int length) {}
+                    @View Row row() { return new Row(city, city.length()); }
+                    """),
+                QUERIES + "case \"length\" -> MemberRef.view(system).length(Integer.parseInt(words[1])).count();");
+    }
+
+    private void deploy(Application release, Consumer<UnaryOperator<String>> test) {
+        try (var system = release.as(schema::start)) {
+            test.accept(command -> release.run(system, command));
+        }
+    }
+
+    private static void eventually(Supplier<String> result, String expected) {
+        assertThat(await().pollDelay(Duration.ZERO)
+                        .atMost(TIMEOUT)
+                        .ignoreExceptionsInstanceOf(ViewNotReadyException.class)
+                        .until(result::get, any -> true))
+                .isEqualTo(expected);
+    }
+
+    @Test
+    void noQueryMissesWhatAReleaseWithoutTheViewOrTheColumnHasChanged() {
+        deploy(plain, run -> run.apply("fill 5"));
+        deploy(first, run -> eventually(() -> run.apply("count Rome"), "5"));
+        deploy(plain, run -> List.of("move 0 Paris", "leave 1", "move 9 Paris").forEach(run::apply));
+        deploy(first, run -> {
+            eventually(() -> run.apply("count Rome"), "3");
+            assertThat(run.apply("count Paris")).isEqualTo("2");
+        });
+        deploy(second, run -> {
+            eventually(() -> run.apply("length 5"), "2");
+            await().atMost(TIMEOUT)
+                    .until(() ->
+                            schema.strings("SELECT 1 FROM pg_index WHERE indrelid = 'casty_rows_member'::regclass AND"
+                                                    + " indisvalid")
+                                            .size()
+                                    == 3);
+            assertThat(schema.strings("SELECT length FROM casty_view_member WHERE city = 'Paris'"))
+                    .containsExactly("5", "5");
+        });
+        deploy(first, run -> {
+            eventually(() -> run.apply("rows Paris"), "[Row[city=Paris, upper=PARIS]]");
+            run.apply("move 0 Lisbon");
+        });
+        deploy(second, run -> eventually(() -> run.apply("length 6"), "1"));
+    }
+
+    private ClusterSystem node(Application release) {
+        return release.as(() -> ClusterSystem.start(ClusterConfig.local()
+                .port(0)
+                .lease(Duration.ofSeconds(3))
+                .journal(schema.journal())
+                .build()));
+    }
+
+    @Test
+    void duringARolloutOnlyQueriesOnNewColumnsWait() {
+        var old = node(first);
+        first.run(old, "fill 40");
+        try (var canary = node(second)) {
+            try (old) {
+                IntStream.range(0, 20).forEach(each -> second.run(canary, "move " + each + " Paris"));
+                eventually(() -> first.run(old, "rows Paris"), "[Row[city=Paris, upper=PARIS]]");
+                assertThat(second.run(canary, "rows Rome")).isEqualTo("[Row[city=Rome, length=4]]");
+                assertThatThrownBy(() -> second.run(canary, "length 5"))
+                        .isInstanceOf(ViewNotReadyException.class)
+                        .hasMessageContaining("Finish the deployment");
+            }
+            eventually(() -> second.run(canary, "length 5"), "20");
+        }
+    }
+
+    @Test
+    void aBackfillSurvivesAKillAndNeverOverwritesANewerRow() {
+        int members = Depth.of(6_000, 6_000, 50_000);
+        deploy(plain, run -> run.apply("fill " + members));
+        var killed = (DefaultClusterSystem) node(first);
+        await().pollInterval(Duration.ofMillis(5))
+                .atMost(TIMEOUT)
+                .until(() -> !schema.strings("SELECT 1 FROM casty_rows_member LIMIT 1")
+                        .isEmpty());
+        killed.kill();
+        try (var next = node(first)) {
+            IntStream.range(0, members / 30).forEach(each -> first.run(next, "move " + each * 30 + " Oslo"));
+            eventually(() -> first.run(next, "count Oslo"), String.valueOf(members / 30));
+            assertThat(first.run(next, "count Rome")).isEqualTo(String.valueOf(members - members / 30));
+        }
+    }
+
+    @Test
+    void anActorWhoseRowCannotBeComputedIsNamedInsteadOfLeftOut() {
+        deploy(
+                plain,
+                run -> List.of("move 1 Rome", "move 2 " + "x".repeat(2_000)).forEach(run::apply));
+        deploy(
+                first,
+                run -> assertThatThrownBy(() -> run.apply("count Rome"))
+                        .isInstanceOf(ViewNotReadyException.class)
+                        .hasMessageContaining("/member-2"));
+    }
+}

@@ -1,0 +1,141 @@
+package dev.casty.tests.readmodels;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.casty.ActorFailedException;
+import dev.casty.ActorSystem;
+import dev.casty.depth.Seeds;
+import dev.casty.journal.MemoryJournal;
+import dev.casty.query.InvalidQueryException;
+import dev.casty.query.Listed;
+import dev.casty.query.Page;
+import dev.casty.testkit.ClusterSimulation;
+import dev.casty.testkit.Simulation;
+import java.time.Instant;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+class ViewsTest {
+    private static void simulate(Consumer<Simulation> test) {
+        Simulation.run(1, new MemoryJournal(), test);
+    }
+
+    private static void put(ActorSystem system, String name, String text, long large) {
+        ItemRef.of(system, name).ask(new Item.Put(Item.Row.of(text, large)));
+    }
+
+    @Test
+    void aQueryReturnsRefsAndRowsInItsOrder() {
+        simulate(sim -> {
+            put(sim.system(), "a", "Rome", 3);
+            put(sim.system(), "b", "Oslo", 2);
+            put(sim.system(), "c", "Rome", 1);
+            var page = ItemRef.view(sim.system()).text("Rome").orderByLarge().page(10);
+            assertThat(page.items())
+                    .containsExactly(
+                            new Listed<>(ItemRef.of(sim.system(), "c"), Item.Row.of("Rome", 1)),
+                            new Listed<>(ItemRef.of(sim.system(), "a"), Item.Row.of("Rome", 3)));
+            assertThat(page.isLast()).isTrue();
+        });
+    }
+
+    @Test
+    void aValueThatCannotBeIndexedFailsItsHandlerAndChangesNothing() {
+        simulate(sim -> {
+            put(sim.system(), "a", "Rome", 1);
+            for (var text : List.of("é".repeat(501), "nul\0")) {
+                assertThatThrownBy(() -> put(sim.system(), "a", text, 2))
+                        .isInstanceOf(ActorFailedException.class)
+                        .hasMessageContaining("view column text")
+                        .hasMessageNotContaining(text);
+            }
+            assertThat(ItemRef.of(sim.system(), "a").ask(new Item.Get())).contains(Item.Row.of("Rome", 1));
+            assertThat(ItemRef.view(sim.system()).large(1).count()).isOne();
+        });
+    }
+
+    @Test
+    void badInputIsAnInvalidQuery() {
+        simulate(sim -> {
+            put(sim.system(), "a", "Rome", 1);
+            put(sim.system(), "b", "Rome", 2);
+            var query = ItemRef.view(sim.system()).text("Rome");
+            var token = query.page(1).next();
+            assertThat(query.page(1, token).items()).hasSize(1);
+            List<Runnable> uses = List.of(
+                    () -> query.page(0),
+                    () -> query.page(Page.MAX_SIZE + 1),
+                    () -> query.page(1, "'; --"),
+                    () -> query.page(1, token.substring(1)),
+                    () -> query.orderByLarge().page(1, token),
+                    () -> ItemRef.view(sim.system()).text("Oslo").page(1, token),
+                    () -> TillRef.view(sim.system()).page(1, token),
+                    () -> TillRef.of(sim.system(), 1).history().page(1, token),
+                    () -> query.text("\0"),
+                    () -> query.timeAfter(Instant.MAX));
+            assertThat(uses)
+                    .allSatisfy(each -> assertThatThrownBy(each::run).isInstanceOf(InvalidQueryException.class));
+        });
+    }
+
+    @Test
+    void aDamagedTokenIsNeverAccepted() {
+        simulate(sim -> {
+            put(sim.system(), "a", "Rome", 1);
+            put(sim.system(), "b", "Rome", 2);
+            var query = ItemRef.view(sim.system()).orderByText();
+            var token = query.page(1).next();
+            var random = new SplittableRandom(Seeds.first());
+            for (int i = 0; i < 2_000; i++) {
+                var damaged = new StringBuilder(token);
+                damaged.setCharAt(random.nextInt(token.length()), (char) random.nextInt(128));
+                damaged.setLength(1 + random.nextInt(token.length() + 2));
+                if (!token.contentEquals(damaged)) {
+                    assertThatThrownBy(() -> query.page(1, damaged.toString()))
+                            .isInstanceOf(InvalidQueryException.class);
+                }
+            }
+        });
+    }
+
+    @Test
+    void replicasRefuseAViewByName() {
+        ClusterSimulation.run(
+                1,
+                3,
+                sim -> assertThatThrownBy(() -> ItemRef.of(sim.node(0), "a")).hasMessageContaining("Item has a @View"));
+    }
+
+    @Test
+    void theRowsAreAnSqlViewWithTypedColumnsAndIndexes() {
+        var schema = TestSchema.create();
+        try (var system = schema.start()) {
+            put(system, "a", "O'Brien", 7);
+            put(system, "b", "gone", 1);
+            ItemRef.of(system, "b").ask(new Item.Delete());
+            assertThat(schema.strings("SELECT concat_ws(' ', actor_name, text, large + 1, pg_typeof(time)) FROM"
+                            + " casty_view_rm_item"))
+                    .containsExactly("rm.item-a O'Brien 8 timestamp with time zone");
+            assertThat(schema.strings("SELECT indexname FROM pg_indexes WHERE tablename = 'casty_rows_rm_item' AND"
+                            + " schemaname = current_schema"))
+                    .hasSize(11);
+        }
+    }
+
+    @Test
+    void withoutMigrationTheScriptCreatesWhatIsMissing() {
+        var schema = TestSchema.create();
+        var builder = ActorSystem.builder().journal(schema.journal().migrate(false));
+        schema.execute(schema.journal().script());
+        assertThatThrownBy(builder::build).hasMessageContaining("readModelScript()");
+        schema.execute(schema.journal().readModelScript());
+        schema.execute(schema.journal().readModelScript());
+        try (var system = builder.build()) {
+            put(system, "a", "Rome", 1);
+            assertThat(ItemRef.view(system).count()).isOne();
+        }
+    }
+}
