@@ -85,6 +85,28 @@ public interface ActorContext<R extends ActorRef> {
     void deleteState();
 
     /**
+     * Rewrites this durable actor's storage to its current fields when the running handler returns, so clear the fields that must
+     * go first. It can be combined with {@link #deleteState}.
+     *
+     * <ul>
+     *   <li>Earlier entries, the events kept for readers and outdated SQL rows are removed.
+     *   <li>Stored replies are removed. A repeated {@code once} request fails with a {@link NoReplyException}, and doesn't run.
+     *   <li>Logged events lose their {@code @Sensitive} components, which projections then see as null, zero or empty.
+     *   <li>A dead letter loses those components too, or its whole message if it has none.
+     *   <li>Pending deliveries, calls, stashed messages and reminders are still carried out, and removed within seconds afterward.
+     * </ul>
+     *
+     * <p>On PostgreSQL, the rows are rewritten before the handler's reply is sent. The files of a file journal lose the old
+     * values at the next {@linkplain dev.casty.inspect.Operations#scrub scrub}. The handler fails if a logged event can't be
+     * created without its sensitive components.
+     *
+     * @throws IllegalStateException if the actor is not durable
+     */
+    default void erase() {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support erasure");
+    }
+
+    /**
      * Returns a fencing token, with which an external system such as a database can reject writes from a previous owner
      * of this actor. The token is greater than that of any node that owned the actor before, and never decreases while
      * this node owns it.

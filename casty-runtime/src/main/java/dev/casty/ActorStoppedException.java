@@ -37,8 +37,8 @@ public final class ActorStoppedException extends AskException {
     }
 
     /**
-     * Returns {@code false} if a local actor stopped before the message reached a handler. Returns {@code true} if a
-     * handler had stashed the message, and generally in a cluster, whose nodes don't report that to each other.
+     * Returns {@code false} if the actor stopped before the message reached a handler. Returns {@code true} if a
+     * handler had stashed the message, or if another node didn't report which is the case.
      *
      * @since 0.1.0
      */

@@ -29,8 +29,8 @@ public final class UnhandledMessageException extends AskException {
     }
 
     /**
-     * Returns {@code false} unless a handler of an earlier behavior had stashed the message, or the actor is on another
-     * node, which doesn't report that.
+     * Returns {@code false} unless a handler of an earlier behavior had stashed the message, or the actor is on a node
+     * with an older version of Casty, which doesn't report that.
      *
      * @since 0.1.0
      */

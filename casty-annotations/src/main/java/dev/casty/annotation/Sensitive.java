@@ -19,7 +19,8 @@ import java.lang.annotation.Target;
  * and messages. Casty's log lines and exceptions name a message by its class and don't include its contents, but Casty
  * has no control over what the application's own {@code toString()} methods and exceptions reveal.
  *
- * <p>The annotation does not affect serialization: the value is still written to the journal and sent to other nodes.
+ * <p>The value is still written to the journal and sent to other nodes. An erasure removes the annotated components, and no
+ * others, from an actor's logged events and dead letters.
  *
  * @since 0.1.0
  */

@@ -134,7 +134,9 @@ final class RoundProcessor {
     }
 
     private static List<Violation> misplacedMigrations(Set<? extends TypeElement> present, RoundEnvironment round) {
-        var methods = MigrationReader.misplaced(annotated(present, round, "dev.casty.annotation.Migrate"));
+        var methods = MigrationReader.misplaced(Stream.of("Migrate", "Revert")
+                .<Element>flatMap(each -> annotated(present, round, "dev.casty.annotation." + each).stream())
+                .toList());
         var versions =
                 MigrationReader.misplacedVersions(annotated(present, round, "dev.casty.annotation.StateVersion"));
         return Stream.concat(

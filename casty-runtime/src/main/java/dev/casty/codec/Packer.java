@@ -28,6 +28,9 @@ public final class Packer {
     private int depth;
     private boolean isOfField;
     private boolean isForComparison;
+    private boolean isForPeer;
+    private boolean isErasing;
+    private boolean hasErased;
     private UnaryOperator<BigDecimal> decimals = UnaryOperator.identity();
 
     /**
@@ -345,5 +348,41 @@ public final class Packer {
         } else {
             codec.write(this, value);
         }
+    }
+
+    /** Makes this packer mark {@code @Required} components for another node, and returns it. */
+    public Packer forPeer() {
+        isForPeer = true;
+        return this;
+    }
+
+    /** Returns how many map entries {@link #markRequired} writes. For generated code. */
+    public int requiredMarks() {
+        return isForPeer ? 1 : 0;
+    }
+
+    /** Writes the map entry that precedes a {@code @Required} component, if the reader is another node. For generated code. */
+    public void markRequired() {
+        if (isForPeer) {
+            packString(Unpacker.REQUIRED);
+            packNil();
+        }
+    }
+
+    /** Makes this packer leave out {@code @Sensitive} components, and returns it. */
+    public Packer erasing() {
+        isErasing = true;
+        return this;
+    }
+
+    /** Returns whether a {@code @Sensitive} component is written. For generated code. */
+    public boolean keepsSensitive() {
+        hasErased |= isErasing;
+        return !isErasing;
+    }
+
+    /** Returns whether this packer has left out a component. */
+    public boolean hasErased() {
+        return hasErased;
     }
 }

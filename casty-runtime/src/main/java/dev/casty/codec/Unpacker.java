@@ -21,10 +21,26 @@ public final class Unpacker extends BoundedInput {
     /** The default nesting limit for arrays and maps. */
     public static final int MAX_DEPTH = 32;
 
+    /** The key of the entry that precedes a required component. */
+    static final String REQUIRED = "!";
+
     private final int maxDepth;
     private final Surroundings surroundings;
     private int depth;
     private boolean hasRefs;
+
+    /** The last key, and the offset of its value. */
+    private String key = "";
+
+    private int keyEnd = -1;
+
+    /** The offset of the key that follows the last {@link #REQUIRED} entry, and whether the last key is that one. */
+    private int requiredAt = -1;
+
+    private boolean isKeyRequired;
+
+    private @Nullable String ignored;
+    private boolean ignoresRequired;
 
     /** Creates an unpacker for the buffer's readable bytes, with a nesting limit of {@link #MAX_DEPTH}. */
     public Unpacker(ByteBuf in) {
@@ -250,7 +266,10 @@ public final class Unpacker extends BoundedInput {
 
     /** Reads the key of a map entry, which must be a string. */
     public String unpackKey() {
-        return unpackString();
+        isKeyRequired = offset() == requiredAt;
+        key = unpackString();
+        keyEnd = offset();
+        return key;
     }
 
     /**
@@ -380,13 +399,31 @@ public final class Unpacker extends BoundedInput {
 
     /** Skips the next value, including any nested values. */
     public void skip() {
+        boolean isComponent = offset() == keyEnd;
+        int first = position < end ? bytes[position] & 0xff : 0;
         ValueSkipper.skip(this);
+        if (isComponent && key.equals(REQUIRED)) {
+            requiredAt = offset();
+        } else if (isComponent && first != 0 && first != Format.NIL && first != Format.FALSE && !ignoresRequired) {
+            ignored = key;
+            ignoresRequired = isKeyRequired;
+        }
+    }
+
+    /** Returns the key of a map entry that was skipped although its value was not nil, false or zero, or null if there is none. */
+    public @Nullable String ignoredComponent() {
+        return ignored;
+    }
+
+    /** Returns whether the sender has marked the {@link #ignoredComponent} as {@code @Required}. */
+    public boolean ignoresRequired() {
+        return ignoresRequired;
     }
 
     /** Returns the {@link #offset} at which the next value ends, without consuming it. */
     int endOfNext() {
         int before = position;
-        skip();
+        ValueSkipper.skip(this);
         int behind = offset();
         position = before;
         return behind;

@@ -84,4 +84,46 @@ public interface Operations {
 
     /** Returns a report on each live node, ordered by address. A system outside a cluster has one. */
     CompletableFuture<List<NodeReport>> nodes();
+
+    /**
+     * Rewrites an actor's storage to its current fields, as {@link dev.casty.ActorContext#erase} does, and then runs a
+     * {@link #scrub}. It changes no field. A keyed actor is activated for it, even if only its logged events are left. If the
+     * result is {@linkplain RepairResult#isComplete complete}, the old values are gone; otherwise repeat the call.
+     *
+     * @param path the actor's path, or the name of a keyed actor
+     */
+    default CompletableFuture<RepairResult> erase(String path) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support erasure");
+    }
+
+    /**
+     * Removes superseded entries from the files of all file journals, by copying their live entries. Each journal also does that an
+     * hour after it was opened, and then daily. PostgreSQL needs no scrub. The result counts the nodes, and is
+     * {@linkplain RepairResult#isComplete complete} only if all replicas were up to date.
+     */
+    default CompletableFuture<RepairResult> scrub() {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support scrubbing");
+    }
+
+    /**
+     * Counts the stored states of a class by version, and tries the migration of each outdated one without changing anything.
+     * Canceling the future ends the work.
+     *
+     * @param actorType the class's name without its package, or its stable name
+     * @param progress receives the totals after each batch
+     * @throws IllegalArgumentException if this program has no such durable class
+     */
+    default CompletableFuture<MigrationResult> checkMigration(String actorType, Consumer<MigrationResult> progress) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support migrations");
+    }
+
+    /**
+     * Like {@link #checkMigration}, but migrates the outdated states by activating their actors, in small batches and with pauses.
+     * A repeated call continues with the states that are left.
+     *
+     * @throws IllegalStateException if the class has a {@code @Revert} method, so that its migration is not final
+     */
+    default CompletableFuture<MigrationResult> migrate(String actorType, Consumer<MigrationResult> progress) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support migrations");
+    }
 }

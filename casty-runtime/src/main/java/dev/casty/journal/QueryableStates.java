@@ -1,12 +1,16 @@
 package dev.casty.journal;
 
+import dev.casty.StateException;
 import dev.casty.codec.CodecException;
+import dev.casty.codec.Surroundings;
+import dev.casty.runtime.durable.fields.StateTracker;
 import dev.casty.runtime.inspection.ReservedFields;
 import dev.casty.runtime.inspection.StoredState;
 import dev.casty.runtime.journal.StateForms;
 import dev.casty.runtime.json.JsonState;
 import dev.casty.runtime.spec.TypeIndex;
 import dev.casty.spi.ActorType;
+import dev.casty.spi.StateType;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -73,9 +77,25 @@ public final class QueryableStates {
         }
         var state = StoredState.of(entries);
         var type = state.type().isEmpty() ? null : types.require(state.type()).state();
-        return type == null || type.queryable() == null
-                ? null
-                : JsonState.of(type, field -> value(state, type.key(field).name()), state.behaviors());
+        if (type == null || type.queryable() == null) {
+            return null;
+        } else if (state.version() == type.version()) {
+            return JsonState.of(type, field -> value(state, type.key(field).name()), state.behaviors());
+        } else if (state.version() > type.version()) {
+            throw new CodecException("the state of " + key + " has a later version than its class");
+        }
+        var migrated = migrate(type, entries);
+        return JsonState.of(type, field -> migrated.getOrDefault(type.key(field).name(), NOTHING), state.behaviors());
+    }
+
+    private static Map<String, byte[]> migrate(StateType<?> type, List<Entry> entries) {
+        var state = new StateTracker<>(type, Surroundings.NONE);
+        try {
+            entries.forEach(each -> state.load(each.payload()));
+            return state.migratedFields();
+        } catch (StateException e) {
+            throw new CodecException(String.valueOf(e.getMessage()), e);
+        }
     }
 
     private static byte[] value(StoredState state, String field) {

@@ -41,6 +41,9 @@ public interface ActorCell {
 
     void deleteState();
 
+    /** Implements {@link dev.casty.ActorContext#erase}. A cell that stores nothing has nothing to do. */
+    default void erase() {}
+
     long fencingToken();
 
     Cancellable schedule(Duration delay, Object message);

@@ -79,6 +79,11 @@ public abstract class GeneratedContext<R extends ActorRef> implements ActorConte
     }
 
     @Override
+    public final void erase() {
+        cell.erase();
+    }
+
+    @Override
     public final long fencingToken() {
         return cell.fencingToken();
     }

@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -87,6 +88,29 @@ public abstract class StateType<A> {
      */
     public boolean migrate(int from, StoredFields fields) throws Exception {
         return false;
+    }
+
+    /** Returns the lowest version that the {@code @Revert} methods lead to, or the class's own if there are none. */
+    public int revertsTo() {
+        return version();
+    }
+
+    /**
+     * Converts fields from version {@code to + 1} back to version {@code to}.
+     *
+     * @throws Exception if the {@code @Revert} method fails, or its result doesn't migrate to the same values
+     */
+    public void revert(int to, StoredFields fields) throws Exception {
+        throw new IllegalArgumentException(name() + " can't be reverted to version " + to);
+    }
+
+    /** Checks that a field has survived being reverted and migrated again. */
+    protected static void requireRestored(String field, @Nullable Object value, @Nullable Object restored) {
+        if (!Objects.deepEquals(value, restored)) {
+            throw new IllegalStateException("the value of " + field
+                    + " would change if it were reverted and migrated again. Use such a value only after the"
+                    + " @Revert method has been removed");
+        }
     }
 
     /** Returns the fields that {@code @Queryable} exposes, or null if there are none. */

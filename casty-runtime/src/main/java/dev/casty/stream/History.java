@@ -2,6 +2,8 @@ package dev.casty.stream;
 
 import dev.casty.query.InvalidQueryException;
 import dev.casty.query.Page;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * The logged events of one actor, including those of its deleted incarnations. Reading doesn't activate the actor. The
@@ -25,4 +27,13 @@ public interface History<E> {
      * @throws InvalidQueryException if the size is not from 1 to {@value Page#MAX_SIZE}, or the token is not from this history
      */
     Page<Logged<E>> page(int size, String token);
+
+    /** Returns all events. The stream reads them a page at a time, as it is consumed. */
+    default Stream<Logged<E>> stream() {
+        return Stream.iterate(
+                        page(Page.MAX_SIZE),
+                        Objects::nonNull,
+                        last -> last.isLast() ? null : page(Page.MAX_SIZE, last.next()))
+                .flatMap(each -> each.items().stream());
+    }
 }

@@ -229,9 +229,18 @@ public final class ClusterSimulation implements AutoCloseable {
         return fakesOf(0).await(stage);
     }
 
-    /** Advances virtual time by the given duration, and runs everything that becomes due. */
+    /**
+     * Advances virtual time by the given duration, and runs everything that becomes due. Long idle periods cost almost nothing, because
+     * the nodes' heartbeats are suspended in them, from 15 minutes after the last fault on.
+     */
     public void advance(Duration time) {
-        scheduler.driveUntil(scheduler.now() + time.toNanos());
+        long now = scheduler.now();
+        scheduler.idleTime().whileAdvancing(now, time.toNanos(), () -> scheduler.driveUntil(now + time.toNanos()));
+    }
+
+    private void noteFault(String text) {
+        run.note(text);
+        scheduler.idleTime().recordFault(scheduler.now());
     }
 
     /** Advances virtual time until the condition holds or {@code atMost} has elapsed. Returns whether it holds. */
@@ -256,7 +265,7 @@ public final class ClusterSimulation implements AutoCloseable {
      * timers, timeouts and {@link #now} do not.
      */
     public void setClock(Duration by) {
-        run.note("the clocks of all nodes move by " + by);
+        noteFault("the clocks of all nodes move by " + by);
         clock.shift(by.toMillis());
     }
 
@@ -280,7 +289,7 @@ public final class ClusterSimulation implements AutoCloseable {
 
     /** Cuts the link from one node to another. The opposite direction is not affected. */
     public void cut(int from, int to) {
-        run.note("the way from node " + from + " to node " + to + " is cut");
+        noteFault("the way from node " + from + " to node " + to + " is cut");
         cutLink(from, to);
     }
 
@@ -290,7 +299,7 @@ public final class ClusterSimulation implements AutoCloseable {
 
     /** Partitions a node from all other nodes, in both directions. */
     public void isolate(int number) {
-        run.note("node " + number + " is cut off");
+        noteFault("node " + number + " is cut off");
         for (int other = 0; other < nodes.size(); other++) {
             if (other != number) {
                 cutLink(number, other);
@@ -301,7 +310,7 @@ public final class ClusterSimulation implements AutoCloseable {
 
     /** Restores all network links that were cut. */
     public void heal() {
-        run.note("all nodes see each other again");
+        noteFault("all nodes see each other again");
         network.heal();
     }
 
@@ -310,7 +319,7 @@ public final class ClusterSimulation implements AutoCloseable {
      * other nodes receive nothing from it.
      */
     public void pause(int number, boolean on) {
-        run.note("node " + number + (on ? " is paused" : " goes on"));
+        noteFault("node " + number + (on ? " is paused" : " goes on"));
         nodes.port(number).pause(on);
     }
 
@@ -332,6 +341,7 @@ public final class ClusterSimulation implements AutoCloseable {
 
     /** Starts an additional node, which joins the cluster and is not a founder. Returns its number. */
     public int join() {
+        scheduler.idleTime().recordFault(scheduler.now());
         return nodes.add();
     }
 
@@ -345,7 +355,7 @@ public final class ClusterSimulation implements AutoCloseable {
      */
     public int startOnCopyOfSharedJournal() {
         storage.copySharedJournalFor(nodes.size());
-        run.note("node " + nodes.size() + " starts on a copy of the shared journal");
+        noteFault("node " + nodes.size() + " starts on a copy of the shared journal");
         return join();
     }
 
@@ -354,7 +364,7 @@ public final class ClusterSimulation implements AutoCloseable {
      * actors.
      */
     public void leave(int number) {
-        run.note("node " + number + " leaves");
+        noteFault("node " + number + " leaves");
         nodes.get(number).close();
     }
 
@@ -380,7 +390,7 @@ public final class ClusterSimulation implements AutoCloseable {
 
     /** Terminates a node abruptly, as if its process were killed. */
     public void kill(int number) {
-        run.note("node " + number + " is killed");
+        noteFault("node " + number + " is killed");
         nodes.get(number).kill();
     }
 
@@ -389,14 +399,26 @@ public final class ClusterSimulation implements AutoCloseable {
      * starts the cluster if none are running.
      */
     public void restart(int number) {
-        run.note("node " + number + " starts again");
+        noteFault("node " + number + " starts again");
         nodes.restart(number);
         fakesOf(number).respawnIn(node(number));
     }
 
+    /**
+     * Replaces a node's release of the application: shuts the node down gracefully if it is running, and restarts it. The node keeps
+     * the release across later restarts.
+     */
+    public void deploy(int number, Release release) {
+        if (nodes.port(number).isOpen()) {
+            leave(number);
+        }
+        nodes.setRelease(number, release);
+        restart(number);
+    }
+
     /** Sets the newest wire protocol of a node from its next start on, as if it ran another release of Casty. */
     void limitProtocol(int number, int version) {
-        run.note("node " + number + " will speak protocol " + version);
+        noteFault("node " + number + " will speak protocol " + version);
         nodes.limitProtocol(number, version);
     }
 
@@ -427,7 +449,7 @@ public final class ClusterSimulation implements AutoCloseable {
      * @throws IllegalStateException if there is neither a shared journal nor an external authority
      */
     public void cutJournal(int number, boolean on) {
-        run.note("node " + number + (on ? " is cut off from the journal" : " reaches the journal again"));
+        noteFault("node " + number + (on ? " is cut off from the journal" : " reaches the journal again"));
         storage.database().cut(number, on);
     }
 
@@ -436,7 +458,7 @@ public final class ClusterSimulation implements AutoCloseable {
      * {@link #cutJournal}.
      */
     public void stopJournal(boolean on) {
-        run.note(on ? "the journal stops" : "the journal goes on");
+        noteFault(on ? "the journal stops" : "the journal goes on");
         storage.database().setDown(on);
     }
 
@@ -454,7 +476,7 @@ public final class ClusterSimulation implements AutoCloseable {
      * database on a busy machine.
      */
     public void slowJournal(Duration each) {
-        run.note("the journal takes " + each.toMillis() + " ms for each request");
+        noteFault("the journal takes " + each.toMillis() + " ms for each request");
         storage.database().setServiceTime(each.toNanos());
     }
 
@@ -464,7 +486,7 @@ public final class ClusterSimulation implements AutoCloseable {
      * @throws IllegalStateException if the nodes don't share a journal
      */
     public void keepSharedJournal() {
-        run.note("the shared journal is copied");
+        noteFault("the shared journal is copied");
         storage.sharedJournal().backUp();
     }
 
@@ -475,13 +497,13 @@ public final class ClusterSimulation implements AutoCloseable {
      * @throws IllegalStateException if no copy was kept
      */
     public void restoreSharedJournal() {
-        run.note("the shared journal loses its last commits");
+        noteFault("the shared journal loses its last commits");
         storage.sharedJournal().restore();
     }
 
     /** Simulates a full disk on a node, or frees the space again. A full disk rejects writes. */
     public void fillDisk(int number, boolean full) {
-        run.note("the disk of node " + number + (full ? " is full" : " has room again"));
+        noteFault("the disk of node " + number + (full ? " is full" : " has room again"));
         storage.disk(number).setFull(full);
     }
 

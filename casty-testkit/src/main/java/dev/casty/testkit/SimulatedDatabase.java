@@ -197,8 +197,9 @@ final class SimulatedDatabase {
                     }
                 }));
             });
-            scheduler.schedule(
+            scheduler.scheduleCheck(
                     TIMEOUT_NANOS,
+                    Long.MAX_VALUE,
                     () -> response.completeExceptionally(
                             new JournalUnavailableException("the database did not answer in time", null)));
             return response;

@@ -65,7 +65,7 @@ final class SimulatedLoop implements Loop {
 
     @Override
     public Cancellable schedule(long delayNanos, Runnable task) {
-        return scheduler.schedule(delayNanos, () -> runOrQueue(task));
+        return scheduler.scheduleCheck(delayNanos, Long.MAX_VALUE, () -> runOrQueue(task));
     }
 
     @Override
@@ -75,7 +75,7 @@ final class SimulatedLoop implements Loop {
 
     @Override
     public long nanoTime() {
-        return scheduler.now();
+        return scheduler.protocolTime();
     }
 
     void pause(boolean on) {

@@ -36,6 +36,7 @@ final class SimulatedNodes {
     private final List<SimulatedNetwork.Port> ports = new ArrayList<>();
     private final Map<Integer, MutableProvider> provisions = new HashMap<>();
     private final Map<Integer, Integer> protocolVersions = new HashMap<>();
+    private final Map<Integer, Release> releases = new HashMap<>();
 
     private Supplier<ClusterConfig.Builder> preset = () -> ClusterConfig.lan().replaceAfter(REPLACE_AFTER);
 
@@ -123,7 +124,12 @@ final class SimulatedNodes {
     }
 
     void restart(int number) {
-        nodes.set(number, start(number));
+        var release = releases.get(number);
+        nodes.set(number, release == null ? start(number) : release.call(() -> start(number)));
+    }
+
+    void setRelease(int number, Release release) {
+        releases.put(number, release);
     }
 
     void killAll() {

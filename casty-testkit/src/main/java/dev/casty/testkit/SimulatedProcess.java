@@ -46,4 +46,9 @@ final class SimulatedProcess implements Scheduler {
     public void shutdown() {
         // Pending timers still fire if the test advances time.
     }
+
+    @Override
+    public Cancellable scheduleCheck(long delayNanos, long dueNanos, Runnable task) {
+        return scheduler.scheduleCheck(this, delayNanos, dueNanos, task);
+    }
 }

@@ -53,6 +53,7 @@ public final class Simulation implements AutoCloseable {
     private final FakeRegistry fakes;
     private final EventInbox events;
     private SimulatedProcess process;
+    private @Nullable Release release;
     private ActorSystem system;
 
     Simulation(SimulationRun run, @Nullable Journal journal) {
@@ -287,9 +288,17 @@ public final class Simulation implements AutoCloseable {
         startNewProcess();
     }
 
+    /** Like {@link #restart}, but the new system and its successors run another release of the application. */
+    public void deploy(Release next) {
+        release = next;
+        restart();
+    }
+
     private void startNewProcess() {
-        process = new SimulatedProcess(scheduler);
-        system = start();
+        system = (release == null ? Release.current() : release).call(() -> {
+            process = new SimulatedProcess(scheduler);
+            return start();
+        });
         fakes.respawnIn(system);
     }
 

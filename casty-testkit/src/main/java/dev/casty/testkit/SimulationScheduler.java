@@ -31,6 +31,7 @@ final class SimulationScheduler implements Scheduler {
     private final Decisions decisions;
     private final LivelockDetector livelockDetector = new LivelockDetector();
     private final EventQueue events = new EventQueue();
+    private final IdleTime idleTime = new IdleTime(events);
     private final List<SimulatedThread> parked = new ArrayList<>();
     private final ArrayDeque<SimulatedThread> idleWorkers = new ArrayDeque<>();
     private final Map<Thread, SimulatedThread> simulatedThreads = new HashMap<>();
@@ -98,7 +99,26 @@ final class SimulationScheduler implements Scheduler {
 
     Cancellable schedule(@Nullable SimulatedProcess process, long delayNanos, Runnable task) {
         requireBaton();
-        return events.addAt(deadlineAfter(delayNanos), process, task);
+        return events.addAt(deadlineAfter(delayNanos), deadlineAfter(delayNanos), process, task);
+    }
+
+    @Override
+    public Cancellable scheduleCheck(long delayNanos, long dueNanos, Runnable task) {
+        return scheduleCheck(null, delayNanos, dueNanos, task);
+    }
+
+    Cancellable scheduleCheck(@Nullable SimulatedProcess process, long delayNanos, long dueNanos, Runnable task) {
+        requireBaton();
+        return events.addAt(deadlineAfter(delayNanos), deadlineAfter(dueNanos), process, task);
+    }
+
+    /** Returns the time of the cluster's protocols, which stands still while idle time is skipped. */
+    long protocolTime() {
+        return now - idleTime.skipped();
+    }
+
+    IdleTime idleTime() {
+        return idleTime;
     }
 
     /** Discards the steps and timers of a killed process. Its parked threads never resume. */
@@ -292,6 +312,7 @@ final class SimulationScheduler implements Scheduler {
                 livelockDetector.reset();
                 return driver;
             }
+            now += idleTime.skip(now, this::nextDeadline);
             now = nextTime();
             livelockDetector.onTimeAdvanced();
         }
@@ -345,7 +366,12 @@ final class SimulationScheduler implements Scheduler {
     }
 
     private long nextTime() {
-        long next = Math.min(driver.deadline, events.nextTime());
+        return Math.min(nextDeadline(), events.nextTime());
+    }
+
+    /** Returns the time at which the next thread resumes. */
+    private long nextDeadline() {
+        long next = driver.deadline;
         for (var simulated : parked) {
             next = Math.min(next, simulated.deadline);
         }

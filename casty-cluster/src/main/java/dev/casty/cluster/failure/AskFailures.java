@@ -78,7 +78,7 @@ public final class AskFailures {
 
     private static AskException withCause(AskException failure, String text, Throwable cause) {
         return failure instanceof ActorStoppedException
-                ? new ActorStoppedException(text, cause)
+                ? new ActorStoppedException(text, cause, failure.mayHaveBeenProcessed())
                 : new ActorFailedException(text, cause);
     }
 

@@ -1,6 +1,7 @@
 package dev.casty.cluster.hosting;
 
 import dev.casty.ActorSpec;
+import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.QuorumUnavailableException;
 import dev.casty.cluster.hosting.ActivationRequest.Outcome;
 import dev.casty.cluster.link.Capability;
@@ -56,6 +57,7 @@ public final class ShardedActorLocator implements ActorLocator {
     private final ForwardingBudget budget;
     private final PeerStorages storages;
     private final OwnerHints hints;
+    private final Addresses addresses;
     private final Function<ShardedName, HostingStrategy> strategies;
     private final ActorLookups<Long> searches;
 
@@ -75,6 +77,7 @@ public final class ShardedActorLocator implements ActorLocator {
         budget = context.budget();
         this.storages = storages;
         this.hints = hints;
+        this.addresses = addresses;
         this.strategies = strategies;
         searches = new ActorLookups<>(loop, addresses, limits, context.handoverNanos(), this::locate);
     }
@@ -222,6 +225,13 @@ public final class ShardedActorLocator implements ActorLocator {
     /** Returns whether other nodes may send to the actors of this one's class and shard without locating them. */
     private boolean acceptsByKey(HostedActor cell) {
         return cell.isKeyed() && !budget.isTight();
+    }
+
+    /** Activates an actor unless another node owns it. A keyed actor without state is created from {@code spec}, if there is one. */
+    public void activateHere(String key, @Nullable ActorSpec<?> spec, Consumer<Outcome> callback) {
+        var encoded =
+                spec == null ? null : EncodedSpec.of(spec.scope(ClusterScope.cluster()), addresses, Integer.MAX_VALUE);
+        activate(new ActivationRequest(key, null, encoded, null, encoded != null), callback);
     }
 
     private void activate(ActivationRequest request, Consumer<Outcome> callback) {

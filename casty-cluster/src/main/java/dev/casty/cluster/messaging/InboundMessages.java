@@ -49,6 +49,7 @@ public final class InboundMessages {
     private final Addresses addresses;
     private final OutboundReplies replies;
     private final OverflowQueue overflow;
+    private final IgnoredComponents ignored = new IgnoredComponents();
     private final ActorNameCache nameCache = new ActorNameCache();
 
     @SuppressWarnings("this-escape") // the overflow queue makes no calls before a message arrives
@@ -228,7 +229,11 @@ public final class InboundMessages {
         try {
             int start = inbound.payload().readerIndex();
             inbound.from().types().requireReadable(table.message(number).type());
-            var message = new Unpacker(inbound.payload(), addresses).unpack(table.message(number));
+            var in = new Unpacker(inbound.payload(), addresses);
+            var message = in.unpack(table.message(number));
+            if (isRefusedAsIncomplete(inbound, in, table.name(number), to)) {
+                return true;
+            }
             var content = observe(inbound, to, message);
             var element = inbound.isAsk() ? incomingAsk(inbound, content, to, table.reply(number)) : content;
             if (!delivery.test(element)) {
@@ -246,6 +251,14 @@ public final class InboundMessages {
             refuse(inbound, e);
         }
         return true;
+    }
+
+    private boolean isRefusedAsIncomplete(InboundMessage inbound, Unpacker in, String message, ActorEndpoint to) {
+        var failure = ignored.check(in, message, to, replies.local());
+        if (failure != null) {
+            refuse(inbound, failure);
+        }
+        return failure != null;
     }
 
     private UnknownTypeException unknownMessage(ActorEndpoint to, MessageTable table) {
@@ -267,7 +280,11 @@ public final class InboundMessages {
                 return true;
             }
             inbound.from().types().requireReadable(table.message(number).type());
-            var content = observe(inbound, to, in.unpack(table.message(number)));
+            var message = in.unpack(table.message(number));
+            if (isRefusedAsIncomplete(inbound, in, table.name(number), to)) {
+                return true;
+            }
+            var content = observe(inbound, to, message);
             var reply = TaggedAsks.withStatus(table.reply(number));
             var asker = new InboundAsk(replies, inbound.from(), inbound.askNumber(), reply, inbound.deadline());
             return delivery.test(replies.local().receivedRequest(content, to, asker, header.tag(), position));

@@ -84,7 +84,7 @@ public final class OutboundMessages {
         if (tag != null) {
             TaggedAsks.writeHeader(new Packer(out), table.id(number), tag);
         }
-        table.message(number).write(new Packer(out, addresses), message);
+        table.message(number).write(new Packer(out, addresses).forPeer(), message);
         int size = out.writerIndex() - start;
         if (size > limits.maxMessageBytes()) {
             throw new CodecException(Descriptions.name(message) + " takes " + size

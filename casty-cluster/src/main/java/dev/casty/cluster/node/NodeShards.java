@@ -1,6 +1,8 @@
 package dev.casty.cluster.node;
 
+import dev.casty.ActorSpec;
 import dev.casty.cluster.Consistency;
+import dev.casty.cluster.hosting.ActivationRequest;
 import dev.casty.cluster.hosting.HostingStrategy;
 import dev.casty.cluster.hosting.PlainEntries;
 import dev.casty.cluster.hosting.ShardAccess;
@@ -15,6 +17,7 @@ import dev.casty.cluster.wire.MalformedException;
 import dev.casty.journal.Entry;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Stored;
+import dev.casty.runtime.host.Barrier;
 import dev.casty.runtime.host.ShardedStates;
 import java.time.Duration;
 import java.util.HashMap;
@@ -182,5 +185,25 @@ final class NodeShards implements ShardedStates {
     public @Nullable Duration lease() {
         var owners = sharding.owners();
         return owners == null ? null : Duration.ofNanos(owners.leaseNanosLeft());
+    }
+
+    @Override
+    public CompletableFuture<String> prepareScrub() {
+        return onLoop(storage::prepareScrub);
+    }
+
+    @Override
+    public CompletableFuture<?> activate(String path, @Nullable ActorSpec<?> spec) {
+        return onLoop(() -> {
+            var done = new CompletableFuture<Boolean>();
+            sharding.locator().activateHere(path, isShared() ? spec : null, outcome -> {
+                if (outcome instanceof ActivationRequest.Outcome.Running(var cell)) {
+                    cell.enqueueBarrier(new Barrier(() -> done.complete(true)));
+                } else {
+                    done.complete(false);
+                }
+            });
+            return done;
+        });
     }
 }

@@ -41,6 +41,7 @@ import dev.casty.runtime.keys.StoredKeys;
 import dev.casty.spi.KeyType;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -269,6 +270,11 @@ public final class ReplicatedStorage implements ShardStorage {
     @Override
     public Optional<String> journalProblem() {
         return staleCheck.problem();
+    }
+
+    @Override
+    public CompletableFuture<String> prepareScrub() {
+        return ownership().map(QuorumOwnership::prepareScrub).orElseGet(() -> CompletableFuture.completedFuture(""));
     }
 
     // ---- founders

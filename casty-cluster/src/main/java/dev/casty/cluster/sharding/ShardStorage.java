@@ -7,9 +7,11 @@ import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.shard.ShardedName;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.host.Platform;
+import dev.casty.runtime.host.ShardedStates;
 import dev.casty.runtime.keys.StoredKeys;
 import dev.casty.spi.KeyType;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -85,5 +87,10 @@ public interface ShardStorage {
     /** Returns why this node must not use its journal, if that is stale or foreign. Thread-safe. */
     default Optional<String> journalProblem() {
         return Optional.empty();
+    }
+
+    /** See {@link ShardedStates#prepareScrub}. */
+    default CompletableFuture<String> prepareScrub() {
+        return CompletableFuture.completedFuture("");
     }
 }

@@ -39,6 +39,9 @@ public final class FailureCodec {
 
     private static final int QUORUM_UNAVAILABLE = 11;
 
+    /** Ends the text of a failure that is known to have had no effect, if its kind doesn't imply that. Older nodes show it as text. */
+    private static final String NOT_PROCESSED = " (not processed)";
+
     private static final int MAX_TEXT_BYTES = 8192;
     private static final int MAX_TEXT_CHARS = 2000;
 
@@ -46,7 +49,7 @@ public final class FailureCodec {
 
     public static void write(ByteBuf out, AskException failure) {
         int kind = kindOf(failure);
-        writeString(out.writeByte(kind), truncate(String.valueOf(failure.getMessage())));
+        writeString(out.writeByte(kind), markedText(kind, failure));
         if (kind == FAILED || kind == STOPPED_BY_FAILURE) {
             var cause = failure.getCause() == null ? failure : failure.getCause();
             writeString(
@@ -57,6 +60,14 @@ public final class FailureCodec {
                                     : cause.getClass().getName()));
             writeString(out, textOf(cause));
         }
+    }
+
+    private static String markedText(int kind, AskException failure) {
+        var text = truncate(String.valueOf(failure.getMessage()));
+        boolean isEither = kind == STOPPED || kind == STOPPED_BY_FAILURE || kind == UNHANDLED || kind == CYCLE;
+        return isEither && !failure.mayHaveBeenProcessed()
+                ? text + NOT_PROCESSED
+                : text.endsWith(NOT_PROCESSED) ? text + "." : text;
     }
 
     /** Returns the message of the {@link RemoteFailure} that represents this exception. */
@@ -86,15 +97,17 @@ public final class FailureCodec {
 
     public static AskFailure read(ByteBuf in) {
         int kind = readByte(in);
-        var text = readString(in, MAX_TEXT_BYTES);
+        var marked = readString(in, MAX_TEXT_BYTES);
+        boolean mayHaveRun = !marked.endsWith(NOT_PROCESSED);
+        var text = mayHaveRun ? marked : marked.substring(0, marked.length() - NOT_PROCESSED.length());
         return switch (kind) {
             case FAILED -> failed(text, readCause(in));
-            case STOPPED -> stopped(text, null);
-            case STOPPED_BY_FAILURE -> stopped(text, readCause(in));
+            case STOPPED -> stopped(text, null, mayHaveRun);
+            case STOPPED_BY_FAILURE -> stopped(text, readCause(in), mayHaveRun);
             case NO_REPLY -> () -> new NoReplyException(text);
-            case UNHANDLED -> () -> new UnhandledMessageException(text);
+            case UNHANDLED -> () -> new UnhandledMessageException(text, mayHaveRun);
             case MAILBOX_FULL -> () -> new MailboxFullException(text);
-            case CYCLE -> () -> new AskCycleException(text);
+            case CYCLE -> () -> new AskCycleException(text, mayHaveRun);
             case UNKNOWN_TYPE -> () -> new UnknownTypeException(text);
             case OWNER_UNAVAILABLE -> () -> new OwnerUnavailableException(text);
             case QUORUM_UNAVAILABLE -> () -> new QuorumUnavailableException(text);
@@ -111,7 +124,7 @@ public final class FailureCodec {
         return () -> new ActorFailedException(text, cause);
     }
 
-    private static AskFailure stopped(String text, @Nullable RemoteFailure cause) {
-        return () -> new ActorStoppedException(text, cause);
+    private static AskFailure stopped(String text, @Nullable RemoteFailure cause, boolean mayHaveRun) {
+        return () -> new ActorStoppedException(text, cause, mayHaveRun);
     }
 }

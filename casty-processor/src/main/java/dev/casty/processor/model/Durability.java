@@ -38,6 +38,7 @@ public sealed interface Durability {
             List<BehaviorState> behaviors,
             int version,
             List<Migration> migrations,
+            List<Migration> reverts,
             boolean isQueryable,
             Origin origin)
             implements Durability {

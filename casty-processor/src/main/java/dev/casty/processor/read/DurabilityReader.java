@@ -86,6 +86,8 @@ final class DurabilityReader {
                 version(),
                 migrations.read(
                         actor, !methods.saves().isEmpty() || !methods.loads().isEmpty()),
+                migrations.readReverts(
+                        actor, !methods.saves().isEmpty() || !methods.loads().isEmpty()),
                 Annotations.has(actor, KnownTypes.QUERYABLE),
                 Origin.of(actor, annotation));
     }

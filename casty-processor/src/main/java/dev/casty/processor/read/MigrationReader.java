@@ -28,6 +28,7 @@ import javax.lang.model.util.ElementFilter;
 /** Reads {@code @Migrate} methods. */
 public final class MigrationReader {
     private static final ClassName MIGRATE = KnownTypes.annotation("Migrate");
+    private static final ClassName REVERT = KnownTypes.annotation("Revert");
 
     private final TypeReader types;
     private final MethodReader methods;
@@ -41,10 +42,19 @@ public final class MigrationReader {
 
     /** Returns the migrations that the actor declares, oldest first. */
     List<Migration> read(TypeElement actor, boolean isOfSavedState) {
+        return read(actor, isOfSavedState, MIGRATE, "from");
+    }
+
+    /** Reads the {@code @Revert} methods. The {@code from} of each is the version that it returns. */
+    List<Migration> readReverts(TypeElement actor, boolean isOfSavedState) {
+        return read(actor, isOfSavedState, REVERT, "to");
+    }
+
+    private List<Migration> read(TypeElement actor, boolean isOfSavedState, ClassName marker, String element) {
         var migrations = new ArrayList<Migration>();
         for (var method : ElementFilter.methodsIn(actor.getEnclosedElements())) {
-            Annotations.find(method, MIGRATE)
-                    .ifPresent(annotation -> number(annotation, "from")
+            Annotations.find(method, marker)
+                    .ifPresent(annotation -> number(annotation, element)
                             .ifPresentOrElse(
                                     from -> migrations.add(read(method, from, isOfSavedState)), types::markUnresolved));
         }
@@ -100,7 +110,7 @@ public final class MigrationReader {
         return Annotations.has(method, ClassName.get("kotlin.jvm", "JvmStatic"))
                 && holder.getEnclosingElement() instanceof TypeElement outer
                 && ElementFilter.methodsIn(outer.getEnclosedElements()).stream()
-                        .anyMatch(each ->
-                                each.getSimpleName().equals(method.getSimpleName()) && Annotations.has(each, MIGRATE));
+                        .anyMatch(each -> each.getSimpleName().equals(method.getSimpleName())
+                                && (Annotations.has(each, MIGRATE) || Annotations.has(each, REVERT)));
     }
 }

@@ -38,6 +38,7 @@ import dev.casty.processor.validate.state.ExcludeRule;
 import dev.casty.processor.validate.state.FollowerRule;
 import dev.casty.processor.validate.state.MigrationMethodRule;
 import dev.casty.processor.validate.state.QueryableRule;
+import dev.casty.processor.validate.state.RevertRule;
 import dev.casty.processor.validate.state.StableNameRule;
 import dev.casty.processor.validate.state.StateMethodRule;
 import dev.casty.processor.validate.state.UnusedKeyComponentRule;
@@ -82,6 +83,7 @@ public final class ActorValidator {
             new DurableFieldRule(),
             new StateMethodRule(),
             new MigrationMethodRule(),
+            new RevertRule(),
             new QueryableRule(),
             new ViewRule(),
             new EmitsRule(),

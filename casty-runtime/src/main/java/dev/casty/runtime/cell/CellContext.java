@@ -250,6 +250,19 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
     // ---- durable state, deliveries and reminders
 
     @Override
+    default void erase() {
+        var cell = cell();
+        cell.checkOwnThread("erase");
+        if (!cell.type().durable()) {
+            throw new IllegalStateException(cell.path() + " is not durable, so it has no storage to erase");
+        }
+        var persistence = cell.persistence();
+        if (persistence != null) {
+            CellEffects.of(cell, persistence).eraseAtEnd();
+        }
+    }
+
+    @Override
     default void deleteState() {
         var cell = cell();
         cell.checkOwnThread("deleteState");

@@ -20,6 +20,7 @@ import dev.casty.runtime.host.Barrier;
 import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.runtime.host.HostedActor;
 import dev.casty.runtime.host.StoredReplyTo;
+import dev.casty.runtime.readmodel.LogStore;
 import dev.casty.runtime.stream.EventReads;
 import dev.casty.spi.ActorPlan;
 import dev.casty.spi.GeneratedRef;
@@ -269,6 +270,11 @@ final class CellEffects implements EffectHost {
     @Override
     public Persistence persistence() {
         return persistence;
+    }
+
+    @Override
+    public @Nullable LogStore logStore() {
+        return cell.type().events() == null ? null : cell.environment().logStore();
     }
 
     @Override

@@ -2,6 +2,9 @@ package dev.casty.runtime.cell;
 
 import dev.casty.inspect.EffectReport;
 import dev.casty.runtime.durable.Persistence;
+import dev.casty.runtime.durable.parts.PendingErasure;
+import dev.casty.runtime.host.DeferredEffect;
+import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.repair.ActorRepair;
 import dev.casty.runtime.repair.EffectListing;
 import java.util.List;
@@ -46,6 +49,44 @@ public final class CellRepairs {
             } else {
                 CellEffects.of(cell, persistence).repair(repair, result::complete);
             }
+        });
+    }
+
+    /**
+     * Commits an actor's state, with an erasure if that is requested. The result is empty once that is durable, and otherwise
+     * the reason for its failure.
+     */
+    public static CompletableFuture<String> rewrite(Cell cell, boolean erases) {
+        return inTurn(cell, result -> {
+            var persistence = loaded(cell);
+            if (persistence == null
+                    || !cell.isRunning()
+                    || erases && cell.instanceIfAny() == null && persistence.exists()) {
+                result.complete("it is not running");
+                return;
+            }
+            var effects = CellEffects.of(cell, persistence);
+            if (erases) {
+                effects.eraseAtEnd();
+            }
+            var parts = persistence.state().partsIfAny();
+            int pending = erases && parts != null ? new PendingErasure(parts).countPending() : 0;
+            effects.commit(new DeferredEffect() {
+                @Override
+                public void release() {
+                    result.complete(
+                            pending == 0
+                                    ? ""
+                                    : "it was erased, but " + pending
+                                            + " of its pending effects still have their values. Repeat this when they"
+                                            + " are done");
+                }
+
+                @Override
+                public void refuse(String reason, Throwable cause) {
+                    result.complete(Descriptions.describe(cause));
+                }
+            });
         });
     }
 

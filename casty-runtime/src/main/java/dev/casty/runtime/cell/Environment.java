@@ -5,6 +5,7 @@ import dev.casty.codec.Surroundings;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.effects.context.SystemEffects;
 import dev.casty.runtime.host.MarkedFeature;
+import dev.casty.runtime.readmodel.LogStore;
 import dev.casty.runtime.send.SenderSystem;
 import dev.casty.runtime.spawn.SpawnRules;
 import dev.casty.spi.ActorType;
@@ -35,6 +36,11 @@ public interface Environment extends SenderSystem, SpawnRules.Resources {
 
     /** Returns what the deliveries and reminders of all actors share. Used by durable actors only. */
     SystemEffects effects();
+
+    /** Returns the event log, or null if the journal has none. */
+    default @Nullable LogStore logStore() {
+        return null;
+    }
 
     /**
      * Reactivates the receiver of a delivery, if it is not running. Any thread.

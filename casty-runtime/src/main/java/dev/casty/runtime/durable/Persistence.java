@@ -11,6 +11,7 @@ import dev.casty.runtime.readmodel.Attachments;
 import dev.casty.spi.Restored;
 import dev.casty.spi.StateType;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +61,12 @@ public final class Persistence {
     private boolean isRefusal;
 
     private boolean isAwaitedByStop;
+
+    /** The erasure with which the running handler ends, or null. */
+    private @Nullable Rewrite erasure;
+
+    /** Whether the next commit must replace all earlier entries. */
+    private boolean needsSnapshot;
 
     public Persistence(PersistentActor actor, OpenJournal journal, StateType<Object> type, Dispatcher dispatcher) {
         this.actor = actor;
@@ -193,13 +200,29 @@ public final class Persistence {
 
     /** Called when a handler or hook has returned normally. Appends its changes, which its effects then wait for. */
     public void end(Object instance) {
+        var rewrite = takeErasure();
         if (deleting) {
-            delete();
+            delete(rewrite);
+        } else if (rewrite != null) {
+            erase(rewrite, instance);
         } else {
             write(instance);
         }
         isRefusal = false;
         effects.end(state.tracker() != null);
+    }
+
+    private @Nullable Rewrite takeErasure() {
+        var rewrite = rolledBack || state.tracker() == null ? null : erasure;
+        erasure = null;
+        if (rewrite != null) {
+            rewrite.prepare();
+        }
+        return rewrite;
+    }
+
+    private void erase(Rewrite rewrite, @Nullable Object instance) {
+        writer.erase(Objects.requireNonNull(state.tracker(), "state"), instance, rewrite);
     }
 
     private void write(Object instance) {
@@ -230,13 +253,13 @@ public final class Persistence {
         return isRefusal && !exists() && actor.existsOnlyByState();
     }
 
-    private void delete() {
+    private void delete(@Nullable Rewrite rewrite) {
         deleting = false;
         var current = state.tracker();
         if (current != null) {
             current.unlist();
         }
-        deleted = current == null || !leaveTombstone(current);
+        deleted = current == null || !leaveTombstone(current, rewrite);
         if (state.unload() && deleted && current != null) {
             writer.delete(current.takeAttachments());
         }
@@ -246,13 +269,16 @@ public final class Persistence {
     }
 
     /** Returns false if there is nothing to keep. */
-    private boolean leaveTombstone(StateTracker<Object> current) {
+    private boolean leaveTombstone(StateTracker<Object> current, @Nullable Rewrite rewrite) {
         var tombstoneData = actor.beforeDeletion();
         if (current.partsIfAny() == null && !tombstoneData.isPermanent()) {
             return false;
         }
         current.parts().accept();
         current.parts().delete(tombstoneData.isPermanent(), tombstoneData.storedSpec());
+        if (rewrite != null) {
+            rewrite.apply();
+        }
         if (current.parts().isExpiredTombstone()) {
             return false;
         }
@@ -273,7 +299,15 @@ public final class Persistence {
             effects.hold(then);
         }
         var current = state.tracker();
-        if (current != null && (instance == null || rolledBack || current.isDeleted())) {
+        var rewrite = takeErasure();
+        boolean hasFields = current != null && instance != null && !rolledBack && exists();
+        boolean replaces = needsSnapshot && (hasFields || isTombstone());
+        needsSnapshot = false;
+        if (rewrite != null && (hasFields || isTombstone())) {
+            erase(rewrite, hasFields ? instance : null);
+        } else if (current != null && replaces) {
+            writer.writeSnapshot(current, hasFields ? instance : null);
+        } else if (current != null && (instance == null || rolledBack || current.isDeleted())) {
             if (avoidsCreation()) {
                 writer.writeAsTombstone(current);
             } else if (isStored() || isRefusal) {
@@ -301,6 +335,7 @@ public final class Persistence {
     }
 
     private void discard(Throwable cause) {
+        erasure = null;
         deleting = false;
         isRefusal = false;
         state.rollBack();
@@ -310,6 +345,29 @@ public final class Persistence {
     /** Deletes the state and stops the actor if the running handler or hook returns normally. */
     public void deleteAtEnd() {
         deleting = true;
+    }
+
+    /** Erases the storage if the running handler or hook returns normally, or else with the next {@link #commit}. */
+    public void eraseAtEnd(Rewrite rewrite) {
+        erasure = rewrite;
+    }
+
+    /** Makes the next {@link #commit} write a snapshot, if it has an instance or the state is a tombstone. */
+    public void snapshotAtEnd() {
+        needsSnapshot = true;
+    }
+
+    /**
+     * Blocks until all entries so far are durable.
+     *
+     * @throws JournalException if one has been rejected
+     */
+    public void awaitWrites() {
+        appender.await();
+        var failure = appender.failure();
+        if (failure != null) {
+            throw failure;
+        }
     }
 
     /** Whether the state was deleted without leaving a tombstone. */

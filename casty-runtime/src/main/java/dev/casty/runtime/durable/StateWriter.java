@@ -62,7 +62,7 @@ final class StateWriter {
             beginIncarnation(state, instance, changes);
             return;
         }
-        if (state.isMigrated() || beginsWithSnapshot()) {
+        if (state.isMigrated() || state.isRevertUnwritten() || beginsWithSnapshot()) {
             replace(state, state.snapshot(instance).get(), changes.queryable());
             state.migrationWritten();
             return;
@@ -79,6 +79,40 @@ final class StateWriter {
             snapshots.take(state.snapshot(instance), state.isSelfContained());
         }
         announceWakeTime(state);
+    }
+
+    /** Replaces all entries by a snapshot with the changes so far, or by a tombstone if there is no instance. */
+    void writeSnapshot(StateTracker<Object> state, @Nullable Object instance) {
+        rewrite(state, instance, () -> {});
+    }
+
+    /** Like {@link #writeSnapshot}, and also removes the old values from the parts and the SQL rows. */
+    void erase(StateTracker<Object> state, @Nullable Object instance, Rewrite erasure) {
+        rewrite(state, instance, () -> {
+            erasure.apply();
+            if (instance != null && !state.isDeleted()) {
+                state.rewriteRow(instance);
+            }
+        });
+    }
+
+    private void rewrite(StateTracker<Object> state, @Nullable Object instance, Runnable beforeSnapshot) {
+        var changes = instance == null ? null : state.changes(instance, actor.behaviors(), null);
+        if (changes == null && !stored) {
+            return;
+        }
+        state.parts().accept();
+        if (changes != null && state.isDeleted()) {
+            state.parts().beginIncarnation();
+        }
+        beforeSnapshot.run();
+        state.parts().accept();
+        if (instance == null || state.isDeleted()) {
+            replace(state, state.tombstone(), null);
+        } else {
+            replace(state, state.snapshot(instance).get(), state.queryable(instance));
+            state.migrationWritten();
+        }
     }
 
     /** Whether the next entry is the first, and the journal can only store the spec with a snapshot. */

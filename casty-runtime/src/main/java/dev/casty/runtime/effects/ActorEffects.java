@@ -16,6 +16,7 @@ import dev.casty.runtime.effects.context.SystemEffects;
 import dev.casty.runtime.effects.outbox.CallSender;
 import dev.casty.runtime.effects.outbox.OutboxSender;
 import dev.casty.runtime.effects.outbox.RunningRepairs;
+import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.runtime.host.Descriptions;
 import dev.casty.runtime.host.StoredReplyTo;
 import dev.casty.runtime.host.WakeUpPoller;
@@ -118,6 +119,11 @@ public final class ActorEffects {
         return emitter;
     }
 
+    /** Makes the running handler end with an erasure. */
+    public void eraseAtEnd() {
+        activation.host.persistence().eraseAtEnd(new Erasure(activation));
+    }
+
     public ReminderSchedule reminderSchedule() {
         return new ReminderSchedule(activation);
     }
@@ -197,6 +203,10 @@ public final class ActorEffects {
         return !activation.failures.isEmpty() || activation.parts.hasMessages();
     }
 
+    public void commit(DeferredEffect then) {
+        activation.commit(then);
+    }
+
     public List<EffectReport> list(EffectListing listing) {
         return repairs().list(listing);
     }
@@ -232,15 +242,18 @@ public final class ActorEffects {
         if (activation.parts.hasMarks()) {
             receiver().removeExpiredMarks();
         }
-        if (activation.parts.hasRequests() && isCurrent()) {
-            requests().expiry.removeExpired();
-        }
         clockWasSetBack();
         wake();
     }
 
     /** Runs all work that is due. */
     public void wake() {
+        if (isCurrent() && activation.parts.hasRequests()) {
+            requests().expiry.removeExpired();
+        }
+        if (isCurrent() && activation.parts.hasRequests()) {
+            new Erasure(activation).finishEffects();
+        }
         if (isCurrent()
                 && activation.parts.hasEvents()
                 && activation.parts.events().removeExpired(activation.wallMillis())) {

@@ -25,6 +25,9 @@ final class RequestExpiry {
     /** A steady stream of expiries shares journal entries. */
     private static final long MIN_DELAY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    /** An idle actor is woken at most this often for its expired replies. */
+    private static final long MAX_GRACE_MILLIS = TimeUnit.HOURS.toMillis(6);
+
     private final EffectContext activation;
     private final RequestTable table;
     private final RetentionClock clock;
@@ -35,6 +38,9 @@ final class RequestExpiry {
         table = activation.parts.requests();
         clock = activation.system.retentionClock();
         timer = new ActivationTimer(activation, this::removeExpired);
+        if (activation.type().key() != null) { // any other actor may have no spec from which to reactivate it
+            table.removeWithin(graceMillis());
+        }
     }
 
     /** Adds or replaces a request as part of the current change, and applies the limits. */
@@ -95,15 +101,27 @@ final class RequestExpiry {
         return clock.latestMillis() + activation.type().requestRetention().toMillis();
     }
 
+    private long graceMillis() {
+        return Math.min(activation.type().requestRetention().toMillis(), MAX_GRACE_MILLIS);
+    }
+
     void removeExpired() {
-        if (table.removeExpired(clock.earliestMillis())) {
+        boolean hasExpired = table.removeExpired(clock.earliestMillis());
+        boolean isStale =
+                table.hasStaleReplies() && table.staleSinceMillis() + graceMillis() <= activation.wallMillis();
+        if (isStale) {
+            activation.host.persistence().snapshotAtEnd();
+        }
+        if (hasExpired || isStale) {
             activation.commit();
         }
         schedule();
     }
 
     void schedule() {
-        long next = table.nextExpiryMillis();
+        long next = Math.min(
+                table.nextExpiryMillis(),
+                table.hasStaleReplies() ? table.staleSinceMillis() + graceMillis() : WakeTime.NEVER);
         if (next != WakeTime.NEVER) {
             long nanos = TimeUnit.MILLISECONDS.toNanos(next - activation.wallMillis());
             timer.setWithin(Math.clamp(nanos, MIN_DELAY_NANOS, TimeUnit.HOURS.toNanos(1)));

@@ -1,5 +1,6 @@
 package dev.casty.runtime.host;
 
+import dev.casty.ActorSpec;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
@@ -70,4 +71,19 @@ public interface ShardedStates {
             }
         };
     }
+
+    /**
+     * Drops this node's copies of the shards that have moved away, and waits for the replicas of its own shards to catch up. Completes
+     * with the reason why a replica may still have old values, or with an empty string.
+     */
+    default CompletableFuture<String> prepareScrub() {
+        return CompletableFuture.completedFuture("");
+    }
+
+    /**
+     * Activates an actor if this node owns its shard, and completes once it has started or has turned out not to run here.
+     *
+     * @param spec creates a keyed actor that has no state in a shared journal, or null
+     */
+    CompletableFuture<?> activate(String path, @Nullable ActorSpec<?> spec);
 }

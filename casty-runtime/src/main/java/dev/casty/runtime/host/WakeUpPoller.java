@@ -27,7 +27,7 @@ public final class WakeUpPoller {
     /** The number of actors to wake per poll. Their states have been read by the time of the next poll. */
     private static final int BATCH_SIZE = 256;
     /** Bounds the time that it takes to notice a jump of the wall clock. */
-    private static final long MAX_WAIT_MILLIS = 5_000;
+    private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final OpenJournal journal;
     private final Clock clock;
@@ -96,8 +96,8 @@ public final class WakeUpPoller {
         }
         if (!isStopped && !isPolling && gate.isOpen() && nextMillis != WakeTime.NEVER) {
             long now = clock.wallMillis();
-            long millis = nextMillis <= now ? 0 : Math.min(nextMillis - now, MAX_WAIT_MILLIS);
-            timer = scheduler.schedule(TimeUnit.MILLISECONDS.toNanos(millis), this::poll);
+            long due = TimeUnit.MILLISECONDS.toNanos(nextMillis <= now ? 0 : nextMillis - now);
+            timer = scheduler.scheduleCheck(Math.min(due, MAX_WAIT_NANOS), due, this::poll);
         }
     }
 

@@ -183,6 +183,12 @@ public final class StoredState {
         return type;
     }
 
+    /** Returns the state's version, which is 1 unless an entry has another. */
+    public int version() {
+        var stored = base(EntryWriter.VERSION);
+        return stored.length == 0 ? 1 : new Unpacker(Unpooled.wrappedBuffer(stored)).unpackInt();
+    }
+
     /** Whether the entries are the tombstone of a deleted state. */
     public boolean isTombstone() {
         return parts.isTombstone();

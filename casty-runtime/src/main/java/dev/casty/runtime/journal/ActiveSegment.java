@@ -307,7 +307,7 @@ final class ActiveSegment {
      * Seals this segment and starts the next. The spare is allocated first, so that if the disk is full, smaller
      * records can still go into this segment.
      */
-    private void roll() throws IOException {
+    void roll() throws IOException {
         writeBatch();
         spare.complete(nextNumber());
         if (!sealed) {

@@ -43,6 +43,9 @@ final class Compaction {
     /** Null unless the oldest segment is being compacted. */
     private @Nullable Cursor current;
 
+    /** The segments below this number are compacted however little that saves. */
+    private long scrubBefore;
+
     /** The records of the oldest segment that remain to be examined, in file order. */
     private record Cursor(SegmentReadBuffer window, Iterator<Map.Entry<String, RecordPosition>> entries) {}
 
@@ -71,6 +74,7 @@ final class Compaction {
             superseded += segment.size();
         }
         return current != null
+                || segments.getFirst().number() < scrubBefore
                 || superseded > index.liveBytes() + Math.max(segmentBytes, (long) segments.size() * UNUSED_BYTES)
                 // Once the disk has been full, a lower threshold applies to the segments that existed at that time.
                 || segments.getFirst().number() + 1 < spare.fullSince()
@@ -136,5 +140,12 @@ final class Compaction {
             // The damaged record may be superseded. Fall back to scanning the index for the live ones, which is slower.
             current = fromIndex(cursor.window());
         }
+    }
+
+    /** Starts a new segment, and makes all earlier ones due. Returns the new segment's number. */
+    long scrub() throws IOException {
+        active.roll();
+        scrubBefore = segments.getLast().number();
+        return scrubBefore;
     }
 }

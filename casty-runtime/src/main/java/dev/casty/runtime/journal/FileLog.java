@@ -38,7 +38,7 @@ import java.util.function.Supplier;
  * {@linkplain #help drains the queue itself}. Reads run only on the journal thread and see all earlier appends. A
  * restart may queue hundreds of thousands of reads, so they run a few at a time and new appends overtake them.
  */
-public final class FileLog implements OpenJournal {
+public final class FileLog implements OpenJournal, Scrubbing {
     /** A caller {@linkplain #help drains the queue} only while writes are faster than this, because they delay it. */
     private static final long FAST_WRITE_NANOS = 5_000_000;
 
@@ -203,6 +203,11 @@ public final class FileLog implements OpenJournal {
     @Override
     public String kind() {
         return "file";
+    }
+
+    @Override
+    public CompletableFuture<?> scrub() {
+        return submitQuery(writer::scrub).thenCompose(done -> done);
     }
 
     @Override

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A {@link Draft} is finished immediately and passed to this journal's other {@code append} method, so a decorator
  * that overrides that method sees every write. To let changes coalesce in the delegate, override both.
  */
-public abstract class ForwardingJournal implements OpenJournal, ReadModels {
+public abstract class ForwardingJournal implements OpenJournal, ReadModels, Scrubbing {
     private final OpenJournal delegate;
 
     protected ForwardingJournal(OpenJournal delegate) {
@@ -133,6 +133,16 @@ public abstract class ForwardingJournal implements OpenJournal, ReadModels {
     @Override
     public @Nullable LogStore logStore() {
         return ReadModels.logOf(delegate);
+    }
+
+    @Override
+    public boolean keepsSuperseded() {
+        return Scrubbing.isNeededBy(delegate);
+    }
+
+    @Override
+    public CompletableFuture<?> scrub() {
+        return Scrubbing.scrub(delegate);
     }
 
     @Override

@@ -21,7 +21,10 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,6 +64,9 @@ final class LogWriter {
     private @Nullable JournalException failure;
     /** The number of bytes that had been written after the last compaction step. */
     private long compacted;
+
+    /** The scrubs in progress, by the number of the first segment that they keep. */
+    private final NavigableMap<Long, CompletableFuture<Boolean>> scrubs = new TreeMap<>();
 
     LogWriter(Storage storage, int segmentBytes, SyncMark mark, JournalRecovery recovery, FileJournalHealth health) {
         location = storage.describe("");
@@ -213,6 +219,7 @@ final class LogWriter {
         failure = exception;
         health.failed(String.valueOf(exception.getMessage()));
         active.abandon(exception);
+        abandonScrubs(exception);
         return exception;
     }
 
@@ -296,6 +303,33 @@ final class LogWriter {
             spare.spaceFreed();
         }
         compacted = active.written();
+        while (!scrubs.isEmpty() && scrubs.firstKey() <= segments.getFirst().number()) {
+            scrubs.pollFirstEntry().getValue().complete(true);
+        }
+    }
+
+    /** Begins to copy the live entries out of all present segments. */
+    CompletableFuture<Boolean> scrub() {
+        flush();
+        if (failure != null) {
+            throw failure;
+        }
+        var done = new CompletableFuture<Boolean>();
+        try {
+            if (segments.isEmpty()) {
+                done.complete(true);
+            } else {
+                scrubs.put(compaction.scrub(), done);
+            }
+        } catch (IOException e) {
+            throw fail(e);
+        }
+        return done;
+    }
+
+    private void abandonScrubs(JournalException cause) {
+        scrubs.values().forEach(each -> each.completeExceptionally(cause));
+        scrubs.clear();
     }
 
     /** Checks whether disk space has been freed, which an idle journal would otherwise not notice. */
@@ -318,6 +352,7 @@ final class LogWriter {
     // ---- Closing
 
     void close() {
+        abandonScrubs(new JournalException("the journal is closed"));
         try {
             if (failure == null) {
                 active.writeClose();

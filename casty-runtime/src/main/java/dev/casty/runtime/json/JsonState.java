@@ -17,6 +17,7 @@ public final class JsonState {
     public static final int MAX_FIELD_BYTES = QueryableState.MAX_CHARS;
 
     private static final String BEHAVIORS = "@behaviors";
+    private static final String VERSION = "@version";
 
     private final StateType<?> type;
     private final QueryableFields fields;
@@ -76,6 +77,10 @@ public final class JsonState {
             if (value == null || value.length > 0 && !writeField(name, value, type.signature(field), out)) {
                 return null;
             }
+        }
+        if (type.version() > 1) {
+            out.next(VERSION);
+            out.literal(Integer.toString(type.version()));
         }
         if (behaviors != null && fields.isAll()) {
             out.next(BEHAVIORS);

@@ -30,7 +30,10 @@ final class AdminWire {
         FIND,
         SEARCH,
         STATE,
-        NODE
+        NODE,
+        VERSIONS,
+        REWRITE,
+        SCRUB
     }
 
     private AdminWire() {}

@@ -32,9 +32,11 @@ final class NodeOperations {
     private final EffectIndex index;
     private final NodeSearch search;
     private final long startNanos;
+    private final Scrubber scrubber;
     private volatile CompletableFuture<?> overdueRefresh = CompletableFuture.completedFuture(true);
 
-    NodeOperations(ActorAccess actors, EffectIndex index, long startNanos) {
+    NodeOperations(ActorAccess actors, EffectIndex index, Scrubber scrubber, long startNanos) {
+        this.scrubber = scrubber;
         this.actors = actors;
         this.index = index;
         this.startNanos = startNanos;
@@ -63,6 +65,9 @@ final class NodeOperations {
                         search.next(in.unpackString(), NodeSearch.Position.read(in), in.unpackInt()),
                         (out, found) -> found.write(out));
             case STATE -> state(in.unpackString(), in.unpackInt());
+            case VERSIONS -> new NodeRewrites(actors).versions(in.unpackString(), in.unpackString());
+            case REWRITE -> new NodeRewrites(actors).rewrite(AdminWire.readStrings(in), in.unpackInt());
+            case SCRUB -> CompletableFuture.completedFuture(scrubber.answer(Scrubber.Step.valueOf(in.unpackString())));
             case NODE -> encode(report(), ReportCodec::writeNode);
         };
     }

@@ -1,5 +1,6 @@
 package dev.casty.runtime.operations;
 
+import dev.casty.ActorSpec;
 import dev.casty.journal.Entry;
 import dev.casty.journal.KeyPage;
 import dev.casty.journal.Obstacle;
@@ -128,10 +129,14 @@ final class NodeStates {
 
     /** Lists one page of the paths that have a state, including replicas of other nodes' actors. */
     CompletableFuture<KeyPage> paths(String cursor) {
+        return paths(cursor, KEYS_PER_PAGE);
+    }
+
+    CompletableFuture<KeyPage> paths(String cursor, int limit) {
         var journal = listed();
         return journal == null
                 ? CompletableFuture.completedFuture(new KeyPage(List.of(), ""))
-                : journal.listKeys("", cursor, KEYS_PER_PAGE)
+                : journal.listKeys("", cursor, limit)
                         .thenApplyAsync(
                                 page -> new KeyPage(
                                         page.keys().stream()
@@ -187,5 +192,12 @@ final class NodeStates {
         own.append(path, sequence, Entry.Kind.CHANGE, payload, ShardedStates.receiptFor(written));
         environment.wakeAt(WakeTime.of(payload), own);
         return written;
+    }
+
+    /** See {@link ShardedStates#activate}. Does nothing for an actor without a shard. */
+    CompletableFuture<?> activate(String path, @Nullable ActorSpec<?> spec) {
+        return host == null || !isSharded(path)
+                ? CompletableFuture.completedFuture(true)
+                : host.shardedStates().activate(path, spec).thenApplyAsync(any -> true, environment.callbacks());
     }
 }

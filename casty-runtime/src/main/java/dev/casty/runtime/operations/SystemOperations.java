@@ -4,6 +4,7 @@ import dev.casty.codec.Packer;
 import dev.casty.inspect.ActorState;
 import dev.casty.inspect.EffectFilter;
 import dev.casty.inspect.EffectPage;
+import dev.casty.inspect.MigrationResult;
 import dev.casty.inspect.NodeReport;
 import dev.casty.inspect.Operations;
 import dev.casty.inspect.RepairAction;
@@ -41,6 +42,8 @@ public final class SystemOperations implements Operations {
     private final NodeCalls calls;
     private final EffectGauges gauges;
     private final ActorAccess actors;
+    private final Scrubber scrubber;
+    private final Rewrites rewrites;
 
     /** Creates the components, which do nothing until they are used. */
     public SystemOperations(
@@ -55,8 +58,16 @@ public final class SystemOperations implements Operations {
         states = new NodeStates(environment, journal, host);
         actors = new ActorAccess(node, environment, tree, states, new ActorClasses(types), steps);
         var index = new EffectIndex(actors);
-        local = new NodeOperations(actors, index, steps.nanoTime());
+        scrubber = new Scrubber(
+                journal,
+                platform.scheduler(),
+                () -> host == null
+                        ? CompletableFuture.completedFuture("")
+                        : host.shardedStates().prepareScrub());
+        local = new NodeOperations(actors, index, scrubber, steps.nanoTime());
         calls = new NodeCalls(node, local, host, steps);
+        rewrites = new Rewrites(calls, actors, types);
+        scrubber.start(calls);
         gauges = new EffectGauges(index, platform.clock());
     }
 
@@ -190,6 +201,34 @@ public final class SystemOperations implements Operations {
     }
 
     public void close() {
+        scrubber.close();
         steps.close();
+    }
+
+    @Override
+    public CompletableFuture<RepairResult> erase(String path) {
+        var paths = List.of(path);
+        return steps.start(() -> rewrites.rewrite(paths, 0))
+                .thenCompose(problems -> scrub().thenApply(scrubbed -> new RepairResult(
+                        1 - problems.size(),
+                        0,
+                        problems.size(),
+                        Stream.concat(problems.stream(), scrubbed.problems().stream())
+                                .toList())));
+    }
+
+    @Override
+    public CompletableFuture<RepairResult> scrub() {
+        return Scrubber.scrub(calls, calls.all());
+    }
+
+    @Override
+    public CompletableFuture<MigrationResult> checkMigration(String actorType, Consumer<MigrationResult> progress) {
+        return new BulkMigration(rewrites, actorType, true, progress).run();
+    }
+
+    @Override
+    public CompletableFuture<MigrationResult> migrate(String actorType, Consumer<MigrationResult> progress) {
+        return new BulkMigration(rewrites, actorType, false, progress).run();
     }
 }

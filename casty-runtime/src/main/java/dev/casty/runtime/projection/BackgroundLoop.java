@@ -65,7 +65,7 @@ final class BackgroundLoop {
             isWoken = false;
             wake();
         } else if (delayNanos > 0 && !isStopped) {
-            timer = platform.scheduler().schedule(delayNanos, this::wake);
+            timer = platform.scheduler().scheduleCheck(delayNanos, Long.MAX_VALUE, this::wake);
         }
     }
 

@@ -4,6 +4,7 @@ import dev.casty.codec.CodecException;
 import dev.casty.runtime.inspection.StoredState;
 import dev.casty.runtime.spec.TypeIndex;
 import dev.casty.spi.ActorType;
+import dev.casty.spi.KeyType;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -39,5 +40,13 @@ public final class ActorClasses {
     public String displayName(String stableName) {
         var type = find(stableName);
         return type == null ? StoredState.withoutPackage(stableName) : type.name();
+    }
+
+    /** Returns the durable keyed class that an actor's name belongs to, or null. */
+    public @Nullable KeyType<?> keyOf(String name) {
+        return types.get().keys().stream()
+                .filter(each -> each.type().durable() && each.parse(name) != null)
+                .findFirst()
+                .orElse(null);
     }
 }

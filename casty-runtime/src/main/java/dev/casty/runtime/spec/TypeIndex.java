@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -41,6 +42,19 @@ public final class TypeIndex {
     /** Builds the index from the class path. This is slow, because it loads classes. */
     public static TypeIndex load() {
         return new TypeIndex(loaders());
+    }
+
+    /**
+     * Like {@link #load}, for a system that was started with the given context class loader. The first use may be on a thread that
+     * can't see the application, such as a server's.
+     */
+    public static TypeIndex load(@Nullable ClassLoader atStart) {
+        var own = TypeIndex.class.getClassLoader();
+        var context = Thread.currentThread().getContextClassLoader();
+        boolean isApplication = atStart != null && atStart != own && isAncestor(own, atStart);
+        return atStart != null && isApplication && (context == null || !isAncestor(atStart, context))
+                ? new TypeIndex(Set.of(atStart))
+                : load();
     }
 
     /** Returns the types that have injected dependencies. Loads no class if there are none. */

@@ -27,6 +27,7 @@ import dev.casty.runtime.layout.StoredPaths;
 import dev.casty.runtime.operations.SystemOperations;
 import dev.casty.runtime.projection.SystemProjections;
 import dev.casty.runtime.query.SystemQueries;
+import dev.casty.runtime.readmodel.LogStore;
 import dev.casty.runtime.readmodel.ReadModels;
 import dev.casty.runtime.spawn.Reactivation;
 import dev.casty.runtime.spawn.SpawnRules;
@@ -119,8 +120,7 @@ final class CellEnvironment implements Environment {
                 new BlockingReads(platform, config.askTimeout()),
                 config.provisions(),
                 this::surroundings);
-        projections =
-                new SystemProjections(ReadModels.logOf(complete), platform, effects, queries.decoding(), this::types);
+        projections = new SystemProjections(logStore(), platform, effects, queries.decoding(), this::types);
         operations =
                 new SystemOperations(config.name(), this, platform, new ActorTree(actors), this::types, journal, host);
         wakeUpPoller = journal == null ? null : newWakeUpPoller(journal, this::wake);
@@ -145,10 +145,15 @@ final class CellEnvironment implements Environment {
     /** Starts the backfill of views and the retention of the event log, once background work may run. */
     void startReadModels() {
         effects.wakeControl().whenOpen(queries::startBackfill);
-        var log = ReadModels.logOf(journal);
+        var log = logStore();
         if (log != null) {
             log.emitters().forEach(projections::maintain);
         }
+    }
+
+    @Override
+    public @Nullable LogStore logStore() {
+        return host == null || journal instanceof StoredPaths ? ReadModels.logOf(journal) : null;
     }
 
     @Override

@@ -36,6 +36,7 @@ final class LocalAddresses implements Addresses {
     private final Environment environment;
     private final WeakIdRegistry<Ask> askers = new WeakIdRegistry<>();
     private final WeakIdRegistry<Cell> unnamedActors = new WeakIdRegistry<>();
+    private final @Nullable ClassLoader loaderAtStart = Thread.currentThread().getContextClassLoader();
     private @Nullable TypeIndex types;
 
     LocalAddresses(Environment environment) {
@@ -128,7 +129,7 @@ final class LocalAddresses implements Addresses {
     /** Returns the application's actor types, which are loaded on first use. */
     synchronized TypeIndex types() {
         if (types == null) {
-            types = TypeIndex.load();
+            types = TypeIndex.load(loaderAtStart);
         }
         return types;
     }

@@ -54,7 +54,7 @@ final class Reactivator {
                 if (spawned != null && !below.isEmpty()) {
                     spawned.checkReminders(below);
                 }
-            } else if (below.isEmpty() && parts.isDeleted()) {
+            } else if (below.isEmpty() && (parts.isDeleted() || isKeyed(path, stored))) {
                 spawn(path, () -> Reactivation.placeholder(typeOf(stored)));
             } else if (top != null) {
                 top.checkReminders(below);

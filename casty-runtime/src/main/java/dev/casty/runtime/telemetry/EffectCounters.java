@@ -21,6 +21,10 @@ public final class EffectCounters {
             "casty.once.requests", "requests", "Attempts of once requests: handled, repeated or conflict.");
     private static final Measure EVENTS =
             Measure.count("casty.events", "events", "Emitted events, including those that a failure rolled back.");
+    private static final Measure IGNORED = Measure.count(
+            "casty.ignored.components",
+            "messages",
+            "Messages from other nodes with a value in a component that this release doesn't know.");
     private static final Measure READERS =
             Measure.level("casty.event.readers", "readers", "Subscribers to event streams in this system.");
 
@@ -34,6 +38,7 @@ public final class EffectCounters {
         REQUESTS_REPEATED(REQUESTS, "repeated"),
         REQUESTS_IN_CONFLICT(REQUESTS, "conflict"),
         EMITTED_EVENTS(EVENTS, ""),
+        IGNORED_COMPONENTS(IGNORED, ""),
         EVENT_READERS(READERS, "");
 
         @SuppressWarnings("ImmutableEnumChecker") // a record of strings

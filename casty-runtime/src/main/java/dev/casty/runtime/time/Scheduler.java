@@ -26,4 +26,12 @@ public interface Scheduler {
 
     /** Shuts down after the pending tasks have run, so that callers of unanswered asks still get their timeouts. */
     void shutdown();
+
+    /**
+     * Like {@link #schedule}, for a periodic check that is expected to find nothing before {@code dueNanos} have passed. A simulation
+     * that skips idle time may postpone the check until then.
+     */
+    default Cancellable scheduleCheck(long delayNanos, long dueNanos, Runnable task) {
+        return schedule(delayNanos, task);
+    }
 }

@@ -112,6 +112,11 @@ final class RecordingCell implements ActorCell {
     // ---- state
 
     @Override
+    public void erase() {
+        called("erase");
+    }
+
+    @Override
     public void deleteState() {
         called("deleteState");
     }

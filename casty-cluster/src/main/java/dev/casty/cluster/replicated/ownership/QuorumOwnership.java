@@ -19,6 +19,7 @@ import dev.casty.cluster.shard.Shard;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -227,5 +228,10 @@ public final class QuorumOwnership implements OwnershipProtocol, QuorumPrimary.E
     /** Returns the replication progress at the last check, by node name. Thread-safe. */
     public Map<String, ReplicationLagTracker.Progress> progress() {
         return progress.snapshot();
+    }
+
+    /** See {@link ReplicaCleanup#run}. */
+    public CompletableFuture<String> prepareScrub() {
+        return new ReplicaCleanup(shards, store, () -> missing.report(table.all())).run();
     }
 }

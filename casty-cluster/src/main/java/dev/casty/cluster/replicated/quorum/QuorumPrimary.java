@@ -18,6 +18,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -507,5 +508,11 @@ public final class QuorumPrimary implements ShardPrimary {
     @Override
     public String toString() {
         return "shard " + shard + ", epoch " + epoch + ", " + phase + ", " + streams.all();
+    }
+
+    /** Returns a condition that holds once every replica has acknowledged the writes that were made before this call. */
+    public BooleanSupplier watchReplication() {
+        long goal = position;
+        return () -> lag().values().stream().allMatch(writes -> position - writes >= goal);
     }
 }

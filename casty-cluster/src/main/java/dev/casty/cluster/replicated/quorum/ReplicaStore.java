@@ -301,6 +301,11 @@ public final class ReplicaStore {
                 .computeIfPresent(key, (any, keyState) -> keyState.head.equals(ReplicaHead.NONE) ? null : keyState);
     }
 
+    /** Removes the keys of a shard that other stores replicate now. The promised epoch stays. */
+    public void dropAll(Shard shard) {
+        keys(shard).toList().forEach(key -> drop(shard, key, durable -> {}));
+    }
+
     private void write(Shard shard, String key, ReplicaRecord record, WriteCallback written) {
         var shardState = shardState(shard);
         var keyState = shardState.keys.computeIfAbsent(key, any -> new KeyState());

@@ -83,13 +83,20 @@ final class ProductCodecWriter {
         } else {
             ValueCode.suppressCasts(method, components.stream().map(Component::type));
         }
-        method.addCode(verification)
-                .addStatement("out.enter()")
-                .addStatement("out.packMapHeader($L)", components.size());
+        method.addCode(verification).addStatement("out.enter()").addStatement("out.packMapHeader($L)", size());
         for (var each : components) {
+            if (each.isSensitive()) {
+                method.beginControlFlow("if (out.keepsSensitive())");
+            }
+            if (each.isRequired()) {
+                method.addStatement("out.markRequired()");
+            }
             method.addStatement("out.packKey($L)", key(each));
             var member = kotlin == null ? each.name() + "()" : kotlin.read(each);
             method.addStatement(values.write(each.type(), CodeBlock.of("value.$L", member)));
+            if (each.isSensitive()) {
+                method.endControlFlow();
+            }
         }
         return method.addStatement("out.leave()").build();
     }
@@ -114,6 +121,15 @@ final class ProductCodecWriter {
     //
     // A record with wildcards is created raw, because its type arguments can't be inferred:
     //     return new Pair(left, right);
+    // 3 - (out.keepsSensitive() ? 0 : 1) + 1 * out.requiredMarks()
+    private String size() {
+        long sensitive = components.stream().filter(Component::isSensitive).count();
+        long required = components.stream().filter(Component::isRequired).count();
+        return components.size()
+                + (sensitive == 0 ? "" : " - (out.keepsSensitive() ? 0 : " + sensitive + ")")
+                + (required == 0 ? "" : " + " + required + " * out.requiredMarks()");
+    }
+
     private MethodSpec readMethod() {
         var method = SourceFile.overriding("read", type)
                 .addParameter(RuntimeTypes.UNPACKER, "in")

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
+import org.jspecify.annotations.Nullable;
 
 /** Generates the version of an actor's state and the code that calls its {@code @Migrate} methods. */
 final class MigrationWriter {
@@ -50,7 +51,24 @@ final class MigrationWriter {
         }
         if (!durable.migrations().isEmpty()) {
             state.addMethod(dispatch());
-            durable.migrations().forEach(each -> state.addMethod(step(each)));
+            durable.migrations().forEach(each -> state.addMethod(step(each, null)));
+        }
+        if (!durable.reverts().isEmpty()) {
+            state.addMethod(SourceFile.overriding("revertsTo", TypeName.INT)
+                    .addStatement("return $L", durable.reverts().getFirst().from())
+                    .build());
+            var revert = SourceFile.overriding("revert")
+                    .addParameter(TypeName.INT, "to")
+                    .addParameter(STORED_FIELDS, "fields")
+                    .addException(Exception.class)
+                    .beginControlFlow("switch (to)");
+            for (var each : durable.reverts()) {
+                revert.addStatement("case $1L -> revertTo$1L(fields)", each.from());
+                state.addMethod(step(each, durable.migration(each.from()).orElseThrow()));
+            }
+            state.addMethod(revert.addStatement("default -> super.revert(to, fields)")
+                    .endControlFlow()
+                    .build());
         }
     }
 
@@ -85,17 +103,17 @@ final class MigrationWriter {
     //     ...
     //     var migrated = Cart.toCents(new Cart.V1(total));
     //     fields.put("total", "J", out -> out.packLong(migrated.total()));
-    private MethodSpec step(Migration migration) {
+    private MethodSpec step(Migration migration, @Nullable Migration undone) {
         var inputs = migration.inputs(actor.types());
         var outputs = migration.outputs(actor.types());
-        var method = MethodSpec.methodBuilder("migrateFrom" + migration.from())
+        var method = MethodSpec.methodBuilder((undone == null ? "migrateFrom" : "revertTo") + migration.from())
                 .addModifiers(Modifier.PRIVATE, Modifier.STATIC)
                 .addParameter(STORED_FIELDS, "fields")
                 .addException(Exception.class);
         ValueCode.suppressCasts(
                 method, Stream.concat(inputs.stream(), outputs.stream()).map(Component::type));
         var names = new NameAllocator();
-        List.of("fields", "in", "out", "recorder", "migrated").forEach(names::newName);
+        List.of("fields", "in", "out", "recorder", "migrated", "restored").forEach(names::newName);
         if (!inputs.isEmpty()) {
             var absent = inputs.stream().map(each -> CodeBlock.of("!fields.has($S)", each.stableName()));
             returnIf(absent.collect(CodeBlock.joining(" && ")), method);
@@ -108,10 +126,21 @@ final class MigrationWriter {
         }
         method.addStatement(
                 "$L$T.$L($L)",
-                outputs.isEmpty() ? "" : "var migrated = ",
+                outputs.isEmpty() && undone == null ? "" : "var migrated = ",
                 actor.declaration().name(),
                 migration.method().name(),
                 migration.isOfSavedState() ? arguments : construct(migration.parameterType(), arguments));
+        if (undone != null) {
+            method.addStatement(
+                    "var restored = $T.$L(migrated)",
+                    actor.declaration().name(),
+                    undone.method().name());
+            inputs.forEach(each -> method.addStatement(
+                    "requireRestored($S, $L, restored$L)",
+                    each.name(),
+                    names.get(each),
+                    migration.isOfSavedState() ? "" : "." + accessor(undone, each)));
+        }
         for (var each : outputs) {
             var value = migration.isOfSavedState()
                     ? CodeBlock.of("migrated")

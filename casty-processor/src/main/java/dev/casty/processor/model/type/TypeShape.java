@@ -27,7 +27,11 @@ public sealed interface TypeShape {
     }
 
     /** A record component or data class property, and the name under which it is serialized. */
-    record Component(String name, String stableName, TypeName type) {}
+    record Component(String name, String stableName, TypeName type, boolean isSensitive, boolean isRequired) {
+        public Component(String name, String stableName, TypeName type) {
+            this(name, stableName, type, false, false);
+        }
+    }
 
     /** A Kotlin {@code object}, whose only instance is the field {@code INSTANCE}. */
     record Singleton() implements TypeShape {}

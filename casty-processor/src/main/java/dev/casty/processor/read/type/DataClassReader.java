@@ -13,7 +13,6 @@ import dev.casty.processor.model.type.KotlinType.Refill;
 import dev.casty.processor.model.type.KotlinType.Restore;
 import dev.casty.processor.model.type.KotlinType.Setter;
 import dev.casty.processor.model.type.KotlinType.Unsupported;
-import dev.casty.processor.model.type.TypeShape.Component;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.KotlinClass;
@@ -216,7 +215,8 @@ final class DataClassReader {
             return;
         }
         types.recordUse(reader);
-        var component = new Component(
+        var component = ComponentMarks.of(
+                field.<Element>map(each -> each).orElse(reader),
                 property.name(),
                 field.map(each -> StableNames.of(each, property.name())).orElse(property.name()),
                 table.add(

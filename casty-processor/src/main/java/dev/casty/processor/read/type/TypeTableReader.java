@@ -309,7 +309,7 @@ public final class TypeTableReader {
         var components = new ArrayList<Component>();
         for (var each : element.getRecordComponents()) {
             var use = add(componentType(type, each), each);
-            components.add(new Component(each.getSimpleName().toString(), StableNames.of(each), use));
+            components.add(ComponentMarks.of(each, each.getSimpleName().toString(), StableNames.of(each), use));
             if (isSensitive(element)) {
                 sensitive.add(StableNames.of(each));
             }

@@ -7,6 +7,7 @@ import dev.casty.codec.Unpacker;
 import dev.casty.runtime.durable.format.StateEncoder;
 import dev.casty.runtime.signature.Signatures;
 import dev.casty.runtime.tracked.EditReplay;
+import dev.casty.runtime.tracked.RawEdits;
 import dev.casty.spi.Recorder;
 import dev.casty.spi.StateType;
 import dev.casty.spi.StoredFields;
@@ -15,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * Collects the stored fields of a versioned actor, including fields that its class no longer has, and runs the class's
@@ -30,7 +32,7 @@ final class StateMigration implements StoredFields {
     private boolean needsSnapshot;
 
     /** A field's last complete value, the edits that followed it, and the signature of its type. */
-    private static final class StoredField {
+    static final class StoredField {
         /** Empty if the journal contains only edits. */
         byte[] value = {};
 
@@ -64,8 +66,18 @@ final class StateMigration implements StoredFields {
         storedVersion = version;
     }
 
-    boolean isOutdated() {
-        return storedVersion < type.version();
+    /** A state is never converted to a version below its stored one, in which it may not fit. */
+    int versionToWrite(boolean isTombstone) {
+        return fields.isEmpty() || isTombstone ? type.revertsTo() : Math.max(storedVersion, type.revertsTo());
+    }
+
+    boolean isOutdated(int version) {
+        return storedVersion != version;
+    }
+
+    /** Returns the fields by name. They must have no edits. */
+    Map<String, StoredField> fields() {
+        return fields;
     }
 
     /** Whether fields have been migrated, so that the journal's copy of them is outdated. */
@@ -74,7 +86,7 @@ final class StateMigration implements StoredFields {
     }
 
     /** Migrates the stored fields to the class's version, and loads the result into the trackers. */
-    void migrateInto(List<? extends FieldTracker<?>> trackers, boolean isTombstone) {
+    void migrateInto(List<? extends FieldTracker<?>> trackers, boolean isTombstone, int versionToWrite) {
         // A later version's tombstone must not keep the state that replaces it from being restored.
         if (storedVersion > type.version() && !isTombstone) {
             throw new StateException(
@@ -97,7 +109,16 @@ final class StateMigration implements StoredFields {
             }
         });
         fields.clear();
-        needsSnapshot = isOutdated();
+        needsSnapshot = isOutdated(versionToWrite);
+    }
+
+    Map<String, byte[]> migratedValues() {
+        var copy = new StateMigration(type, encoder, new HashMap<>(fields));
+        IntStream.range(storedVersion, type.version()).forEach(copy::migrate);
+        var values = new HashMap<String, byte[]>();
+        copy.fields.forEach(
+                (name, field) -> values.put(name, field.edits.stream().reduce(field.value, RawEdits::apply)));
+        return values;
     }
 
     private static void load(StoredField field, FieldTracker<?> tracker) {
@@ -108,7 +129,7 @@ final class StateMigration implements StoredFields {
         field.edits.forEach(tracker::loadEdits);
     }
 
-    private void migrate(int from) {
+    void migrate(int from) {
         boolean exists;
         try {
             exists = type.migrate(from, this);

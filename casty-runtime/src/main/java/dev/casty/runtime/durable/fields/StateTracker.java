@@ -28,6 +28,7 @@ import dev.casty.spi.StateType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -69,6 +70,11 @@ public final class StateTracker<A> {
     private @Nullable ViewRow row;
 
     private boolean isRowUnwritten;
+
+    private boolean erasesRow;
+
+    /** Present while the state is written in an earlier version. */
+    private @Nullable StateReversion<A> reversion;
 
     public StateTracker(StateType<A> type, Surroundings surroundings) {
         this.type = type;
@@ -240,16 +246,29 @@ public final class StateTracker<A> {
         if (pending == null || pending.needsSnapshot()) {
             return;
         }
-        pending.migrateInto(fields, isDeleted());
+        int version = pending.versionToWrite(isDeleted());
+        reversion = version < type.version() ? new StateReversion<>(type, version, encoder) : null;
+        pending.migrateInto(fields, isDeleted(), version);
         if (!pending.needsSnapshot()) {
-            isTypeStored &= !pending.isOutdated(); // no fields to convert, but the first ones must carry their version
+            isTypeStored &=
+                    !pending.isOutdated(version); // no fields to convert, but the first ones must carry their version
             migration = null;
         }
+    }
+
+    /** Returns the loaded fields in the class's version, by name. Only for a state that has been loaded but not restored. */
+    public Map<String, byte[]> migratedFields() {
+        return Objects.requireNonNull(migration, "migration").migratedValues();
     }
 
     /** Whether the next entry with fields must be a snapshot, because the journal has an older version of them. */
     public boolean isMigrated() {
         return migration != null && migration.needsSnapshot();
+    }
+
+    /** Whether the next entry must be a snapshot, because fields have changed and are stored in an earlier version. */
+    public boolean isRevertUnwritten() {
+        return reversion != null && reversion.isUnwritten();
     }
 
     /** Records that a snapshot of the migrated state is being written. */
@@ -310,7 +329,18 @@ public final class StateTracker<A> {
         var coalesced = pending == null ? null : own.mergedAfter(pending.merged(), encoder);
         var all = coalesced == null ? own : coalesced;
         var changes = new ChangeEntry(own, all, EntryWriter.write(type, all, encoder), queryable(actor));
-        updateRow(actor, fieldChanges);
+        boolean changesFields = !isTypeStored || isDeleted() || hasAny(fieldChanges);
+        var view = changesFields ? type.view() : null;
+        var newRow = view == null ? null : new ViewRow(view, view.values(actor));
+        if (reversion != null && changesFields) {
+            reversion.update(fields, actor);
+        }
+        if (newRow != null) {
+            // The first change of an activation always writes the row, because the stored one may be from another
+            // release.
+            isRowUnwritten |= !newRow.equals(row);
+            row = newRow;
+        }
         isTypeStored = true;
         namesClass = true;
         if (newBehaviors != null) {
@@ -330,14 +360,17 @@ public final class StateTracker<A> {
         return changes;
     }
 
-    /** The first change of an activation always writes the row, because the stored one may be from another release. */
-    private void updateRow(A actor, @Nullable FieldChange[] changes) {
+    /** Makes the next entry replace the row completely. An actor whose row can't be computed keeps the one it has. */
+    public void rewriteRow(A actor) {
         var view = type.view();
-        if (view != null
-                && (!isTypeStored || isDeleted() || Arrays.stream(changes).anyMatch(Objects::nonNull))) {
-            var next = new ViewRow(view, view.values(actor));
-            isRowUnwritten |= !next.equals(row);
-            row = next;
+        if (view != null) {
+            try {
+                row = new ViewRow(view, view.values(actor));
+            } catch (RuntimeException e) {
+                return;
+            }
+            isRowUnwritten = true;
+            erasesRow = true;
         }
     }
 
@@ -356,9 +389,19 @@ public final class StateTracker<A> {
         if (!isRowUnwritten && events.isEmpty()) {
             return Attachments.NONE;
         }
-        var attachments = new Attachments(isRowUnwritten ? row : null, events, false);
+        var attachments = new Attachments(isRowUnwritten ? row : null, events, erasesRow);
         isRowUnwritten = false;
+        erasesRow = false;
         return attachments;
+    }
+
+    private static boolean hasAny(@Nullable FieldChange[] changes) {
+        for (var each : changes) {
+            if (each != null) {
+                return true;
+            }
+        }
+        return false;
     }
 
     // ---- parts
@@ -409,7 +452,10 @@ public final class StateTracker<A> {
 
     private byte[] withoutFields(boolean hasType, @Nullable PartChanges changes) {
         return EntryWriter.write(
-                type, new StateDelta(new FieldChange[fields.size()], null, hasType, false, changes), encoder);
+                type,
+                type.revertsTo(),
+                new StateDelta(new FieldChange[fields.size()], null, hasType, false, changes),
+                encoder);
     }
 
     public byte[] encode(Consumer<Packer> writing) {
@@ -446,7 +492,8 @@ public final class StateTracker<A> {
         return new ChangeEntry(own, own, EntryWriter.write(type, own, encoder), coalesced.queryable());
     }
 
-    private @Nullable Supplier<QueryableState> queryable(A actor) {
+    /** Returns the source of the state for SQL queries, or null if the class is not queryable. */
+    public @Nullable Supplier<QueryableState> queryable(A actor) {
         return type.queryable() == null
                 ? null
                 : () -> JsonState.of(
@@ -509,6 +556,10 @@ public final class StateTracker<A> {
      * may run on any thread while the actor continues.
      */
     public Supplier<byte[]> snapshot(A actor) {
+        if (reversion != null) {
+            var reverted = reversion.snapshot(fields, actor, behaviors, parts == null ? null : parts.snapshot(encoder));
+            return () -> reverted;
+        }
         var copies = new @Nullable Copy[fields.size()];
         for (int field = 0; field < copies.length; field++) {
             var tracker = fields.get(field);

@@ -73,6 +73,11 @@ public final class EntryWriter {
     }
 
     public static byte[] write(StateType<?> type, StateDelta delta, StateEncoder encoder) {
+        return write(type, type.version(), delta, encoder);
+    }
+
+    /** Encodes an entry for a state of the given version. */
+    public static byte[] write(StateType<?> type, int version, StateDelta delta, StateEncoder encoder) {
         var changes = delta.fields();
         var stack = delta.behaviors();
         int edits = count(changes, true);
@@ -109,8 +114,8 @@ public final class EntryWriter {
             if (parts != null) {
                 parts.write(out);
             }
-            if (delta.hasType() && type.version() > 1) {
-                FormatGuard.writeVersion(out, type.version());
+            if (delta.hasType() && version > 1) {
+                FormatGuard.writeVersion(out, version);
             }
         });
     }

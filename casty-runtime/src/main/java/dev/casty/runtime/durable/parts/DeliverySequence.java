@@ -161,6 +161,14 @@ public final class DeliverySequence {
         }
     }
 
+    /** Replaces the message and the note of a dead letter. A snapshot must follow. */
+    public void rewrite(DeadLetter dead, StoredMessage message, String note) {
+        var entry = dead.entry();
+        deadLetters.set(
+                deadLetters.indexOf(dead),
+                new DeadLetter(new OutboxEntry(this, entry.number(), entry.firstNumber(), message), note));
+    }
+
     void dropDeadLetter(long number) {
         for (var each : List.copyOf(deadLetters)) {
             if (each.entry().number() == number) {

@@ -8,6 +8,7 @@ import dev.casty.runtime.readmodel.LogRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -93,6 +94,23 @@ public final class EventLog implements StatePart {
     /** Adds the log record of the event that was just added. */
     public void addRecord(LogRecord record) {
         addedRecords.add(record);
+    }
+
+    /** Replaces the running handler's events and their records. */
+    public void rewriteAdded(UnaryOperator<StoredMessage> change) {
+        added.replaceAll(each -> new StoredEvent(each.run(), change.apply(each.message())));
+        addedRecords.replaceAll(each -> each.withPayload(
+                each.signature(),
+                change.apply(new StoredMessage(each.type(), each.signature(), each.payload()))
+                        .bytes()));
+    }
+
+    /** Drops the events up to a position. A snapshot must follow. */
+    public void dropUpTo(LogPosition position) {
+        if (window.indexAfter(position) >= 0) {
+            window.dropUpTo(position.number());
+        }
+        backlog.clear();
     }
 
     /** Returns the records for the entry that is about to be appended. */

@@ -45,6 +45,9 @@ abstract class KeyedPart<V> implements StatePart {
     /** Called when a rollback has put a removed value back as the oldest one. */
     void restored(V value) {}
 
+    /** Called when a snapshot replaces the earlier entries. */
+    void snapshotTaken() {}
+
     /** Whether a new value keeps the position of the previous one, instead of becoming the newest. */
     boolean keepsPosition(V previous, V current) {
         return false;
@@ -141,6 +144,7 @@ abstract class KeyedPart<V> implements StatePart {
 
     @Override
     public final byte @Nullable [] snapshot(StateEncoder encoder) {
+        snapshotTaken();
         if (values.isEmpty()) {
             return null;
         }

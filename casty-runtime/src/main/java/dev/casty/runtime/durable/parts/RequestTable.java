@@ -39,6 +39,7 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
     private static final long TOMBSTONE_REPLY_BYTES = 1 << 20;
 
     private static final StoredReply DISCARDED = StoredReply.none("");
+    private static final StoredReply ERASED = StoredReply.none("it was handled, but its reply has been erased");
 
     private final TreeSet<Request> byExpiry = new TreeSet<>(RequestTable::compareExpiry);
 
@@ -50,6 +51,12 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
     private final SequencedSet<String> withReply = new LinkedHashSet<>();
 
     private long replyBytes;
+
+    /** The earliest expiry time of a reply that has been removed here, but is still in an entry since the last snapshot. */
+    private long staleSinceMillis = WakeTime.NEVER;
+
+    /** How long an expired reply may stay in the journal, or {@link WakeTime#NEVER} if nothing wakes the actor for that. */
+    private long graceMillis = WakeTime.NEVER;
 
     /** The requests with one prefix, which share a limit. */
     private static final class Group {
@@ -184,6 +191,23 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
         accept(); // the tombstone is a snapshot
     }
 
+    /** Removes the replies to {@code once} requests, and the hashes of their messages. A snapshot must follow. */
+    public void eraseReplies() {
+        for (var each : all()) {
+            if (each.prefix().equals(ID) || each.prefix().equals(SOURCE)) {
+                note(
+                        each.key(),
+                        new Request(
+                                each.key(),
+                                each.number(),
+                                each.stamp(),
+                                each.expiresMillis(),
+                                Fingerprint.ofType(each.message().type()),
+                                each.reply().bytes() > 0 ? ERASED : each.reply()));
+            }
+        }
+    }
+
     // ---- calls
 
     public CallReplies calls() {
@@ -222,6 +246,31 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
     /** Returns when the next request expires, or {@link WakeTime#NEVER}. */
     public long nextExpiryMillis() {
         return byExpiry.isEmpty() ? WakeTime.NEVER : byExpiry.getFirst().expiresMillis();
+    }
+
+    /** Sets how long an expired reply may stay in the journal before the actor is woken to remove it. */
+    public void removeWithin(long millis) {
+        graceMillis = millis;
+    }
+
+    /** Returns when a snapshot is due, because an expired reply has been in the journal for long enough. */
+    private long snapshotDueMillis() {
+        long since = Math.min(staleSinceMillis, replyBytes > 0 ? nextExpiryMillis() : WakeTime.NEVER);
+        return since == WakeTime.NEVER || graceMillis == WakeTime.NEVER ? WakeTime.NEVER : since + graceMillis;
+    }
+
+    /** Whether an entry since the last snapshot has a reply that is no longer needed. */
+    public boolean hasStaleReplies() {
+        return staleSinceMillis != WakeTime.NEVER;
+    }
+
+    public long staleSinceMillis() {
+        return staleSinceMillis;
+    }
+
+    @Override
+    void snapshotTaken() {
+        staleSinceMillis = WakeTime.NEVER;
     }
 
     /** Returns when the table will be empty; zero if it is. */
@@ -286,6 +335,7 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
         }
         if (withReply.remove(request.key())) {
             replyBytes -= request.reply().bytes();
+            staleSinceMillis = Math.min(staleSinceMillis, request.expiresMillis());
         }
     }
 
@@ -335,9 +385,8 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
         return request.isCall() ? request.withCaller(request.reply().value().type()) : request;
     }
 
-    /** Expiry alone is no reason to reactivate a live actor. */
     @Override
     public long wakeMillis() {
-        return calls.hasUnannounced() ? 0 : WakeTime.NEVER;
+        return calls.hasUnannounced() ? 0 : snapshotDueMillis();
     }
 }

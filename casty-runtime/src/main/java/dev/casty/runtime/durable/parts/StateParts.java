@@ -227,7 +227,7 @@ public final class StateParts {
 
     /** Returns the time at which the actor has to be reactivated. */
     public long wakeMillis() {
-        long earliest = tombstoneExpiryMillis();
+        long earliest = hasRequests() && new PendingErasure(this).isDue() ? 0 : tombstoneExpiryMillis();
         for (var part : all) {
             earliest = part == null ? earliest : Math.min(earliest, part.wakeMillis());
         }

@@ -5,6 +5,7 @@ import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.effects.ActorEffects;
 import dev.casty.runtime.host.Barrier;
 import dev.casty.runtime.host.DeferredEffect;
+import dev.casty.runtime.readmodel.LogStore;
 import dev.casty.spi.ActorPlan;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.telemetry.MessageInfo;
@@ -35,6 +36,10 @@ public interface EffectHost {
     ActorPlan plan();
 
     Persistence persistence();
+
+    /** Returns the event log, or null if the journal has none. */
+    @Nullable
+    LogStore logStore();
 
     Surroundings surroundings();
 

@@ -16,7 +16,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Rebuilds a sender's delivery channels from the outbox that an earlier activation has written. */
-final class OutboxRecovery {
+public final class OutboxRecovery {
     private OutboxRecovery() {}
 
     /** Adds a destination for each receiver, and returns them. Their channels wait to be resumed. */
@@ -55,7 +55,7 @@ final class OutboxRecovery {
     }
 
     /** Returns null if this program can't resolve the address, for example because the class was removed. */
-    static @Nullable GeneratedRef receiverOf(DeliverySequence sequence, EffectContext activation) {
+    public static @Nullable GeneratedRef receiverOf(DeliverySequence sequence, EffectContext activation) {
         var surroundings = activation.host.surroundings();
         try {
             var address = new Unpacker(Unpooled.wrappedBuffer(sequence.receiver()), surroundings);

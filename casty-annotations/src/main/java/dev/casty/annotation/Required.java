@@ -1,0 +1,21 @@
+package dev.casty.annotation;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Marks a new component of a message that its receiver must not ignore during a rolling deployment. A node whose release
+ * lacks the component rejects a message in which it is neither null, false nor zero. An ask then fails as not processed, a
+ * plain send becomes a dead letter, and a delivery is retried until the receiver has been upgraded.
+ *
+ * <p>It doesn't affect stored data, and may be removed once no earlier release can run.
+ *
+ * @since 0.1.0
+ */
+@Documented
+@Retention(RetentionPolicy.CLASS)
+@Target({ElementType.FIELD, ElementType.RECORD_COMPONENT})
+public @interface Required {}

@@ -1,0 +1,112 @@
+package dev.casty.runtime.durable.parts;
+
+import dev.casty.journal.WakeTime;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Remembers the effects that were pending at an erasure, by a hash of their content. When one of them is finished, earlier
+ * entries still contain it, so the state is due for a snapshot. The hashes are stored as an entry of the {@link RequestTable},
+ * which older versions keep but ignore.
+ */
+public record PendingErasure(StateParts parts) {
+    private static final String KEY = RequestTable.SKIPPED + "erasure";
+
+    private @Nullable Set<Integer> stored() {
+        var entry = parts.hasRequests() ? parts.requests().get(KEY) : null;
+        if (entry == null) {
+            return null;
+        }
+        var hashes = new TreeSet<Integer>();
+        for (var in = ByteBuffer.wrap(entry.reply().value().bytes()); in.remaining() >= Integer.BYTES; ) {
+            hashes.add(in.getInt());
+        }
+        return hashes;
+    }
+
+    /** Whether a remembered effect has been finished or dead-lettered since. */
+    public boolean isDue() {
+        var hashes = stored();
+        return hashes != null && !pending().containsAll(hashes);
+    }
+
+    /** Whether a message was pending at the erasure. */
+    public boolean includes(StoredMessage message) {
+        var hashes = stored();
+        return hashes != null && hashes.contains(Arrays.hashCode(message.bytes()));
+    }
+
+    /** Returns the number of distinct messages and replies that an erasure would have to keep. */
+    public int countPending() {
+        return pending().size();
+    }
+
+    /** Remembers all effects that are pending now. A snapshot must follow. */
+    public void begin() {
+        store(pending());
+    }
+
+    /** Forgets the effects that are no longer pending. A snapshot must follow. */
+    public void advance() {
+        var hashes = Objects.requireNonNull(stored(), "hashes");
+        hashes.retainAll(pending());
+        store(hashes);
+    }
+
+    private void store(Set<Integer> hashes) {
+        var bytes = ByteBuffer.allocate(Integer.BYTES * hashes.size());
+        hashes.forEach(bytes::putInt);
+        var reply = new StoredReply(StoredReply.State.DONE, new StoredMessage("", "", bytes.array()), "");
+        if (!hashes.isEmpty() || parts.hasRequests()) {
+            parts.requests()
+                    .note(
+                            KEY,
+                            hashes.isEmpty()
+                                    ? null
+                                    : new RequestTable.Request(
+                                            KEY, 0, 0, WakeTime.NEVER, Fingerprint.ofType(""), reply));
+        }
+    }
+
+    private Set<Integer> pending() {
+        var messages = new ArrayList<StoredMessage>();
+        if (parts.hasOutbox()) {
+            for (var sequence : parts.outbox().sequences()) {
+                sequence.pending().forEach(each -> messages.add(each.message()));
+                var carrier = sequence.lastConfirmed();
+                if (carrier != null && sequence.isDone()) {
+                    messages.add(carrier.message());
+                }
+            }
+        }
+        if (parts.hasCalls()) {
+            parts.calls()
+                    .all()
+                    .forEach(each ->
+                            messages.addAll(List.of(each.message(), each.reply().value())));
+        }
+        if (parts.hasRequests()) {
+            parts.requests().all().stream()
+                    .filter(RequestTable.Request::isCall)
+                    .forEach(each -> messages.add(each.reply().value()));
+        }
+        if (parts.hasStash()) {
+            parts.stash().items().forEach(each -> messages.add(each.message()));
+        }
+        if (parts.hasReminders()) {
+            parts.reminders().all().forEach(each -> messages.add(each.message()));
+        }
+        // One byte is a message without components.
+        return messages.stream()
+                .filter(each -> each.bytes().length > 1)
+                .map(each -> Arrays.hashCode(each.bytes()))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+}

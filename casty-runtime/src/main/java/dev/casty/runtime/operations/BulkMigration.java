@@ -1,0 +1,146 @@
+package dev.casty.runtime.operations;
+
+import dev.casty.inspect.MigrationResult;
+import dev.casty.runtime.spec.TypeIndex;
+import dev.casty.spi.ActorType;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/** One run over all stored states of a class, a page at a time. Its steps never overlap. */
+final class BulkMigration {
+    private static final int ACTORS_PER_BATCH = 50;
+    private static final int MAX_PROBLEMS = 100;
+
+    private final Rewrites rewrites;
+    private final NodeCalls calls;
+    private final AsyncSteps steps;
+    private final ActorType<?, ?> type;
+    private final int version;
+    private final boolean isDryRun;
+    private final Consumer<MigrationResult> progress;
+    private final CompletableFuture<MigrationResult> result = new CompletableFuture<>();
+
+    private final Deque<String> nodes = new ArrayDeque<>();
+    private final SortedMap<Integer, Long> versions = new TreeMap<>();
+    private final List<String> problems = new ArrayList<>();
+    private String cursor = "";
+    private long migrated;
+    private long failed;
+
+    BulkMigration(Rewrites rewrites, String actorType, boolean isDryRun, Consumer<MigrationResult> progress) {
+        this.rewrites = rewrites;
+        this.isDryRun = isDryRun;
+        this.progress = Objects.requireNonNull(progress, "progress");
+        calls = rewrites.calls();
+        steps = calls.steps();
+        type = find(rewrites.types().get(), actorType);
+        var state = Objects.requireNonNull(type.state(), "state");
+        version = state.version();
+        if (!isDryRun && state.revertsTo() < version) {
+            throw new IllegalStateException("the migration of " + type.name()
+                    + " is not final, because it has a @Revert method. Deploy a release without that method first");
+        }
+    }
+
+    private static ActorType<?, ?> find(TypeIndex types, String name) {
+        var matches = types.all().values().stream()
+                .filter(each -> each.durable()
+                        && (each.stableName().equals(name) || each.name().equals(name)))
+                .toList();
+        if (matches.size() != 1) {
+            throw new IllegalArgumentException(
+                    "actorType must name one durable class of this program, but " + name + " names " + matches.size());
+        }
+        return matches.getFirst();
+    }
+
+    CompletableFuture<MigrationResult> run() {
+        var unused = steps.start(this::findNodes)
+                .thenCompose(any -> steps.repeat(0, () -> steps.paced(this::nextPage)))
+                .whenComplete((any, failure) -> {
+                    if (failure == null) {
+                        result.complete(totals());
+                    } else {
+                        result.completeExceptionally(failure);
+                    }
+                });
+        return result;
+    }
+
+    private CompletableFuture<Boolean> findNodes() {
+        return rewrites.actors().states().isShared()
+                ? CompletableFuture.completedFuture(nodes.add(calls.self()))
+                : calls.findOwners().thenApply(owners -> {
+                    owners.gaps().forEach(this::report);
+                    return nodes.addAll(owners.nodes());
+                });
+    }
+
+    private CompletableFuture<Boolean> nextPage() {
+        if (nodes.isEmpty() || result.isDone()) {
+            return CompletableFuture.completedFuture(false);
+        }
+        return calls.send(List.of(nodes.getFirst()), AdminWire.Call.VERSIONS, out -> {
+                    out.packString(type.stableName());
+                    out.packString(cursor);
+                })
+                .thenCompose(answers -> {
+                    answers.gaps().forEach(this::report);
+                    var outdated = new ArrayList<String>();
+                    cursor = "";
+                    for (var in : answers.bodies().values()) {
+                        AdminWire.readList(in, NodeRewrites.Version::read).forEach(each -> count(each, outdated));
+                        cursor = in.unpackString();
+                    }
+                    if (cursor.isEmpty()) {
+                        nodes.removeFirst();
+                    }
+                    return migrate(outdated).thenApply(any -> {
+                        progress.accept(totals());
+                        return !nodes.isEmpty();
+                    });
+                });
+    }
+
+    private void count(NodeRewrites.Version state, List<String> outdated) {
+        versions.merge(state.version(), 1L, Long::sum);
+        if (!state.problem().isEmpty()) {
+            failed++;
+            report(state.path() + ": " + state.problem());
+        } else if (state.version() < version) {
+            outdated.add(state.path());
+        }
+    }
+
+    private CompletableFuture<Boolean> migrate(List<String> paths) {
+        if (isDryRun || paths.isEmpty()) {
+            migrated += paths.size();
+            return CompletableFuture.completedFuture(true);
+        }
+        return steps.inBatches(
+                paths,
+                ACTORS_PER_BATCH,
+                batch -> rewrites.rewrite(batch, version).thenAccept(failures -> {
+                    migrated += batch.size() - failures.size();
+                    failed += failures.size();
+                    failures.forEach(this::report);
+                }));
+    }
+
+    private void report(String problem) {
+        if (problems.size() < MAX_PROBLEMS) {
+            problems.add(problem);
+        }
+    }
+
+    private MigrationResult totals() {
+        return new MigrationResult(versions, migrated, failed, problems);
+    }
+}

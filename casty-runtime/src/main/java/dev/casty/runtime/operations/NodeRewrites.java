@@ -1,0 +1,154 @@
+package dev.casty.runtime.operations;
+
+import dev.casty.StateException;
+import dev.casty.codec.Packer;
+import dev.casty.codec.Unpacker;
+import dev.casty.journal.Entry;
+import dev.casty.runtime.cell.Cell;
+import dev.casty.runtime.cell.CellRepairs;
+import dev.casty.runtime.durable.fields.StateTracker;
+import dev.casty.runtime.host.ActorEndpoint;
+import dev.casty.runtime.host.Barrier;
+import dev.casty.runtime.host.Descriptions;
+import dev.casty.runtime.inspection.StoredState;
+import dev.casty.runtime.readmodel.LogRecord;
+import dev.casty.spi.ActorType;
+import dev.casty.spi.GeneratedRef;
+import dev.casty.spi.KeyType;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** One node's share of erasures and bulk migrations. Thread-safe. */
+record NodeRewrites(ActorAccess actors) {
+    private static final int KEYS_PER_PAGE = 1_000;
+    private static final int MAX_PROBLEM_LENGTH = 300;
+
+    /**
+     * A stored state of the class that is being migrated.
+     *
+     * @param problem why it can't be migrated, or an empty string
+     */
+    record Version(String path, int version, String problem) {
+        static void write(Packer out, Version state) {
+            out.packString(state.path);
+            out.packInt(state.version);
+            out.packString(state.problem);
+        }
+
+        static Version read(Unpacker in) {
+            return new Version(in.unpackString(), in.unpackInt(), in.unpackString());
+        }
+    }
+
+    /** Answers with the versions among one page of this node's states, and the cursor of the next page. */
+    CompletableFuture<byte[]> versions(String stableName, String cursor) {
+        var type = actors.classes().find(stableName);
+        if (type == null) {
+            return CompletableFuture.failedFuture(
+                    new IllegalStateException(actors.classes().problem(stableName)));
+        }
+        var states = actors.states();
+        var reads = new WindowedReads(actors.steps());
+        return states.ownership()
+                .thenCompose(owned -> states.paths(cursor, KEYS_PER_PAGE).thenCompose(page -> {
+                    var paths = page.keys().stream()
+                            .filter(path -> (states.isShared() || owned.includes(path))
+                                    && (type.key() == null || KeyType.isKey(type, LogRecord.emitterOf(path))))
+                            .toList();
+                    return AsyncSteps.forAll(
+                                    paths,
+                                    path -> reads.run(window -> actors.read(path, window)
+                                            .thenApply(stored -> version(type, path, stored.entries()))))
+                            .thenApply(found -> AdminWire.encode(out -> {
+                                AdminWire.writeList(
+                                        out,
+                                        found.stream().flatMap(Optional::stream).toList(),
+                                        Version::write);
+                                out.packString(page.next());
+                            }));
+                }));
+    }
+
+    private Optional<Version> version(ActorType<?, ?> type, String path, List<Entry> entries) {
+        var state = StoredState.of(entries);
+        var current = Objects.requireNonNull(type.state(), "state");
+        if (state.isTombstone() || state.fields().isEmpty() || !state.type().equals(type.stableName())) {
+            return Optional.empty();
+        }
+        var problem = state.version() > current.version() ? "its version is later than this release's" : "";
+        try {
+            if (state.version() < current.version()) {
+                var tracker = new StateTracker<>(current, actors.environment().surroundings(path));
+                entries.forEach(each -> tracker.load(each.payload()));
+                tracker.migratedFields();
+            }
+        } catch (StateException e) {
+            problem = Descriptions.abbreviate(String.valueOf(e.getMessage()), MAX_PROBLEM_LENGTH);
+        }
+        return Optional.of(new Version(path, state.version(), problem));
+    }
+
+    /**
+     * Answers with a list for each path: empty if its actor is not in memory here, and otherwise with the reason for a failure or
+     * an empty string.
+     *
+     * @param version the version that the states must have afterward, or 0 for an erasure
+     */
+    CompletableFuture<byte[]> rewrite(List<String> paths, int version) {
+        return AsyncSteps.forAll(
+                        paths,
+                        path -> cell(path)
+                                .thenCompose(cell -> cell.isEmpty()
+                                        ? CompletableFuture.completedFuture(List.<String>of())
+                                        : actors.steps()
+                                                .within(
+                                                        ActorAccess.JOURNAL_MILLIS,
+                                                        "the actor",
+                                                        rewrite(cell.get(), version))
+                                                .exceptionally(AsyncSteps::reason)
+                                                .thenApply(List::of)))
+                .thenApply(
+                        results -> AdminWire.encode(out -> results.forEach(each -> AdminWire.writeStrings(out, each))));
+    }
+
+    private CompletableFuture<Optional<Cell>> cell(String path) {
+        var name = LogRecord.emitterOf(path);
+        var key = actors.classes().keyOf(name);
+        if (key != null && actors.environment().activatesKeys()) {
+            var started = new CompletableFuture<Boolean>();
+            var target = GeneratedRef.of(key.ref(actors.environment().system(), name))
+                    .target();
+            ((ActorEndpoint) target).deliver(new Barrier(() -> started.complete(true)));
+            return started.thenComposeAsync(
+                    any -> activeCell(path), actors.environment().callbacks());
+        }
+        return actors.states()
+                .activate(path, key == null ? null : key.spec(name))
+                .thenCompose(any -> activeCell(path));
+    }
+
+    private CompletableFuture<Optional<Cell>> activeCell(String path) {
+        var result = new CompletableFuture<Optional<Cell>>();
+        var cell = actors.cell(path);
+        if (cell == null && path.lastIndexOf('/') == 0) {
+            actors.environment().reactivateTopLevel(path, found -> result.complete(Optional.ofNullable(found)));
+        } else {
+            result.complete(Optional.ofNullable(cell));
+        }
+        return result;
+    }
+
+    private CompletableFuture<String> rewrite(Cell cell, int version) {
+        var state = cell.actorType().state();
+        if (state == null || state.revertsTo() < version) {
+            return CompletableFuture.completedFuture("its node runs a release that doesn't store version " + version);
+        }
+        var rewritten = CellRepairs.rewrite(cell, version == 0);
+        // An outdated state was not in use, and a million of them must not stay in memory.
+        return version == 0
+                ? rewritten
+                : rewritten.thenCompose(problem -> CellRepairs.passivate(cell).thenApply(any -> problem));
+    }
+}
