@@ -16,6 +16,7 @@ module dev.casty {
     exports dev.casty.inspect;
     exports dev.casty.journal;
     exports dev.casty.query;
+    exports dev.casty.saga;
     exports dev.casty.spi;
     exports dev.casty.stream;
     exports dev.casty.telemetry;

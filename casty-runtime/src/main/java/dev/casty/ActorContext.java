@@ -252,6 +252,14 @@ public interface ActorContext<R extends ActorRef> {
     }
 
     /**
+     * Returns the number of this actor's calls whose results it has yet to handle, not counting the result that it is handling now. It is
+     * zero in the {@code @OnResult} method for the last of many calls.
+     */
+    default int openCalls() {
+        return 0;
+    }
+
+    /**
      * Cancels the reminder that was set under this name with {@code remind} or {@code remindEvery}. The cancellation is
      * committed with the handler's other changes, so the reminder remains if the handler fails.
      *

@@ -3,30 +3,40 @@ package dev.casty.processor;
 import dev.casty.processor.generate.DiagramWriter;
 import dev.casty.processor.generate.Generator;
 import dev.casty.processor.generate.ProjectorWriter;
+import dev.casty.processor.generate.SagaDiagramWriter;
+import dev.casty.processor.generate.SagaWriter;
 import dev.casty.processor.generate.output.GeneratedFile;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.UnionModel;
 import dev.casty.processor.model.declaration.Declaration;
+import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.read.ActorReader;
 import dev.casty.processor.read.MigrationReader;
 import dev.casty.processor.read.MisplacedAnnotationReader;
 import dev.casty.processor.read.ProjectionReader;
+import dev.casty.processor.read.SagaReader;
+import dev.casty.processor.read.StrayAnnotationReader;
 import dev.casty.processor.read.UnionReader;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.GeneratedNames;
 import dev.casty.processor.read.element.LombokChanges;
+import dev.casty.processor.read.element.Sagas;
+import dev.casty.processor.read.handler.LimitReader;
 import dev.casty.processor.read.source.SourceFiles;
 import dev.casty.processor.report.Reporter;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.validate.ActorValidator;
 import dev.casty.processor.validate.KeyPrefixCheck;
 import dev.casty.processor.validate.KotlinWarnings;
+import dev.casty.processor.validate.LimitValidator;
 import dev.casty.processor.validate.NameCollisionCheck;
 import dev.casty.processor.validate.PlacementValidator;
 import dev.casty.processor.validate.ProjectionValidator;
+import dev.casty.processor.validate.SagaValidator;
 import dev.casty.processor.validate.state.MigrationMethodRule;
 import dev.casty.processor.validate.union.UnionValidator;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -60,6 +70,7 @@ final class RoundProcessor {
     private final ActorValidator actorValidator = new ActorValidator();
     private final UnionValidator unionValidator = new UnionValidator();
     private final ProjectionValidator projectionValidator = new ProjectionValidator();
+    private final LimitValidator limitValidator = new LimitValidator();
     private final PlacementValidator placementValidator = new PlacementValidator();
     private final NameCollisionCheck nameCollisions = new NameCollisionCheck();
     private final KeyPrefixCheck keyPrefixes = new KeyPrefixCheck();
@@ -97,6 +108,8 @@ final class RoundProcessor {
                 .forEach(each -> sources.add(each.getQualifiedName().toString()));
         var actors = annotated(round, "dev.casty.annotation.Actor");
         var unions = annotated(round, "dev.casty.annotation.Union");
+        var sagas = annotated(round, "dev.casty.annotation.Saga");
+        sagas.forEach(names::addActor);
         actors.forEach(names::addActor);
         unions.forEach(names::addUnion);
 
@@ -109,9 +122,14 @@ final class RoundProcessor {
                                 compilation.elements(), annotated(present, round, "dev.casty.annotation.Retry")))
                 .flatMap(List::stream)
                 .toList());
-        var migrations = misplacedMigrations(present, round);
+        var strays = Stream.concat(
+                        misplacedMigrations(present, round).stream(),
+                        StrayAnnotationReader.read(present, round).stream()
+                                .map(each -> SagaValidator.misplaced(each.annotation(), each.origin())))
+                .toList();
         var results = Stream.of(
                         deferred.stream().flatMap(this::find),
+                        sagas.stream(),
                         actors.stream(),
                         unions.stream(),
                         annotated(round, "dev.casty.annotation.Projection").stream())
@@ -120,9 +138,9 @@ final class RoundProcessor {
                 .map(each -> process(each, compilation))
                 .toList();
         reporter.print(misplaced);
-        reporter.print(migrations);
+        reporter.print(strays);
         boolean hasErrors = !misplaced.isEmpty()
-                || !migrations.isEmpty()
+                || !strays.isEmpty()
                 || results.stream().anyMatch(each -> !each.violations().isEmpty());
         finish(results, hasErrors);
         if (round.processingOver()) {
@@ -172,6 +190,9 @@ final class RoundProcessor {
     }
 
     private Result process(TypeElement type, Compilation compilation) {
+        if (Sagas.isSaga(type)) {
+            return processSaga(type, compilation);
+        }
         if (ActorReader.isActor(type)) {
             var actor = ActorReader.read(compilation, type);
             if (awaitsLombok(type)) {
@@ -179,7 +200,10 @@ final class RoundProcessor {
                 return new Result(actor.declaration(), false, List.of(), Generator.generate(actor, false));
             }
             var violations = Stream.of(
-                            actorValidator.validate(actor), nameCollisions.add(actor), keyPrefixes.add(actor))
+                            actorValidator.validate(actor),
+                            nameCollisions.add(actor),
+                            keyPrefixes.add(actor),
+                            limitValidator.validate(actor))
                     .flatMap(List::stream)
                     .toList();
             if (actor.resolved()) {
@@ -209,6 +233,23 @@ final class RoundProcessor {
         diagramUnions.put(union.declaration().name().canonicalName(), union);
         return new Result(
                 union.declaration(), union.resolved(), unionValidator.validate(union), Generator.generate(union));
+    }
+
+    private Result processSaga(TypeElement type, Compilation compilation) {
+        var saga = SagaReader.read(compilation, type);
+        var violations = new ArrayList<Violation>();
+        if (saga.resolved()) {
+            violations.addAll(SagaValidator.validate(saga));
+            ElementFilter.methodsIn(type.getEnclosedElements()).stream()
+                    .flatMap(each -> LimitReader.read(each, Origin.of(each)).stream())
+                    .forEach(each -> violations.addAll(limitValidator.validate(each)));
+        }
+        boolean isValid = saga.resolved() && violations.isEmpty();
+        if (isValid && prints("diagram")) {
+            note(SagaDiagramWriter.write(saga));
+        }
+        return new Result(
+                saga.declaration(), saga.resolved(), violations, isValid ? List.of(SagaWriter.write(saga)) : List.of());
     }
 
     private boolean awaitsLombok(TypeElement actor) {

@@ -1,5 +1,6 @@
 package dev.casty.inspect;
 
+import dev.casty.saga.SagaStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -125,5 +126,29 @@ public interface Operations {
      */
     default CompletableFuture<MigrationResult> migrate(String actorType, Consumer<MigrationResult> progress) {
         throw new UnsupportedOperationException(getClass().getName() + " does not support migrations");
+    }
+
+    /** Counts the sagas at each step. This reads every saga's state, a page at a time, without activating any. */
+    default CompletableFuture<SagaOverview> sagas() {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support sagas");
+    }
+
+    /**
+     * Retries a saga's failing effects at once, and continues it if one has been dropped.
+     *
+     * @param path the saga's name or path
+     * @throws IllegalArgumentException if this program has no saga with such a name
+     */
+    default CompletableFuture<SagaStatus> resumeSaga(String path) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support sagas");
+    }
+
+    /**
+     * Sends a saga a {@link dev.casty.saga.Cancel} message, or an {@link dev.casty.saga.Abort} if {@code givesUpStep} is true.
+     *
+     * @throws IllegalArgumentException if this program has no saga with such a name
+     */
+    default CompletableFuture<SagaStatus> cancelSaga(String path, String reason, boolean givesUpStep) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support sagas");
     }
 }

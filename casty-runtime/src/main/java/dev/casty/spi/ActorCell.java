@@ -6,11 +6,13 @@ import dev.casty.ActorSystem;
 import dev.casty.Behavior;
 import dev.casty.Cancellable;
 import dev.casty.ReplyTo;
+import dev.casty.codec.Surroundings;
 import dev.casty.stream.EventPosition;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
@@ -134,5 +136,20 @@ public interface ActorCell {
     /** Returns the position of the actor's newest event. */
     default EventPosition eventPosition() {
         return EventPosition.START;
+    }
+
+    /** Implements {@link dev.casty.ActorContext#openCalls}. */
+    default int openCalls() {
+        return 0;
+    }
+
+    /** Returns the trace context of the current message, in the form in which it is sent to other nodes. */
+    default Map<String, String> traceHeaders() {
+        return Map.of();
+    }
+
+    /** Returns what the codecs of this actor need to serialize refs. */
+    default Surroundings surroundings() {
+        return Surroundings.NONE;
     }
 }

@@ -132,6 +132,11 @@ public abstract class ActorType<A, R extends ActorRef> {
         return RetrySettings.NONE;
     }
 
+    /** Returns the {@code @Limit} of the handler for a message, or null. */
+    public @Nullable LimitSettings limit(Object message) {
+        return null;
+    }
+
     /** Returns how long the actor remembers the id of a {@code once} request; see {@code @RequestRetention}. */
     public Duration requestRetention() {
         return Duration.ofDays(1);

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,10 @@ import org.jspecify.annotations.Nullable;
 public abstract class GeneratedContext<R extends ActorRef> implements ActorContext<R> {
     private final ActorCell cell;
     private final R self;
+
+    /** Takes the place of the cell's {@code refuse} while a saga runs one of its steps. */
+    @Nullable
+    Consumer<Throwable> onRefusal;
 
     /** Constructor for generated subclasses, which {@link ActorType#context} instantiates. */
     protected GeneratedContext(ActorCell cell, R self) {
@@ -171,7 +176,17 @@ public abstract class GeneratedContext<R extends ActorRef> implements ActorConte
 
     @Override
     public final void refuse(Throwable cause) {
-        cell.refuse(cause);
+        var step = onRefusal;
+        if (step == null) {
+            cell.refuse(cause);
+        } else {
+            step.accept(Objects.requireNonNull(cause, "cause"));
+        }
+    }
+
+    @Override
+    public final int openCalls() {
+        return cell.openCalls();
     }
 
     @Override

@@ -13,6 +13,7 @@ import dev.casty.journal.Receipt;
 import dev.casty.journal.SharedJournal;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.journal.ForwardingJournal;
+import dev.casty.runtime.readmodel.Attachments;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,9 @@ final class SimulatedDisk implements Journal {
     private boolean full;
     private long minLatencyNanos;
     private long maxLatencyNanos;
+    private long writes;
+    private long writesAllowed = Long.MAX_VALUE;
+    private boolean storesLastWrite;
 
     SimulatedDisk(SimulationScheduler scheduler, Journal journal) {
         this.scheduler = scheduler;
@@ -57,8 +61,22 @@ final class SimulatedDisk implements Journal {
         }
     }
 
+    /**
+     * Makes the disk stall at a write, counted from now, as if the process were about to be killed: that write is never acknowledged, and no
+     * later one is stored.
+     */
+    void stallAt(long write, boolean isStored) {
+        writesAllowed = writes + write - 1;
+        storesLastWrite = isStored;
+    }
+
+    boolean hasStalled() {
+        return writes > writesAllowed;
+    }
+
     /** Discards pending writes, as when the process is killed. */
     void crash() {
+        writesAllowed = Long.MAX_VALUE;
         if (opened != null) {
             opened.crash();
         }
@@ -77,6 +95,14 @@ final class SimulatedDisk implements Journal {
             }
         }
         return new SimulatedDisk(scheduler, copy);
+    }
+
+    private record LostReceipt(Attachments attachments) implements Receipt, Attachments.Carrier {
+        @Override
+        public void safe() {}
+
+        @Override
+        public void failed(JournalException cause) {}
     }
 
     private static final class CopyReceipt implements Receipt {
@@ -143,9 +169,16 @@ final class SimulatedDisk implements Journal {
             if (full) {
                 receipt.failed(new JournalFullException("the disk has no space for an entry of " + key, null));
             } else {
-                whenIdle(
-                        scheduler.between(minLatencyNanos, maxLatencyNanos),
-                        () -> journal.append(key, sequence, kind, payload, receipt));
+                whenIdle(scheduler.between(minLatencyNanos, maxLatencyNanos), () -> {
+                    if (mayWrite()) {
+                        journal.append(
+                                key,
+                                sequence,
+                                kind,
+                                payload,
+                                hasStalled() ? new LostReceipt(Attachments.of(receipt)) : receipt);
+                    }
+                });
             }
         }
 
@@ -155,10 +188,30 @@ final class SimulatedDisk implements Journal {
             if (full) {
                 change.failed(new JournalFullException("the disk has no space for an entry of " + key, null));
             } else {
-                whenIdle(
-                        scheduler.between(minLatencyNanos, maxLatencyNanos),
-                        () -> journal.append(key, sequence, change));
+                whenIdle(scheduler.between(minLatencyNanos, maxLatencyNanos), () -> {
+                    if (!mayWrite()) {
+                        return;
+                    }
+                    if (hasStalled()) {
+                        journal.append(
+                                key,
+                                sequence,
+                                Entry.Kind.CHANGE,
+                                change.finish(),
+                                new LostReceipt(Attachments.of(change)));
+                    } else {
+                        journal.append(key, sequence, change);
+                    }
+                });
             }
+        }
+
+        private boolean mayWrite() {
+            writes++;
+            if (hasStalled()) {
+                scheduler.wakeDriver();
+            }
+            return !hasStalled() || storesLastWrite && writes == writesAllowed + 1;
         }
 
         @Override

@@ -7,6 +7,7 @@ import dev.casty.Provisions;
 import dev.casty.SystemEvent;
 import dev.casty.journal.FileJournal;
 import dev.casty.journal.Journal;
+import dev.casty.journal.MemoryJournal;
 import dev.casty.runtime.host.Platform;
 import dev.casty.runtime.host.SystemConfig;
 import dev.casty.runtime.system.LocalSystem;
@@ -18,6 +19,7 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1.0
  */
 public final class Simulation implements AutoCloseable {
+    private static final long COMMIT_NANOS = 1_000_000;
     private static final Duration ASK_TIMEOUT = Duration.ofSeconds(5);
 
     private final SimulationRun run;
@@ -129,6 +132,54 @@ public final class Simulation implements AutoCloseable {
                 test.accept(simulation);
             }
         });
+    }
+
+    /**
+     * Runs a scenario once for each of its commits, with a crash just before that commit, and once more with a crash just after it. Each
+     * run has a new in-memory journal.
+     *
+     * @param start sets the scenario going. Commits are counted from its return
+     * @param duration the virtual time for which the scenario runs if nothing crashes
+     * @param check called when the restarted system has run for that long too
+     * @return the number of commits
+     * @throws AssertionError if a run fails; the message names the commit
+     */
+    public static int crashAtEveryCommit(Consumer<Simulation> start, Duration duration, Consumer<Simulation> check) {
+        int commits = 0;
+        while (crashAt(commits + 1, false, start, duration, check)) {
+            crashAt(++commits, true, start, duration, check);
+        }
+        return commits;
+    }
+
+    /** Returns whether the scenario has that many commits. */
+    private static boolean crashAt(
+            int commit, boolean isStored, Consumer<Simulation> start, Duration duration, Consumer<Simulation> check) {
+        var hasCrashed = new AtomicBoolean();
+        try {
+            run(1, new MemoryJournal(), sim -> {
+                var disk = Objects.requireNonNull(sim.disk, "disk");
+                disk.setLatency(
+                        COMMIT_NANOS, COMMIT_NANOS); // so that start returns before what it has set going is committed
+                start.accept(sim);
+                disk.stallAt(commit, isStored);
+                if (sim.scheduler.driveUntil(sim.scheduler.now() + duration.toNanos(), disk::hasStalled)) {
+                    hasCrashed.set(true);
+                    sim.crash();
+                    sim.advance(duration);
+                }
+                disk.stallAt(Integer.MAX_VALUE, false);
+                check.accept(sim);
+            });
+        } catch (AssertionError e) {
+            throw new AssertionError(
+                    (hasCrashed.get()
+                                    ? "with a crash " + (isStored ? "after" : "before") + " commit " + commit
+                                    : "without a crash")
+                            + ": " + e.getMessage(),
+                    e);
+        }
+        return hasCrashed.get();
     }
 
     /** Returns the seed of this run. */

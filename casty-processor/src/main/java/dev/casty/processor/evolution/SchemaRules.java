@@ -20,6 +20,10 @@ public final class SchemaRules {
         if (downgrade.isPresent()) {
             return new Findings(List.of(downgrade.get()), List.of(), List.of(), List.of());
         }
+        var stranded = SagaRule.check(original);
+        if (!stranded.isEmpty()) {
+            return new Findings(stranded, List.of(), List.of(), List.of());
+        }
         var changedKeys = StableKeyRule.check(original);
         if (!changedKeys.isEmpty()) {
             return new Findings(changedKeys, List.of(), List.of(), List.of());

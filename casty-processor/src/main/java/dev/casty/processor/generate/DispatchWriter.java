@@ -39,6 +39,7 @@ final class DispatchWriter {
             InjectionWriter::emit,
             DispatchWriter::addSupervision,
             RetryWriter::emit,
+            LimitWriter::emit,
             DispatchWriter::addState,
             KeyWriter::addDescriptor,
             ViewWriter::addDescriptor,

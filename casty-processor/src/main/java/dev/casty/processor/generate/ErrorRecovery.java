@@ -75,6 +75,7 @@ final class ErrorRecovery {
                 emits(),
                 // User code never refers to the generated state and codec classes, so they can be omitted.
                 isValid ? actor.views() : List.of(),
+                actor.steps(),
                 isValid ? actor.durability() : new Transient(),
                 isValid ? actor.exceptions() : List.of(),
                 isValid ? actor.types() : new TypeTable(Map.of()),

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param behaviors the nested behaviors, in source order
  * @param hooks the lifecycle hooks; two of the same kind are an error
  * @param calls its result handlers, and how long it remembers requests
+ * @param steps the steps of the saga that it was generated for, if any
  * @param exceptions the exceptions that can be sent to remote callers, sorted by name
  * @param types the structure of all types in the messages, replies, state and exceptions
  * @param ambiguousNames the names of generated classes in its signatures that must be qualified
@@ -50,6 +51,7 @@ public record ActorModel(
         KeyModel key,
         EventModel emits,
         List<ViewModel> views,
+        List<SagaModel.Step> steps,
         Durability durability,
         List<ExceptionModel> exceptions,
         TypeTable types,

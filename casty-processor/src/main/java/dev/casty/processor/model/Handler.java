@@ -19,7 +19,8 @@ public record Handler(
         Method method,
         Reply reply,
         List<ClassName> acceptedMessages,
-        @Nullable RetryModel retry) {
+        @Nullable RetryModel retry,
+        @Nullable LimitModel limit) {
     public Handler {
         acceptedMessages = List.copyOf(acceptedMessages);
     }

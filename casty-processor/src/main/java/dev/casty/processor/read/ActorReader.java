@@ -15,6 +15,7 @@ import dev.casty.processor.read.element.GeneratedNames;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.Members;
 import dev.casty.processor.read.element.NestedBehaviors;
+import dev.casty.processor.read.element.Sagas;
 import dev.casty.processor.read.element.ShadowedNames;
 import dev.casty.processor.read.element.StableNames;
 import dev.casty.processor.read.element.TypeHierarchy;
@@ -130,6 +131,9 @@ public final class ActorReader {
                 KeyReader.read(types, actor),
                 withPeers ? events.read(followers) : new EventModel.Silent(),
                 views,
+                Sagas.behind(actor)
+                        .map(each -> SagaReader.read(compilation, each).steps())
+                        .orElse(List.of()),
                 durability,
                 exceptions,
                 shapes,

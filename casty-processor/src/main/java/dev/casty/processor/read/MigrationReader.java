@@ -9,6 +9,7 @@ import dev.casty.processor.model.declaration.Parameter.Role;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.KnownTypes;
+import dev.casty.processor.read.element.Sagas;
 import dev.casty.processor.read.handler.MethodReader;
 import dev.casty.processor.read.type.TypeReader;
 import dev.casty.processor.read.type.TypeTableReader;
@@ -52,7 +53,8 @@ public final class MigrationReader {
 
     private List<Migration> read(TypeElement actor, boolean isOfSavedState, ClassName marker, String element) {
         var migrations = new ArrayList<Migration>();
-        for (var method : ElementFilter.methodsIn(actor.getEnclosedElements())) {
+        for (var method :
+                ElementFilter.methodsIn(Sagas.behind(actor).orElse(actor).getEnclosedElements())) {
             Annotations.find(method, marker)
                     .ifPresent(annotation -> number(annotation, element)
                             .ifPresentOrElse(
@@ -102,6 +104,7 @@ public final class MigrationReader {
 
     private static boolean mayBeDurableActor(TypeElement type) {
         return Annotations.anyUnknown(type)
+                || Sagas.isSaga(type)
                 || Annotations.has(type, KnownTypes.ACTOR) && Annotations.has(type, KnownTypes.DURABLE);
     }
 

@@ -18,6 +18,7 @@ import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.Members;
 import dev.casty.processor.read.element.NestedBehaviors;
+import dev.casty.processor.read.element.Sagas;
 import dev.casty.processor.read.element.TypeHierarchy;
 import java.util.Arrays;
 import java.util.Collection;
@@ -83,6 +84,7 @@ public final class MisplacedAnnotationReader {
     private static Stream<MisplacedAnnotation> retry(Elements elements, Element method) {
         if (method.getKind() != ElementKind.METHOD
                 || !(method.getEnclosingElement() instanceof TypeElement holder)
+                || Sagas.isSaga(holder)
                 || mayBeHandler(elements, holder, method)) {
             return Stream.empty();
         }
@@ -114,7 +116,7 @@ public final class MisplacedAnnotationReader {
         boolean isCalled = annotated(method, Stream.concat(Stream.of(KnownTypes.ON), ACTOR_ONLY.stream()))
                 .findAny()
                 .isPresent();
-        return (isActor && isConstructor) || isCalled || Annotations.anyUnknown(holder)
+        return (isActor && isConstructor) || Sagas.isSaga(holder) || isCalled || Annotations.anyUnknown(holder)
                 ? Stream.empty()
                 : Stream.of(new MisplacedProvided(
                         parameter.getSimpleName().toString(),
@@ -133,7 +135,7 @@ public final class MisplacedAnnotationReader {
         if (Annotations.anyUnknown(type)) {
             return nested;
         }
-        if (ProjectionReader.isProjection(type)) {
+        if (ProjectionReader.isProjection(type) || Sagas.isSaga(type)) {
             return nested;
         }
         return Annotations.has(type, KnownTypes.ACTOR)

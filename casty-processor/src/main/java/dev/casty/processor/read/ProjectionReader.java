@@ -9,8 +9,8 @@ import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.Members;
+import dev.casty.processor.read.element.Sagas;
 import dev.casty.processor.read.element.SealedTypes;
-import dev.casty.processor.read.element.StableNames;
 import dev.casty.processor.read.element.TypeHierarchy;
 import dev.casty.processor.read.handler.MethodReader;
 import dev.casty.processor.read.type.TypeReader;
@@ -101,7 +101,7 @@ public final class ProjectionReader {
         var name = ClassName.get(emitter);
         return new ProjectionModel.Emitter(
                 name,
-                StableNames.of(emitter, name.reflectionName()),
+                Sagas.stableName(emitter),
                 Annotations.find(emitter, EventReader.EMITS)
                         .filter(EventReader::isLogged)
                         .isPresent());

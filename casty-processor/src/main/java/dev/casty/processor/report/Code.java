@@ -110,7 +110,13 @@ public enum Code {
     INVALID_VIEW("0761", "A @View method is invalid"),
     INVALID_COLUMN("0762", "A component cannot be a column of a view"),
     INVALID_PROJECTION("0763", "A projection or one of its methods is invalid"),
-    UNPROJECTED_EVENT("0764", "An event doesn't have exactly one handler in a projection");
+    UNPROJECTED_EVENT("0764", "An event doesn't have exactly one handler in a projection"),
+
+    INVALID_SAGA("0771", "A class cannot be a saga"),
+    INVALID_STEP("0772", "A method of a saga is invalid"),
+    UNKNOWN_SAGA_METHOD("0773", "An undo or when method does not exist"),
+    STRANDED_SAGA("0774", "A change would strand running sagas"),
+    INVALID_LIMIT("0781", "A @Limit is invalid");
 
     private final String number;
     private final String title;

@@ -92,6 +92,7 @@ public final class ActorFacts {
         var facts = new ActorFacts(actor, withProtocol);
         if (actor.durability() instanceof Durable durable) {
             facts.addState(durable);
+            facts.addSteps();
             facts.addKey();
             actor.calls().results().forEach(facts::addCall);
             actor.emits()
@@ -183,6 +184,15 @@ public final class ActorFacts {
         }
         if (facts.size() == before) {
             facts.add(Fact.nothing(subject, Verb.ROUTES));
+        }
+    }
+
+    // shop.TripSaga runs approved: await after car
+    private void addSteps() {
+        var predecessor = "";
+        for (var step : actor.steps()) {
+            add(subject, Verb.RUNS, step.name(), step.kind().word() + predecessor);
+            predecessor = " after " + step.name();
         }
     }
 

@@ -24,6 +24,8 @@ public enum Verb {
     ANSWERS,
     /** A durable actor has an {@code @OnResult} method for a message. The type is the receiver's stable name. */
     CALLS,
+    /** A saga has a step. The type is its kind and its predecessor, such as {@code await after car}. */
+    RUNS,
     /** A durable actor emits an event. */
     EMITS,
     /** An emitter delivers an event to a follower. The type is a {@link SchemaRoute}. */

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * and, if the receiver is durable, committed its change.
  */
 public final class DeliveredMessage extends Ask {
+    /** Ends the text of a rejection, which older senders retry like any other. */
+    private static final String WAITING = " and will be repeated";
+
     private final DeliveryPosition delivery;
     private final EventBus events;
     private final Sender sender;
@@ -23,6 +26,7 @@ public final class DeliveredMessage extends Ask {
     private volatile boolean isRefused;
 
     private @Nullable RequestTag tag;
+    private volatile @Nullable Runnable whenDone;
 
     /** Receives the outcome. */
     @FunctionalInterface
@@ -148,6 +152,32 @@ public final class DeliveredMessage extends Ask {
         reject("has restarted or stopped before it replied");
     }
 
+    public void rejectAsWaiting(String limit) {
+        reject("has no permit of the limit " + limit + " yet. The delivery keeps its place" + WAITING);
+    }
+
+    /** Whether a failure only means that the delivery is waiting for a permit. */
+    public static boolean isWaiting(@Nullable Throwable failure) {
+        return failure instanceof MailboxFullException
+                && String.valueOf(failure.getMessage()).endsWith(WAITING);
+    }
+
+    /** Whether this attempt carries its message for a handler, rather than for the protocol's bookkeeping. */
+    public boolean mayReachHandler() {
+        return !isDone()
+                && !isClosing()
+                && !delivery.isGivenUp()
+                && (tag == null || tag.kind() != RequestTag.Kind.WITHDRAWAL && tag.kind() != RequestTag.Kind.INQUIRY);
+    }
+
+    /** Runs a short task at least once when the attempt has an outcome, on any thread. */
+    public void whenDone(Runnable task) {
+        whenDone = task;
+        if (isDone()) {
+            task.run();
+        }
+    }
+
     /** Every version of the sender retries this exception without counting it as a failure of the handler. */
     private void reject(String reason) {
         handledBy = null;
@@ -169,5 +199,9 @@ public final class DeliveredMessage extends Ask {
     protected void onOutcome(@Nullable Listener listener) {
         var failure = failure();
         sender.onOutcome(this, failure == null ? result() : null, failure);
+        var task = whenDone;
+        if (task != null) {
+            task.run();
+        }
     }
 }

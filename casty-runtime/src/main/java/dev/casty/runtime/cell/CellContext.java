@@ -5,6 +5,7 @@ import dev.casty.ActorSpec;
 import dev.casty.Behavior;
 import dev.casty.Cancellable;
 import dev.casty.ReplyTo;
+import dev.casty.runtime.ask.Ask;
 import dev.casty.runtime.ask.DeliveredMessage;
 import dev.casty.runtime.ask.FutureAsk;
 import dev.casty.runtime.behavior.BehaviorStack;
@@ -12,8 +13,10 @@ import dev.casty.runtime.delivery.DeliveryTerms;
 import dev.casty.runtime.effects.ActorEffects;
 import dev.casty.runtime.effects.RequestMessage;
 import dev.casty.runtime.effects.context.EffectMessage;
+import dev.casty.runtime.host.CallResult;
 import dev.casty.runtime.host.StoredReplyTo;
 import dev.casty.runtime.spawn.SpawnRules;
+import dev.casty.runtime.telemetry.ObservedMessage;
 import dev.casty.runtime.timer.ReceiveTimeout;
 import dev.casty.runtime.timer.Timers;
 import dev.casty.spi.ActorCell;
@@ -25,6 +28,7 @@ import dev.casty.stream.EventPosition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -394,5 +398,28 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
     default EventPosition eventPosition() {
         cell().checkAlive("position");
         return CellEffects.emitter(cell()).position();
+    }
+
+    @Override
+    default int openCalls() {
+        var cell = cell();
+        cell.checkOwnThread("openCalls");
+        var persistence = cell.persistence();
+        var parts = persistence == null ? null : persistence.state().partsIfAny();
+        boolean isHandlingResult = !cell.isMarked(Marks.IN_HOOK)
+                && cell.element() instanceof EffectMessage effect
+                && effect.message() instanceof CallResult;
+        return parts == null || !parts.hasCalls() ? 0 : parts.calls().countOwn() - (isHandlingResult ? 1 : 0);
+    }
+
+    @Override
+    default Map<String, String> traceHeaders() {
+        var observed = switch (cell().element()) {
+            case Ask ask -> ask.observed();
+            case EffectMessage effect -> effect.observed();
+            case ObservedMessage plain -> plain;
+            case null, default -> null;
+        };
+        return observed == null ? Map.of() : Map.copyOf(ObservedMessage.headersOf(observed));
     }
 }

@@ -5,6 +5,7 @@ import dev.casty.codec.Surroundings;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.effects.context.SystemEffects;
 import dev.casty.runtime.host.MarkedFeature;
+import dev.casty.runtime.limit.Limits;
 import dev.casty.runtime.readmodel.LogStore;
 import dev.casty.runtime.send.SenderSystem;
 import dev.casty.runtime.spawn.SpawnRules;
@@ -122,5 +123,9 @@ public interface Environment extends SenderSystem, SpawnRules.Resources {
     /** Returns the keyed actor with this name, creating it from the name if it is not in memory. Thread-safe. */
     default Cell activate(String name, ActorType<?, ?> type) {
         throw new IllegalStateException("this system doesn't activate keyed actors");
+    }
+
+    default Limits limits() {
+        throw new UnsupportedOperationException("this environment does not support @Limit");
     }
 }

@@ -25,6 +25,8 @@ import dev.casty.runtime.timer.StashedTimerMessage;
 import dev.casty.runtime.timer.Timer;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Outcome;
+import dev.casty.spi.SagaActor;
+import dev.casty.spi.SagaRun;
 import dev.casty.telemetry.MessageInfo;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -119,10 +121,14 @@ final class HandlerInvoker {
 
     /** The result of a call goes to the actor itself, whatever its behavior. */
     private static Outcome invokeResult(Cell cell, Object message) throws Throwable {
-        return message instanceof CallResult(var receiver, var type, var call, var result)
-                        && cell.type().handleResult(cell.instance(), receiver, type, call, result, cell.context())
-                ? Outcome.ACKNOWLEDGED
-                : Outcome.UNHANDLED;
+        if (!(message instanceof CallResult(var receiver, var type, var call, var result))
+                || !cell.type().handleResult(cell.instance(), receiver, type, call, result, cell.context())) {
+            return Outcome.UNHANDLED;
+        }
+        if (cell.instance() instanceof SagaActor<?> saga) {
+            new SagaRun<>(saga, cell.context()).answered(result);
+        }
+        return Outcome.ACKNOWLEDGED;
     }
 
     private static void failOrStop(
@@ -197,6 +203,15 @@ final class HandlerInvoker {
 
     /** Handles a reliable delivery, unless it is a duplicate or out of order. */
     static void handleDelivery(Cell cell, DeliveredMessage delivered) {
+        var limit = cell.type().limit(delivered.message());
+        if (limit == null) {
+            receive(cell, delivered);
+        } else {
+            cell.environment().limits().run(limit, delivered, () -> receive(cell, delivered));
+        }
+    }
+
+    private static void receive(Cell cell, DeliveredMessage delivered) {
         delivered.handledBy(cell.type());
         var persistence = cell.plan().durable() ? cell.persistence() : null;
         if (persistence != null) {
@@ -234,8 +249,18 @@ final class HandlerInvoker {
     static void handleEffect(Cell cell, EffectMessage effect) {
         if (effect.begin()) {
             cell.cold().element = effect;
-            process(cell, effect.message(), null, Marks.EFFECT, effect.observed());
+            process(cell, effect.message(), null, Marks.EFFECT, observedOf(cell, effect));
         }
+    }
+
+    /** A saga stays in the trace of its start, also after a wait or a crash. */
+    private static @Nullable ObservedMessage observedOf(Cell cell, EffectMessage effect) {
+        var observed = effect.observed();
+        var progress =
+                observed != null && cell.instanceIfAny() instanceof SagaActor<?> saga ? saga.sagaProgress() : null;
+        return observed == null || progress == null
+                ? observed
+                : observed.inTrace(progress.origin().trace());
     }
 
     /** Commits the handler's change together with the fact that the effect is handled. */

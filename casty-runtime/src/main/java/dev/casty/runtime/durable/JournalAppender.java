@@ -80,7 +80,7 @@ final class JournalAppender {
         lastChange = lastAppended;
     }
 
-    private void append(
+    void append(
             String path,
             Entry.Kind kind,
             byte[] payload,

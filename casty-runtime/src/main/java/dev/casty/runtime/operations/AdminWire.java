@@ -31,6 +31,7 @@ final class AdminWire {
         SEARCH,
         STATE,
         NODE,
+        SAGAS,
         VERSIONS,
         REWRITE,
         SCRUB

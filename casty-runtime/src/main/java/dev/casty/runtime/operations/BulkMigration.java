@@ -3,9 +3,7 @@ package dev.casty.runtime.operations;
 import dev.casty.inspect.MigrationResult;
 import dev.casty.runtime.spec.TypeIndex;
 import dev.casty.spi.ActorType;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -27,10 +25,9 @@ final class BulkMigration {
     private final Consumer<MigrationResult> progress;
     private final CompletableFuture<MigrationResult> result = new CompletableFuture<>();
 
-    private final Deque<String> nodes = new ArrayDeque<>();
     private final SortedMap<Integer, Long> versions = new TreeMap<>();
     private final List<String> problems = new ArrayList<>();
-    private String cursor = "";
+
     private long migrated;
     private long failed;
 
@@ -62,8 +59,8 @@ final class BulkMigration {
     }
 
     CompletableFuture<MigrationResult> run() {
-        var unused = steps.start(this::findNodes)
-                .thenCompose(any -> steps.repeat(0, () -> steps.paced(this::nextPage)))
+        var unused = new StateScan(calls, rewrites.actors().states().isShared(), this::report)
+                .run(AdminWire.Call.VERSIONS, type.stableName(), NodeRewrites.Version::read, this::visit)
                 .whenComplete((any, failure) -> {
                     if (failure == null) {
                         result.complete(totals());
@@ -74,39 +71,13 @@ final class BulkMigration {
         return result;
     }
 
-    private CompletableFuture<Boolean> findNodes() {
-        return rewrites.actors().states().isShared()
-                ? CompletableFuture.completedFuture(nodes.add(calls.self()))
-                : calls.findOwners().thenApply(owners -> {
-                    owners.gaps().forEach(this::report);
-                    return nodes.addAll(owners.nodes());
-                });
-    }
-
-    private CompletableFuture<Boolean> nextPage() {
-        if (nodes.isEmpty() || result.isDone()) {
-            return CompletableFuture.completedFuture(false);
-        }
-        return calls.send(List.of(nodes.getFirst()), AdminWire.Call.VERSIONS, out -> {
-                    out.packString(type.stableName());
-                    out.packString(cursor);
-                })
-                .thenCompose(answers -> {
-                    answers.gaps().forEach(this::report);
-                    var outdated = new ArrayList<String>();
-                    cursor = "";
-                    for (var in : answers.bodies().values()) {
-                        AdminWire.readList(in, NodeRewrites.Version::read).forEach(each -> count(each, outdated));
-                        cursor = in.unpackString();
-                    }
-                    if (cursor.isEmpty()) {
-                        nodes.removeFirst();
-                    }
-                    return migrate(outdated).thenApply(any -> {
-                        progress.accept(totals());
-                        return !nodes.isEmpty();
-                    });
-                });
+    private CompletableFuture<Boolean> visit(List<NodeRewrites.Version> page) {
+        var outdated = new ArrayList<String>();
+        page.forEach(each -> count(each, outdated));
+        return migrate(outdated).thenApply(any -> {
+            progress.accept(totals());
+            return !result.isDone();
+        });
     }
 
     private void count(NodeRewrites.Version state, List<String> outdated) {

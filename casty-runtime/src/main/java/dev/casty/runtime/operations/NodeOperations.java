@@ -65,6 +65,10 @@ final class NodeOperations {
                         search.next(in.unpackString(), NodeSearch.Position.read(in), in.unpackInt()),
                         (out, found) -> found.write(out));
             case STATE -> state(in.unpackString(), in.unpackInt());
+            case SAGAS -> {
+                in.unpackString(); // a scan's argument
+                yield SagaOperations.answer(actors, in.unpackString());
+            }
             case VERSIONS -> new NodeRewrites(actors).versions(in.unpackString(), in.unpackString());
             case REWRITE -> new NodeRewrites(actors).rewrite(AdminWire.readStrings(in), in.unpackInt());
             case SCRUB -> CompletableFuture.completedFuture(scrubber.answer(Scrubber.Step.valueOf(in.unpackString())));

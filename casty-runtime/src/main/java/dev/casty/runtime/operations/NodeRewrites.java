@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** One node's share of erasures and bulk migrations. Thread-safe. */
 record NodeRewrites(ActorAccess actors) {
-    private static final int KEYS_PER_PAGE = 1_000;
+
     private static final int MAX_PROBLEM_LENGTH = 300;
 
     /**
@@ -49,26 +49,12 @@ record NodeRewrites(ActorAccess actors) {
             return CompletableFuture.failedFuture(
                     new IllegalStateException(actors.classes().problem(stableName)));
         }
-        var states = actors.states();
-        var reads = new WindowedReads(actors.steps());
-        return states.ownership()
-                .thenCompose(owned -> states.paths(cursor, KEYS_PER_PAGE).thenCompose(page -> {
-                    var paths = page.keys().stream()
-                            .filter(path -> (states.isShared() || owned.includes(path))
-                                    && (type.key() == null || KeyType.isKey(type, LogRecord.emitterOf(path))))
-                            .toList();
-                    return AsyncSteps.forAll(
-                                    paths,
-                                    path -> reads.run(window -> actors.read(path, window)
-                                            .thenApply(stored -> version(type, path, stored.entries()))))
-                            .thenApply(found -> AdminWire.encode(out -> {
-                                AdminWire.writeList(
-                                        out,
-                                        found.stream().flatMap(Optional::stream).toList(),
-                                        Version::write);
-                                out.packString(page.next());
-                            }));
-                }));
+        return StateScan.answer(
+                actors,
+                cursor,
+                path -> type.key() == null || KeyType.isKey(type, LogRecord.emitterOf(path)),
+                (path, entries) -> version(type, path, entries),
+                Version::write);
     }
 
     private Optional<Version> version(ActorType<?, ?> type, String path, List<Entry> entries) {

@@ -4,11 +4,13 @@ import dev.casty.codec.Packer;
 import dev.casty.inspect.ActorState;
 import dev.casty.inspect.EffectFilter;
 import dev.casty.inspect.EffectPage;
+import dev.casty.inspect.EffectReport;
 import dev.casty.inspect.MigrationResult;
 import dev.casty.inspect.NodeReport;
 import dev.casty.inspect.Operations;
 import dev.casty.inspect.RepairAction;
 import dev.casty.inspect.RepairResult;
+import dev.casty.inspect.SagaOverview;
 import dev.casty.inspect.StoredActorPage;
 import dev.casty.journal.JournalUnavailableException;
 import dev.casty.journal.OpenJournal;
@@ -19,6 +21,10 @@ import dev.casty.runtime.host.SystemHost;
 import dev.casty.runtime.operations.AdminWire.Call;
 import dev.casty.runtime.repair.ActorClasses;
 import dev.casty.runtime.spec.TypeIndex;
+import dev.casty.saga.Abort;
+import dev.casty.saga.Cancel;
+import dev.casty.saga.Resume;
+import dev.casty.saga.SagaStatus;
 import dev.casty.telemetry.Figure;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -230,5 +236,28 @@ public final class SystemOperations implements Operations {
     @Override
     public CompletableFuture<MigrationResult> migrate(String actorType, Consumer<MigrationResult> progress) {
         return new BulkMigration(rewrites, actorType, false, progress).run();
+    }
+
+    @Override
+    public CompletableFuture<SagaOverview> sagas() {
+        return new SagaOperations(calls, actors).overview();
+    }
+
+    @Override
+    public CompletableFuture<SagaStatus> resumeSaga(String path) {
+        var saga = new SagaOperations(calls, actors).refOf(path);
+        return repair(
+                        RepairAction.RETRY,
+                        EffectFilter.all().ofActor(saga.path()).withStatus(EffectReport.Status.FAILING))
+                .thenCompose(any -> saga.askUntypedAsync(new Resume(), null))
+                .thenApply(SagaStatus.class::cast);
+    }
+
+    @Override
+    public CompletableFuture<SagaStatus> cancelSaga(String path, String reason, boolean givesUpStep) {
+        return new SagaOperations(calls, actors)
+                .refOf(path)
+                .askUntypedAsync(givesUpStep ? new Abort(reason) : new Cancel(reason), null)
+                .thenApply(SagaStatus.class::cast);
     }
 }

@@ -1,6 +1,7 @@
 package dev.casty.runtime.spec;
 
 import dev.casty.codec.CodecException;
+import dev.casty.runtime.limit.LimiterType;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.ActorTypes;
 import dev.casty.spi.KeyType;
@@ -159,7 +160,9 @@ public final class TypeIndex {
      * @throws CodecException if there is no such type, or more than one
      */
     public ActorType<?, ?> require(String stableName) {
-        if (!byName.containsKey(stableName)) {
+        if (stableName.equals(LimiterType.INSTANCE.stableName())) {
+            add(LimiterType.INSTANCE); // not listed, so that an application without limits doesn't see it
+        } else if (!byName.containsKey(stableName)) {
             listings.named(stableName).stream()
                     .filter(each -> each.stableName().equals(stableName))
                     .forEach(this::add);

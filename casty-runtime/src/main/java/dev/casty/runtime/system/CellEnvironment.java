@@ -24,6 +24,7 @@ import dev.casty.runtime.host.WakeUpGate;
 import dev.casty.runtime.host.WakeUpPoller;
 import dev.casty.runtime.keys.BlockingReads;
 import dev.casty.runtime.layout.StoredPaths;
+import dev.casty.runtime.limit.Limits;
 import dev.casty.runtime.operations.SystemOperations;
 import dev.casty.runtime.projection.SystemProjections;
 import dev.casty.runtime.query.SystemQueries;
@@ -72,6 +73,7 @@ final class CellEnvironment implements Environment {
     private final SystemOperations operations;
     private final SystemQueries queries;
     private final SystemProjections projections;
+    private final Limits limits;
     private final @Nullable WakeUpPoller wakeUpPoller;
     private final AtomicLong lastNumber = new AtomicLong();
 
@@ -121,6 +123,7 @@ final class CellEnvironment implements Environment {
                 config.provisions(),
                 this::surroundings);
         projections = new SystemProjections(logStore(), platform, effects, queries.decoding(), this::types);
+        limits = new Limits(platform, this::system);
         operations =
                 new SystemOperations(config.name(), this, platform, new ActorTree(actors), this::types, journal, host);
         wakeUpPoller = journal == null ? null : newWakeUpPoller(journal, this::wake);
@@ -128,6 +131,11 @@ final class CellEnvironment implements Environment {
 
     SystemShutdown shutdown() {
         return shutdown;
+    }
+
+    @Override
+    public Limits limits() {
+        return limits;
     }
 
     SystemOperations operations() {

@@ -253,6 +253,7 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
             figures.addAll(journal.figures());
             figures.addAll(operations.figures());
             figures.addAll(environment.projections().figures());
+            figures.addAll(environment.limits().figures());
             // At least a second, because the wall clock may have been set back.
             figures.add(STALLED.of(journal.obstacle()
                     .map(each -> Math.max(1, each.since().until(clock().instant(), ChronoUnit.SECONDS)))
@@ -286,6 +287,7 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
     private void stopWakeUps() {
         operations.close();
         environment.projections().close();
+        environment.limits().close();
         environment.effects().close();
         environment.eventBus().close();
         environment.streams().close();

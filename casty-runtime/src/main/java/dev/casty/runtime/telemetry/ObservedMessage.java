@@ -5,6 +5,7 @@ import dev.casty.runtime.mailbox.Envelope;
 import dev.casty.telemetry.ActorInfo;
 import dev.casty.telemetry.MessageInfo;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -161,5 +162,12 @@ public final class ObservedMessage extends Envelope implements MessageInfo {
     @Override
     public String toString() {
         return name() + " for " + receiver.path();
+    }
+
+    /** Returns this message with the trace context of an earlier one, as from {@link #headersOf}. */
+    public ObservedMessage inTrace(Map<String, String> headers) {
+        return headers.isEmpty()
+                ? this
+                : Objects.requireNonNullElse(listeners.arrived(kind, receiver, message, headers), this);
     }
 }

@@ -11,6 +11,7 @@ import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.host.DeferredEffect;
 import dev.casty.runtime.manual.ManualDispatcher;
+import dev.casty.runtime.readmodel.Attachments;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -77,7 +78,7 @@ class DeferredEffectsTest {
     void anEffectFromAnotherThreadBelongsToTheRunningHandler() {
         effects.begin();
         effects.whenDurable(new LoggingEffect("reply"));
-        appends.append("/cart", Entry.Kind.CHANGE, CHANGE, List.of());
+        appends.append("/cart", Entry.Kind.CHANGE, CHANGE, null, Attachments.NONE, List.of());
         effects.end(true);
         effects.settle();
         assertThat(world).isEmpty();
@@ -115,7 +116,7 @@ class DeferredEffectsTest {
     private void handleSimply(DeferredEffect... simple) {
         effects.begin();
         List.of(simple).forEach(effects::hold);
-        appends.append("/cart", Entry.Kind.CHANGE, CHANGE, effects.takeSimple());
+        appends.append("/cart", Entry.Kind.CHANGE, CHANGE, null, Attachments.NONE, effects.takeSimple());
         effects.end(true);
     }
 
@@ -123,7 +124,7 @@ class DeferredEffectsTest {
         effects.begin();
         effects.hold(new LoggingEffect(effect));
         if (changes) {
-            appends.append("/cart", Entry.Kind.CHANGE, CHANGE, List.of());
+            appends.append("/cart", Entry.Kind.CHANGE, CHANGE, null, Attachments.NONE, List.of());
         }
         effects.end(true);
     }

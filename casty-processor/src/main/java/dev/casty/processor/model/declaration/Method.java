@@ -39,4 +39,20 @@ public record Method(
     public List<Parameter> parameters(Parameter.Role role) {
         return parameters.stream().filter(each -> each.role() == role).toList();
     }
+
+    public Method withParameters(List<Parameter> others) {
+        return new Method(
+                name,
+                declaredIn,
+                inherited,
+                visibility,
+                accessible,
+                isStatic,
+                isAbstract,
+                typeParameters,
+                others,
+                returnType,
+                resolved,
+                origin);
+    }
 }

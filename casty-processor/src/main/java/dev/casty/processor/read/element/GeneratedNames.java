@@ -47,7 +47,7 @@ public final class GeneratedNames {
         return sourceFiles;
     }
 
-    /** Registers the classes generated for an actor. */
+    /** Registers the classes generated for an actor, or for the actor that a saga becomes. */
     public void addActor(TypeElement actor) {
         for (var role : Role.values()) {
             add(actor, role);
@@ -61,7 +61,11 @@ public final class GeneratedNames {
 
     private void add(TypeElement owner, Role role) {
         var name = name(owner, role);
-        var entry = new Entry(name, role, ClassName.get(owner), Declarations.effectiveVisibility(owner));
+        var entry = new Entry(
+                name,
+                role,
+                Sagas.isSaga(owner) ? Sagas.actorName(owner) : ClassName.get(owner),
+                Declarations.effectiveVisibility(owner));
         var known = bySimpleName.computeIfAbsent(name.simpleName(), any -> new ArrayList<>());
         if (known.stream().noneMatch(each -> each.owner().equals(entry.owner()))) {
             known.add(entry);

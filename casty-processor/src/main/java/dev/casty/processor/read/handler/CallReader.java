@@ -13,6 +13,7 @@ import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.DurationParser;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.Members;
+import dev.casty.processor.read.element.Sagas;
 import dev.casty.processor.read.type.TypeReader;
 import java.util.List;
 import java.util.Optional;
@@ -67,13 +68,27 @@ public final class CallReader {
             types.markUnresolved(); // the compiler reports it
             return Optional.empty();
         }
-        var receiver = compilation.classOf(type);
+        var receiver = compilation.classOf(type).flatMap(this::actorOf);
+        if (receiver.isEmpty() && !types.isResolved()) {
+            return Optional.empty();
+        }
         return Optional.of(new ResultHandler(
                 method,
                 receiver.map(ClassName::get).orElse(ClassName.OBJECT),
                 receiver.filter(each -> Annotations.has(each, KnownTypes.ACTOR))
                         .map(this::receiver)
                         .orElse(null)));
+    }
+
+    /** The actor of a saga exists only in the next round. */
+    private Optional<TypeElement> actorOf(TypeElement type) {
+        var actor = Sagas.isSaga(type)
+                ? compilation.elements().getTypeElement(Sagas.actorName(type).canonicalName())
+                : type;
+        if (actor == null) {
+            types.markUnresolved();
+        }
+        return Optional.ofNullable(actor);
     }
 
     private Receiver receiver(TypeElement type) {

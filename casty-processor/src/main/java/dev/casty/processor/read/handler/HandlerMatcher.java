@@ -93,7 +93,8 @@ public final class HandlerMatcher {
                 declared.method(),
                 declared.reply(),
                 declared.message().map(each -> messages.subtypesOf(each.name())).orElse(List.of()),
-                declared.retry());
+                declared.retry(),
+                declared.limit());
     }
 
     private Choice choice(HandlerClass handlerClass, List<Handler> handlers, ResolvedMessage message) {

@@ -2,6 +2,7 @@ package dev.casty.processor.read.handler;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
+import dev.casty.processor.model.LimitModel;
 import dev.casty.processor.model.Reply;
 import dev.casty.processor.model.RetryModel;
 import dev.casty.processor.model.declaration.Method;
@@ -54,7 +55,22 @@ public final class HandlerReader {
             Visibility replyVisibility,
             TypeMirror replyType,
             Optional<MessageParameter> message,
-            @Nullable RetryModel retry) {}
+            @Nullable RetryModel retry,
+            @Nullable LimitModel limit) {
+        DeclaredHandler(
+                Method method,
+                Reply reply,
+                Visibility replyVisibility,
+                TypeMirror replyType,
+                Optional<MessageParameter> message,
+                @Nullable RetryModel retry) {
+            this(method, reply, replyVisibility, replyType, message, retry, null);
+        }
+
+        DeclaredHandler with(@Nullable LimitModel declared) {
+            return new DeclaredHandler(method, reply, replyVisibility, replyType, message, retry, declared);
+        }
+    }
 
     /** The message class that a handler's parameter declares. */
     public record MessageParameter(TypeElement element, TypeMirror mirror, TypeName type, Origin origin) {
@@ -68,7 +84,8 @@ public final class HandlerReader {
         var handlers = new ArrayList<DeclaredHandler>();
         for (var each : members) {
             if (each.annotations().contains(KnownTypes.ON)) {
-                handlers.add(read(each.method(), retries.read(each).orElse(null)));
+                handlers.add(
+                        read(each.method(), retries.read(each).orElse(null)).with(LimitReader.read(each, types)));
             }
         }
         return handlers;

@@ -20,6 +20,7 @@ public final class CallTable extends KeyedPart<CallTable.Call> {
     private int promisedWithDeadline;
     private long waitingBytes;
     private int withoutDeadline;
+    private int own;
 
     /** Zero (immediately) until the actor has resumed its calls, because the start hook may write an entry before. */
     private long checkMillis;
@@ -104,6 +105,11 @@ public final class CallTable extends KeyedPart<CallTable.Call> {
                         call.reply()));
     }
 
+    /** Returns the number of calls that the current incarnation has made. */
+    public int countOwn() {
+        return own;
+    }
+
     /** Whether a call needs a running actor. */
     public boolean hasActiveCalls() {
         return active > 0;
@@ -161,6 +167,7 @@ public final class CallTable extends KeyedPart<CallTable.Call> {
             return;
         }
         withoutDeadline += call.hasDeadline() ? 0 : sign;
+        own += call.isOrphan() ? 0 : sign;
         if (call.isPromised()) {
             promisedWithDeadline += call.hasDeadline() ? sign : 0;
         } else {

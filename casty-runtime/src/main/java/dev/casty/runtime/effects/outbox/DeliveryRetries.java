@@ -6,6 +6,7 @@ import dev.casty.MailboxFullException;
 import dev.casty.UnhandledMessageException;
 import dev.casty.codec.CodecException;
 import dev.casty.journal.JournalException;
+import dev.casty.runtime.ask.DeliveredMessage;
 import dev.casty.runtime.delivery.DeliveryTerms;
 import dev.casty.runtime.effects.context.ActivationTimer;
 import dev.casty.runtime.effects.context.EffectContext;
@@ -50,6 +51,13 @@ final class DeliveryRetries {
             Throwable failure,
             boolean isPermanent,
             boolean isCurrentRound) {
+        if (DeliveredMessage.isWaiting(failure)) {
+            destination.headAtLastSweep = null;
+            if (isCurrentRound) {
+                backOff(destination, 0);
+            }
+            return;
+        }
         var subject = Subject.of(delivery.entry, destination.receiver.path());
         destination.hasStopped |= failure instanceof ActorStoppedException;
         // Nothing can take the name of an actor that has none.

@@ -1,0 +1,39 @@
+package dev.casty.annotation;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Marks a step of a {@link Saga}. The method may take a {@code StepId}, the saga's context and {@link Provided} parameters.
+ *
+ * <p>A step starts once its predecessor is committed. It runs at least once, and its changes are committed once. If it throws, it is
+ * retried with the backoff of its {@link Retry}. If it calls {@code ctx.refuse}, or throws a {@code StepRefusedException} or an
+ * exception in {@link Retry#abortOn}, it must have had no effect, and the earlier steps are undone.
+ *
+ * <p>A step that makes calls with {@code ctx.call} ends when all of them have a result, and fails unless all are done. It is
+ * itself undone unless all were refused.
+ *
+ * @since 0.1.0
+ */
+@Documented
+@Retention(RetentionPolicy.CLASS)
+@Target(ElementType.METHOD)
+public @interface Step {
+    /** The name of the method that undoes this step. It may take the same parameters, and is retried until it succeeds. */
+    String undo() default "";
+
+    /** The name of a boolean method without parameters. The saga skips this step if the method returns false. */
+    String when() default "";
+
+    /**
+     * How long the step is retried, such as {@code "10m"}; without a limit by default. The step then fails and is undone too, so its
+     * undo method must cope with a step that never took effect. A running attempt is not interrupted.
+     */
+    String timeout() default "";
+
+    /** Whether the saga continues if this step fails. */
+    boolean optional() default false;
+}

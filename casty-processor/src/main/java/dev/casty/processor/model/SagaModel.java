@@ -1,0 +1,94 @@
+package dev.casty.processor.model;
+
+import com.palantir.javapoet.AnnotationSpec;
+import com.palantir.javapoet.ClassName;
+import dev.casty.processor.model.SupervisionModel.DurationText;
+import dev.casty.processor.model.declaration.Constructor;
+import dev.casty.processor.model.declaration.Declaration;
+import dev.casty.processor.model.declaration.Method;
+import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.model.declaration.Parameter;
+import dev.casty.processor.model.declaration.ProvidedParameter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Describes a {@code @Saga} class.
+ *
+ * @param actor the name of the actor class to generate
+ * @param annotations the annotations that the actor class takes over
+ * @param steps the {@code @Step}, {@code @Await} and {@code @Sleep} methods in source order
+ */
+public record SagaModel(
+        Declaration declaration,
+        ClassName actor,
+        String stableName,
+        ClassName context,
+        boolean isFinal,
+        List<AnnotationSpec> annotations,
+        List<Constructor> constructors,
+        List<SagaMethod> starts,
+        List<Step> steps,
+        List<SagaMethod> ends,
+        boolean resolved,
+        Set<String> warnings) {
+    public static final ClassName STEP_ID = ClassName.get("dev.casty.saga", "StepId");
+
+    /** The annotation of a step. The names of the constants are stored in schema files. */
+    public enum Kind {
+        STEP,
+        AWAIT,
+        SLEEP;
+
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
+        public String annotation() {
+            return name().charAt(0) + word().substring(1);
+        }
+    }
+
+    /**
+     * A method that the generated actor calls. A parameter with the role {@code ARGUMENT} is a {@code StepId}.
+     *
+     * @param settings its {@code @Retry} and {@code @Limit}
+     */
+    public record SagaMethod(Method method, List<ProvidedParameter> provided, List<AnnotationSpec> settings) {
+        public List<Parameter> messages() {
+            return method.parameters(Parameter.Role.MESSAGE);
+        }
+    }
+
+    /** The name of another method, and the methods that have it. */
+    public record Reference(String name, List<SagaMethod> candidates, Origin origin) {}
+
+    /** A step with its stable name. */
+    public record Step(
+            String name,
+            Kind kind,
+            SagaMethod body,
+            @Nullable Reference undo,
+            @Nullable Reference when,
+            @Nullable DurationText timeout,
+            boolean isOptional,
+            boolean isRetired) {
+        /** Returns the name as part of a generated identifier. */
+        public String identifier() {
+            return Character.toUpperCase(name.charAt(0)) + name.substring(1);
+        }
+    }
+
+    /** Returns every method that may have {@code @Provided} parameters. */
+    public Stream<SagaMethod> methods() {
+        return Stream.concat(
+                starts.stream(),
+                steps.stream()
+                        .flatMap(each -> Stream.concat(
+                                Stream.of(each.body()),
+                                Stream.ofNullable(each.undo()).flatMap(undo -> undo.candidates().stream()))));
+    }
+}

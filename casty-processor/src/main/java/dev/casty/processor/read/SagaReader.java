@@ -1,0 +1,181 @@
+package dev.casty.processor.read;
+
+import com.palantir.javapoet.AnnotationSpec;
+import com.palantir.javapoet.ClassName;
+import dev.casty.processor.model.SagaModel;
+import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.model.declaration.Parameter;
+import dev.casty.processor.model.declaration.ProvidedParameter;
+import dev.casty.processor.read.element.Annotations;
+import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.Declarations;
+import dev.casty.processor.read.element.DurationParser;
+import dev.casty.processor.read.element.GeneratedNames;
+import dev.casty.processor.read.element.KnownTypes;
+import dev.casty.processor.read.element.Sagas;
+import dev.casty.processor.read.element.StableNames;
+import dev.casty.processor.read.handler.LimitReader;
+import dev.casty.processor.read.handler.MethodReader;
+import dev.casty.processor.read.type.TypeReader;
+import dev.casty.processor.read.type.TypeTableReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import javax.lang.model.element.AnnotationMirror;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.util.ElementFilter;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a {@code @Saga} class. Everything that an actor may have too is read later, from the generated subclass. */
+public final class SagaReader {
+    private static final String DEFAULT_IDLE = "30s";
+    private static final ClassName START = KnownTypes.annotation("Start");
+    private static final ClassName END = KnownTypes.annotation("End");
+    private static final ClassName RETIRED = KnownTypes.annotation("Retired");
+
+    private final Compilation compilation;
+    private final TypeElement saga;
+    private final TypeReader types;
+    private final MethodReader methods;
+    private final List<ExecutableElement> declared;
+
+    private SagaReader(Compilation compilation, TypeElement saga) {
+        this.compilation = compilation;
+        this.saga = saga;
+        types = new TypeReader(compilation, saga);
+        methods = new MethodReader(compilation, types, saga, GeneratedNames.name(saga, GeneratedNames.Role.CONTEXT));
+        declared = ElementFilter.methodsIn(saga.getEnclosedElements());
+    }
+
+    public static SagaModel read(Compilation compilation, TypeElement saga) {
+        return new SagaReader(compilation, saga).read();
+    }
+
+    /** Returns the annotations that have an effect only in a saga. */
+    static List<ClassName> methodAnnotations() {
+        return Stream.concat(
+                        Stream.of(START, END, RETIRED),
+                        Stream.of(SagaModel.Kind.values()).map(SagaReader::annotation))
+                .toList();
+    }
+
+    private static ClassName annotation(SagaModel.Kind kind) {
+        return KnownTypes.annotation(kind.annotation());
+    }
+
+    private SagaModel read() {
+        types.recordUse(saga);
+        var steps = new ArrayList<SagaModel.Step>();
+        for (var method : declared) {
+            for (var kind : SagaModel.Kind.values()) {
+                Annotations.find(method, annotation(kind)).ifPresent(each -> steps.add(step(method, kind, each)));
+            }
+        }
+        return new SagaModel(
+                Declarations.read(saga, types.origin(saga)),
+                Sagas.actorName(saga),
+                Sagas.stableName(saga),
+                GeneratedNames.name(saga, GeneratedNames.Role.CONTEXT),
+                saga.getModifiers().contains(Modifier.FINAL),
+                annotations(),
+                new ConstructorReader(types, new TypeTableReader(compilation, types, saga)).read(saga),
+                methods(each -> Annotations.has(each, START)),
+                steps,
+                methods(each -> Annotations.has(each, END)),
+                types.isResolved(),
+                types.warnings());
+    }
+
+    private List<AnnotationSpec> annotations() {
+        var copies = new ArrayList<AnnotationSpec>();
+        for (var each : saga.getAnnotationMirrors()) {
+            var name = nameOf(each);
+            if (name.packageName().equals(Sagas.SAGA.packageName()) && !name.equals(Sagas.SAGA)
+                    || name.equals(ClassName.get(SuppressWarnings.class))) {
+                var copy = copy(each).toBuilder();
+                if (name.equals(KeyReader.KEYED)
+                        && Annotations.value(each, "idle").isEmpty()) {
+                    copy.addMember("idle", "$S", DEFAULT_IDLE);
+                }
+                copies.add(copy.build());
+            }
+        }
+        return copies;
+    }
+
+    private static ClassName nameOf(AnnotationMirror annotation) {
+        return ClassName.get((TypeElement) annotation.getAnnotationType().asElement());
+    }
+
+    private AnnotationSpec copy(AnnotationMirror annotation) {
+        var copy = AnnotationSpec.get(annotation);
+        if (copy.toString().contains("<error>")) {
+            types.markUnresolved();
+        }
+        return copy;
+    }
+
+    private SagaModel.Step step(ExecutableElement method, SagaModel.Kind kind, AnnotationMirror annotation) {
+        return new SagaModel.Step(
+                StableNames.of(method),
+                kind,
+                method(method),
+                reference(method, annotation, "undo"),
+                reference(method, annotation, "when"),
+                text(annotation, "timeout").map(DurationParser::parse).orElse(null),
+                Annotations.value(annotation, "optional")
+                        .filter(each -> Boolean.TRUE.equals(each.getValue()))
+                        .isPresent(),
+                Annotations.has(method, RETIRED));
+    }
+
+    private static Optional<String> text(AnnotationMirror annotation, String member) {
+        return Annotations.value(annotation, member)
+                .flatMap(each -> Annotations.text(each.getValue()))
+                .filter(each -> !each.isEmpty());
+    }
+
+    private SagaModel.@Nullable Reference reference(
+            ExecutableElement from, AnnotationMirror annotation, String member) {
+        return text(annotation, member)
+                .map(name -> new SagaModel.Reference(
+                        name,
+                        methods(each -> each.getSimpleName().contentEquals(name)),
+                        compilation.isSource(from) ? Origin.of(from, annotation) : types.origin(from)))
+                .orElse(null);
+    }
+
+    private List<SagaModel.SagaMethod> methods(Predicate<ExecutableElement> filter) {
+        return declared.stream().filter(filter).map(this::method).toList();
+    }
+
+    private SagaModel.SagaMethod method(ExecutableElement element) {
+        var read = methods.read(
+                element,
+                (type, erased) -> erased.equals(SagaModel.STEP_ID) ? Parameter.Role.ARGUMENT : Parameter.Role.MESSAGE);
+        var parameters = new ArrayList<>(read.parameters());
+        var provided = new ArrayList<ProvidedParameter>();
+        for (int at = 0; at < parameters.size(); at++) {
+            var variable = element.getParameters().get(at);
+            var annotation = Annotations.find(variable, KnownTypes.PROVIDED).orElse(null);
+            if (annotation != null) {
+                var plain = parameters.get(at);
+                parameters.set(
+                        at,
+                        new Parameter(
+                                plain.name(), plain.type(), Parameter.Role.PROVIDED, plain.kind(), plain.origin()));
+                provided.add(new ProvidedParameter(
+                        parameters.get(at), text(annotation, "value").orElse(""), Annotations.isNullable(variable)));
+            }
+        }
+        var settings = Stream.of(KnownTypes.RETRY, LimitReader.LIMIT)
+                .flatMap(each -> Annotations.find(element, each).stream())
+                .map(this::copy)
+                .toList();
+        return new SagaModel.SagaMethod(read.withParameters(parameters), provided, settings);
+    }
+}

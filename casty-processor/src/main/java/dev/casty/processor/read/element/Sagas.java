@@ -1,0 +1,38 @@
+package dev.casty.processor.read.element;
+
+import com.palantir.javapoet.ClassName;
+import java.util.Optional;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.DeclaredType;
+
+/** Relates a {@code @Saga} class to the actor class that is generated for it. */
+public final class Sagas {
+    public static final ClassName SAGA = KnownTypes.annotation("Saga");
+
+    private Sagas() {}
+
+    public static boolean isSaga(Element type) {
+        return Annotations.has(type, SAGA);
+    }
+
+    public static ClassName actorName(TypeElement saga) {
+        var name = ClassName.get(saga);
+        return ClassName.get(name.packageName(), String.join("_", name.simpleNames()) + "Saga");
+    }
+
+    /** Returns the saga that an actor was generated for. */
+    public static Optional<TypeElement> behind(TypeElement actor) {
+        return actor.getSuperclass() instanceof DeclaredType parent
+                        && parent.asElement() instanceof TypeElement type
+                        && isSaga(type)
+                        && actorName(type).equals(ClassName.get(actor))
+                ? Optional.of(type)
+                : Optional.empty();
+    }
+
+    /** Returns the stable name of an actor, or of the one that is generated for a saga. */
+    public static String stableName(TypeElement type) {
+        return StableNames.of(type, (isSaga(type) ? actorName(type) : ClassName.get(type)).reflectionName());
+    }
+}

@@ -1,0 +1,55 @@
+package dev.casty.runtime.limit;
+
+import dev.casty.codec.Codec;
+import dev.casty.codec.Packer;
+import dev.casty.codec.Unpacker;
+import dev.casty.spi.LimitSettings;
+import java.util.stream.LongStream;
+
+/**
+ * What a node has and wants of one limit. The counts of held permits are absolute, so a lost report or reply leaks nothing.
+ *
+ * @param node identifies the process
+ * @param number increases with each report of the node
+ * @param held the permits that the node has, including those that are not used yet
+ * @param unused the permits whose attempts have not started
+ * @param started the attempts that have started since the last report that was answered
+ * @param waitMillis how long the node's oldest delivery has been waiting
+ */
+record PermitReport(
+        LimitSettings limit, long node, long number, int held, int unused, int started, int wanted, long waitMillis) {
+    static final Codec<PermitReport> CODEC = new Codec<>() {
+        @Override
+        public void write(Packer out, PermitReport report) {
+            long[] values = {
+                report.limit.concurrent(),
+                report.limit.starts(),
+                report.limit.periodMillis(),
+                report.node,
+                report.number,
+                report.held,
+                report.unused,
+                report.started,
+                report.wanted,
+                report.waitMillis
+            };
+            out.packArrayHeader(1 + values.length);
+            out.packString(report.limit.name());
+            LongStream.of(values).forEach(out::packLong);
+        }
+
+        @Override
+        public PermitReport read(Unpacker in) {
+            in.unpackArrayHeader();
+            return new PermitReport(
+                    new LimitSettings(in.unpackString(), in.unpackInt(), in.unpackInt(), in.unpackLong()),
+                    in.unpackLong(),
+                    in.unpackLong(),
+                    in.unpackInt(),
+                    in.unpackInt(),
+                    in.unpackInt(),
+                    in.unpackInt(),
+                    in.unpackLong());
+        }
+    };
+}

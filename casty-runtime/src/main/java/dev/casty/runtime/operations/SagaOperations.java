@@ -1,0 +1,133 @@
+package dev.casty.runtime.operations;
+
+import dev.casty.codec.Codecs;
+import dev.casty.codec.Packer;
+import dev.casty.codec.Unpacker;
+import dev.casty.inspect.SagaOverview;
+import dev.casty.journal.Entry;
+import dev.casty.runtime.inspection.StoredState;
+import dev.casty.runtime.readmodel.LogRecord;
+import dev.casty.saga.SagaStatus;
+import dev.casty.spi.GeneratedRef;
+import dev.casty.spi.KeyType;
+import dev.casty.spi.SagaActor;
+import dev.casty.spi.SagaProgress;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Lists stored sagas, and sends them an operator's commands. Thread-safe. */
+record SagaOperations(NodeCalls calls, ActorAccess actors) {
+    private static final int MAX_PATHS = 20;
+
+    private record Position(String actorType, SagaStatus.Phase phase, String step) {
+        static final Comparator<Position> ORDER = Comparator.comparing(Position::actorType)
+                .thenComparing(Position::phase)
+                .thenComparing(Position::step);
+    }
+
+    private record Found(String path, Position position, Instant since) {
+        static final Comparator<Found> ORDER =
+                Comparator.comparing(Found::since).thenComparing(Found::path);
+
+        static void write(Packer out, Found saga) {
+            AdminWire.writeStrings(
+                    out,
+                    List.of(
+                            saga.path,
+                            saga.position.actorType(),
+                            saga.position.phase().name(),
+                            saga.position.step(),
+                            saga.since.toString()));
+        }
+
+        static Found read(Unpacker in) {
+            var parts = AdminWire.readStrings(in);
+            return new Found(
+                    parts.get(0),
+                    new Position(parts.get(1), SagaStatus.Phase.valueOf(parts.get(2)), parts.get(3)),
+                    Instant.parse(parts.get(4)));
+        }
+    }
+
+    CompletableFuture<SagaOverview> overview() {
+        var counts = new HashMap<Position, Long>();
+        var oldest = new TreeMap<Position, TreeSet<Found>>(Position.ORDER);
+        var gaps = new LinkedHashSet<String>();
+        return new StateScan(calls, actors.states().isShared(), gaps::add)
+                .run(AdminWire.Call.SAGAS, "", Found::read, page -> {
+                    for (var each : page) {
+                        counts.merge(each.position(), 1L, Long::sum);
+                        var first = oldest.computeIfAbsent(each.position(), any -> new TreeSet<>(Found.ORDER));
+                        if (first.add(each) && first.size() > MAX_PATHS) {
+                            first.pollLast();
+                        }
+                    }
+                    return CompletableFuture.completedFuture(true);
+                })
+                .thenApply(any -> new SagaOverview(
+                        oldest.entrySet().stream()
+                                .map(each -> new SagaOverview.Group(
+                                        each.getKey().actorType(),
+                                        each.getKey().phase(),
+                                        each.getKey().step(),
+                                        counts.getOrDefault(each.getKey(), 0L),
+                                        each.getValue().first().since(),
+                                        each.getValue().stream()
+                                                .map(Found::path)
+                                                .toList()))
+                                .toList(),
+                        List.copyOf(gaps)));
+    }
+
+    /** Answers with one page of this node's sagas. */
+    static CompletableFuture<byte[]> answer(ActorAccess actors, String cursor) {
+        return StateScan.answer(
+                actors, cursor, path -> keyOf(actors, path) != null, SagaOperations::read, Found::write);
+    }
+
+    private static @Nullable KeyType<?> keyOf(ActorAccess actors, String path) {
+        var key = actors.classes().keyOf(LogRecord.emitterOf(path));
+        return key != null && SagaActor.class.isAssignableFrom(key.type().actorClass()) ? key : null;
+    }
+
+    /** Reads the status from the stored {@link SagaProgress}, whose components are keys of MessagePack maps. */
+    private static Optional<Found> read(String path, List<Entry> entries) {
+        var state = StoredState.of(entries);
+        var progress = state.isTombstone() ? new byte[0] : state.base(SagaProgress.FIELD);
+        if (progress.length <= 1) {
+            return Optional.empty();
+        }
+        var position = new Position(
+                StoredState.withoutPackage(state.type()),
+                SagaStatus.Phase.valueOf(ofStatus(progress, "phase").unpackString()),
+                ofStatus(progress, "step").unpackString());
+        return Optional.of(new Found(path, position, Codecs.INSTANT.read(ofStatus(progress, "since"))));
+    }
+
+    private static Unpacker ofStatus(byte[] progress, String component) {
+        var in = AdminWire.reader(progress);
+        for (var key : List.of("status", component)) {
+            in.unpackMapHeader();
+            while (!in.unpackKey().equals(key)) {
+                in.skip();
+            }
+        }
+        return in;
+    }
+
+    GeneratedRef refOf(String path) {
+        var key = keyOf(actors, path);
+        if (key == null) {
+            throw new IllegalArgumentException("path must name a saga of this program, but was " + path);
+        }
+        return GeneratedRef.of(key.ref(actors.environment().system(), LogRecord.emitterOf(path)));
+    }
+}

@@ -1,0 +1,5 @@
+/** The messages that every {@link dev.casty.annotation.Saga} accepts, and the types that its steps use. */
+@NullMarked
+package dev.casty.saga;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,83 @@
+package dev.casty.spi;
+
+import dev.casty.saga.StepId;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One step of a saga. Generated code creates and configures it for a single message.
+ *
+ * @since 0.1.0
+ */
+public final class SagaStep {
+    final String name;
+    final Kind kind;
+    final Action action;
+    /** The message that the saga delivers to itself to run the step. */
+    final @Nullable Object trigger;
+
+    @Nullable
+    Action undo;
+
+    @Nullable
+    Object undoTrigger;
+
+    Callable<Boolean> condition = () -> true;
+    Callable<?> timeout = () -> null;
+    boolean isOptional;
+
+    enum Kind {
+        STEP,
+        AWAIT,
+        SLEEP
+    }
+
+    /** Calls a method of the user's class. */
+    @FunctionalInterface
+    public interface Action {
+        /** {@code message} is the awaited message, or the trigger. */
+        void run(StepId id, Object message) throws Exception;
+    }
+
+    private SagaStep(String name, Kind kind, @Nullable Object trigger, Action action) {
+        this.name = name;
+        this.kind = kind;
+        this.trigger = trigger;
+        this.action = action;
+    }
+
+    public static SagaStep step(String name, Object trigger, Action action) {
+        return new SagaStep(name, Kind.STEP, trigger, action);
+    }
+
+    public static SagaStep await(String name, Action action) {
+        return new SagaStep(name, Kind.AWAIT, null, action);
+    }
+
+    /** Creates a step that only waits for its {@link #timeout}. */
+    public static SagaStep sleep(String name) {
+        return new SagaStep(name, Kind.SLEEP, null, (id, message) -> {});
+    }
+
+    public SagaStep undo(Object trigger, Action action) {
+        undoTrigger = trigger;
+        undo = action;
+        return this;
+    }
+
+    public SagaStep when(Callable<Boolean> holds) {
+        condition = holds;
+        return this;
+    }
+
+    /** Sets the source of a {@code Duration} or an {@code Instant}. */
+    public SagaStep timeout(Callable<?> time) {
+        timeout = time;
+        return this;
+    }
+
+    public SagaStep optional() {
+        isOptional = true;
+        return this;
+    }
+}

@@ -1,0 +1,109 @@
+package dev.casty.tests.sagas;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.casty.ActorSystem;
+import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
+import dev.casty.journal.MemoryJournal;
+import dev.casty.telemetry.Figure;
+import dev.casty.testkit.ClusterSimulation;
+import dev.casty.testkit.Simulation;
+import java.time.Duration;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class LimitTest {
+    private static final int NODES = 3;
+    private static final int MAILS = 40;
+
+    private static double figure(ActorSystem system, String name) {
+        return system.figures().stream()
+                .filter(each -> each.measure().name().equals(name))
+                .mapToDouble(Figure::value)
+                .sum();
+    }
+
+    private static void runFor(int seconds, MailServer server, Consumer<Duration> advance) {
+        for (int step = 0; step < 2 * seconds; step++) {
+            advance.accept(Duration.ofMillis(500));
+            server.finishAll();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void bothLimitsHoldWhileTheServiceFailsAndTheLimiterMoves(boolean isShared) {
+        Consumer<ClusterSimulation> test = sim -> {
+            var server = new MailServer();
+            IntStream.range(0, NODES).forEach(node -> sim.provide(node, MailServer.class, server));
+            server.isDown = true;
+            IntStream.range(0, MAILS)
+                    .forEach(each ->
+                            SubscriberRef.of(sim.node(each % NODES), each).ask(new Subscriber.Notify()));
+            for (int node = 0; node < NODES; node++) {
+                runFor(sim.chance().upTo(20), server, sim::advance);
+                sim.advance(sim.chance().upTo(Duration.ofMillis(300)));
+                sim.kill(node);
+                runFor(sim.chance().upTo(15), server, sim::advance);
+                sim.restart(node);
+                runFor(5, server, sim::advance);
+            }
+            server.isDown = false;
+            runFor(120, server, sim::advance);
+
+            assertThat(server.sent).hasSize(MAILS);
+            assertThat(server.mostAtOnce).isLessThanOrEqualTo(4);
+            assertThat(server.mostStartsWithin(10_000)).isEqualTo(10);
+
+            // All four permits are available again.
+            sim.advance(Duration.ofSeconds(40));
+            IntStream.range(0, 5)
+                    .forEach(each -> SubscriberRef.of(sim.node(0), each).ask(new Subscriber.Notify()));
+            sim.advance(Duration.ofSeconds(3));
+            assertThat(server.running).hasSize(4);
+        };
+        Seeds.forEach(Depth.of(2, 20, 1_000), seed -> {
+            if (isShared) {
+                ClusterSimulation.runWithSharedJournal(seed, NODES, test);
+            } else {
+                ClusterSimulation.run(seed, NODES, test);
+            }
+        });
+    }
+
+    @Test
+    void waitingIsAQueueInOrderAndNoFailure() {
+        Simulation.run(1, new MemoryJournal(), sim -> {
+            var server = new MailServer();
+            sim.provide(MailServer.class, server);
+            for (int each = 0; each < 200; each++) {
+                SubscriberRef.of(sim.system(), each).ask(new Subscriber.Notify());
+                sim.advance(Duration.ofMillis(1));
+            }
+            runFor(148, server, sim::advance);
+
+            assertThat(server.sent).hasSizeBetween(130, 150).allMatch(each -> each < server.sent.size());
+            assertThat(figure(sim.system(), "casty.limit.waiting")).isEqualTo(200 - server.sent.size());
+            assertThat(sim.system().health().reasons()).isEmpty();
+        });
+    }
+
+    @Test
+    void aWithdrawnCallLeavesTheQueue() {
+        Simulation.run(1, new MemoryJournal(), sim -> {
+            var server = new MailServer();
+            sim.provide(MailServer.class, server);
+            IntStream.range(0, 30)
+                    .forEach(each -> SubscriberRef.of(sim.system(), each)
+                            .ask(new Subscriber.NotifyWithin(Duration.ofSeconds(4))));
+            runFor(5, server, sim::advance);
+            assertThat(figure(sim.system(), "casty.limit.waiting")).isZero();
+            runFor(30, server, sim::advance);
+            assertThat(server.starts).hasSize(10);
+        });
+    }
+}
