@@ -7,6 +7,7 @@ import dev.casty.runtime.event.EventBus;
 import dev.casty.runtime.host.ActorEndpoint;
 import dev.casty.runtime.retry.RetryPolicy;
 import dev.casty.spi.ActorType;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +27,8 @@ public final class DeliveredMessage extends Ask {
     private volatile boolean isRefused;
 
     private @Nullable RequestTag tag;
-    private volatile @Nullable Runnable whenDone;
+    private volatile @Nullable Runnable whenEnded;
+    private volatile boolean isRunning;
 
     /** Receives the outcome. */
     @FunctionalInterface
@@ -170,10 +172,29 @@ public final class DeliveredMessage extends Ask {
                 && (tag == null || tag.kind() != RequestTag.Kind.WITHDRAWAL && tag.kind() != RequestTag.Kind.INQUIRY);
     }
 
-    /** Runs a short task at least once when the attempt has an outcome, on any thread. */
-    public void whenDone(Runnable task) {
-        whenDone = task;
-        if (isDone()) {
+    /** Notes that the handler has returned a stage, which keeps running even if the attempt is withdrawn. */
+    public void runsUntil(CompletionStage<?> stage) {
+        isRunning = true;
+        stage.whenComplete((any, failure) -> {
+            isRunning = false;
+            notifyEnd();
+        });
+    }
+
+    /** Whether the attempt has an outcome or is withdrawn, and nothing that its handler has returned is still running. */
+    public boolean hasEnded() {
+        return isDone() && !isRunning;
+    }
+
+    /** Runs a short task on any thread when the attempt may have {@linkplain #hasEnded ended}. */
+    public void whenEnded(Runnable task) {
+        whenEnded = task;
+        notifyEnd();
+    }
+
+    private void notifyEnd() {
+        var task = whenEnded;
+        if (task != null && hasEnded()) {
             task.run();
         }
     }
@@ -199,9 +220,6 @@ public final class DeliveredMessage extends Ask {
     protected void onOutcome(@Nullable Listener listener) {
         var failure = failure();
         sender.onOutcome(this, failure == null ? result() : null, failure);
-        var task = whenDone;
-        if (task != null) {
-            task.run();
-        }
+        notifyEnd();
     }
 }

@@ -180,6 +180,9 @@ final class Replier {
         if (ask != null) {
             defer(cell, ask);
         }
+        if (ask instanceof DeliveredMessage delivered) {
+            delivered.runsUntil(stage);
+        }
         stage.whenComplete((reply, failure) -> {
             if (failure != null) {
                 stageFailed(cell, ask, message, unwrap(failure));

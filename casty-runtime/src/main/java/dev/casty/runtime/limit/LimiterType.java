@@ -24,11 +24,12 @@ import java.util.concurrent.CompletableFuture;
 
 /** Describes the {@link Limiter} as generated code would. The annotation processor can't run on this module, which it depends on. */
 public final class LimiterType extends ActorType<Limiter, LimiterType.Ref> {
-    public static final LimiterType INSTANCE = new LimiterType();
 
     private static final String STABLE_NAME = "dev.casty.Limiter";
     private static final String CONSTRUCTOR = "java.lang.String name";
     private static final Duration IDLE = Duration.ofMinutes(10);
+
+    public static final LimiterType INSTANCE = new LimiterType();
 
     private final MessageSet messages =
             MessageSet.builder().message(PermitReport.class, Integer.class).build();

@@ -31,7 +31,8 @@ public final class Limits {
     /** Runs a delivery's handler if it has a permit, and otherwise puts the delivery back into the mailbox once it has one. */
     public void run(LimitSettings limit, DeliveredMessage delivered, Runnable handler) {
         var queue = queues.computeIfAbsent(
-                limit.name(), name -> new PermitQueue(limit, platform, LimiterType.INSTANCE.of(system.get(), name)));
+                limit.name(),
+                name -> new PermitQueue(limit, platform, () -> LimiterType.INSTANCE.of(system.get(), name)));
         if (!delivered.mayReachHandler()) {
             queue.withdraw(delivered.delivery().id());
             handler.run();

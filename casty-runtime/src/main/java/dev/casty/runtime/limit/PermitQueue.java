@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +38,7 @@ final class PermitQueue {
 
     private final LimitSettings limit;
     private final Platform platform;
-    private final LimiterType.Ref limiter;
+    private final Supplier<LimiterType.Ref> limiter;
     private final long node;
     private final RateLimit warnings = new RateLimit(1, Duration.ofMinutes(1));
     private final Map<String, Place> places = new LinkedHashMap<>();
@@ -66,7 +67,7 @@ final class PermitQueue {
 
     private record Permit(Stage stage, long requestedNanos) {}
 
-    PermitQueue(LimitSettings limit, Platform platform, LimiterType.Ref limiter) {
+    PermitQueue(LimitSettings limit, Platform platform, Supplier<LimiterType.Ref> limiter) {
         this.limit = limit;
         this.platform = platform;
         this.limiter = limiter;
@@ -98,7 +99,7 @@ final class PermitQueue {
         synchronized (this) {
             permits.put(delivered, new Permit(Stage.REPLYING, 0));
         }
-        delivered.whenDone(this::changed);
+        delivered.whenEnded(this::changed);
     }
 
     /** Gives up the place of a delivery that its sender has withdrawn. */
@@ -136,7 +137,7 @@ final class PermitQueue {
         var report = nextReport(now);
         if (report != null) {
             var unused = CompletableFuture.completedFuture(report)
-                    .thenCompose(each -> limiter.report(each, REPORT_TIMEOUT))
+                    .thenCompose(each -> limiter.get().report(each, REPORT_TIMEOUT))
                     .whenCompleteAsync(
                             (granted, failure) ->
                                     answered(report, now, granted, failure).forEach(DeliveredMessage::transmit),
@@ -152,7 +153,7 @@ final class PermitQueue {
         hasChanged = false;
         permits.entrySet()
                 .removeIf(each -> each.getValue().stage() != Stage.IN_HANDLER
-                        && each.getKey().isDone());
+                        && each.getKey().hasEnded());
         sweep(now);
         var oldest = places.values().stream().filter(Place::isPresent).findFirst();
         return new PermitReport(
