@@ -8,7 +8,7 @@ import java.lang.annotation.Target;
 
 /**
  * Marks the method that returns the result of a completed {@link Saga}. It is called for each request, and must not change the
- * fields. A saga without one has no result value.
+ * fields. Without one, the result is the saga's final status.
  *
  * @since 0.1.0
  */

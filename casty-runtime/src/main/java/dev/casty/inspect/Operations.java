@@ -1,8 +1,10 @@
 package dev.casty.inspect;
 
 import dev.casty.saga.SagaStatus;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -150,5 +152,19 @@ public interface Operations {
      */
     default CompletableFuture<SagaStatus> cancelSaga(String path, String reason, boolean givesUpStep) {
         throw new UnsupportedOperationException(getClass().getName() + " does not support sagas");
+    }
+
+    /** Returns the current {@code @StateVersion} of each class that has one above 1, by class name. */
+    default SortedMap<String, Integer> stateVersions() {
+        return Collections.emptySortedMap();
+    }
+
+    /**
+     * Returns an actor's logged events, newest first. The list is empty if the journal has no event log.
+     *
+     * @param before the id of the last event of the previous page, or 0 for the first page
+     */
+    default CompletableFuture<List<LoggedEvent>> loggedEvents(String path, long before, int limit) {
+        return CompletableFuture.completedFuture(List.of());
     }
 }

@@ -32,11 +32,13 @@ public final class RepairApi implements AutoCloseable {
     private static final String FORWARDED_STOP = "/stop";
 
     private final ActorSystem system;
+    private final DataJobs data;
     private final AuditLog audit = new AuditLog();
     private final RepairJobs jobs = new RepairJobs();
 
     public RepairApi(ActorSystem system) {
         this.system = system;
+        data = new DataJobs(system);
     }
 
     /** Returns the entry point for repairs by these operators. */
@@ -121,9 +123,28 @@ public final class RepairApi implements AutoCloseable {
             case "cancel" -> onEffects(RepairAction.CANCEL, request);
             case "restart" -> onActor(operations()::restart, request);
             case "passivate" -> onActor(operations()::passivate, request);
+            case "erase" -> onActor(operations()::erase, request);
+            case "scrub" -> {
+                checkFields(request, List.of());
+                yield data.scrub();
+            }
+            case "check-migration", "migrate" -> data.migration(only("type", request), !action.equals("migrate"));
+            case "rebuild" -> data.rebuild(only("projection", request));
+            case "resume-saga" -> {
+                var saga = only("actor", request);
+                yield data.onSaga(operations -> operations.resumeSaga(saga));
+            }
+            case "cancel-saga", "abort-saga" -> {
+                var saga = only("actor", request);
+                yield data.onSaga(
+                        operations -> operations.cancelSaga(saga, "by an operator", action.equals("abort-saga")));
+            }
             default ->
-                throw new IllegalArgumentException("action must be one of retry, resend, drop, fire, cancel,"
-                        + " restart, passivate, stop, but was '" + action + "'");
+                throw new IllegalArgumentException(
+                        "action must be one of retry, resend, drop, fire, cancel, restart, passivate, erase, scrub,"
+                            + " check-migration, migrate, rebuild, resume-saga, cancel-saga, abort-saga, stop, but was"
+                            + " '"
+                                + action + "'");
         };
     }
 
@@ -146,6 +167,11 @@ public final class RepairApi implements AutoCloseable {
                     + ", so the request must be sent to that node, not to " + system.name());
         }
         return progress -> action.apply(path);
+    }
+
+    private static String only(String field, Request request) {
+        checkFields(request, List.of(field));
+        return request.required(field);
     }
 
     /** A misspelled or empty condition must not be ignored, because the repair would then match more than intended. */

@@ -14,6 +14,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,10 +35,16 @@ final class RepairJob {
     private final CompletableFuture<Map<String, @Nullable Object>> outcome = new CompletableFuture<>();
 
     private volatile RepairResult progress = NOTHING;
+    private volatile Supplier<String> note = () -> "";
 
     /** Starts a repair without blocking. */
     interface Work {
         CompletableFuture<RepairResult> start(Consumer<RepairResult> progress);
+
+        /** Returns what the counts don't show of the progress. */
+        default String note() {
+            return "";
+        }
     }
 
     RepairJob(String node, String operator, Map<String, String> request) {
@@ -48,6 +55,7 @@ final class RepairJob {
 
     void run(Work work, AuditLog audit) {
         audit.requested(id, operator, request);
+        note = work::note;
         try {
             var running = work.start(totals -> progress = totals);
             var unused = running.whenComplete((result, failure) -> end(result, failure, audit));
@@ -104,6 +112,9 @@ final class RepairJob {
     Object toJson() {
         var json = object("job", id, "node", node, "time", time, "operator", operator, "request", request);
         json.putAll(outcome.getNow(describe("running", progress)));
+        if (!note.get().isEmpty()) {
+            json.put("note", note.get());
+        }
         return json;
     }
 }

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 public final class Views implements AutoCloseable {
     private static final int MAX_HANDLERS = 500;
     /** Every node answers these for the whole cluster, so they are never forwarded. */
-    private static final Set<String> CLUSTER_WIDE = Set.of("/api/effects", "/api/search", "/api/nodes");
+    private static final Set<String> CLUSTER_WIDE =
+            Set.of("/api/effects", "/api/search", "/api/nodes", "/api/sagas", "/api/data", "/api/log");
 
     private final Inspector inspector;
     private final EventHistory events;
@@ -53,6 +54,10 @@ public final class Views implements AutoCloseable {
         views.put("/api/flow", request -> Optional.of(flow.snapshot()));
         views.put("/api/cluster", request -> inspector.cluster().join().map(ClusterJson::cluster));
         views.put("/api/nodes", request -> Optional.of(nodes()));
+        var data = new DataViews(system);
+        views.put("/api/sagas", request -> Optional.of(data.sagas()));
+        views.put("/api/data", request -> Optional.of(data.data()));
+        views.put("/api/log", request -> Optional.of(data.log(request)));
         proxy = inspector.others().map(others -> new NodeProxy(others, system.name()));
         proxy.ifPresent(
                 each -> each.serve(request -> repairs.respondToNode(request).orElseGet(() -> respondLocally(request))));

@@ -1,4 +1,5 @@
 /** The detail view of one actor: its current handler, state, pending work and history. */
+import { logCard } from "./data.js";
 import { effectList } from "./effects.js";
 import { eventList } from "./failures.js";
 import { localNode, nodeAt, place, urlsForAllNodes } from "./nodes.js";
@@ -6,6 +7,7 @@ import { actorLink, card, facts, link, loaded, none, phase } from "./parts.js";
 import { h } from "./preact.js";
 import { repairButton } from "./repair.js";
 import { url, withoutEmpty } from "./requests.js";
+import { sagaButtons } from "./sagas.js";
 import { eventsCard, historyCard, requestsCard, stateCard } from "./stored.js";
 import { duration, number } from "./text.js";
 
@@ -66,6 +68,8 @@ function summary(live, stored, node, route) {
     live ? phase(live.phase) : stored ? phase(stored.deleted ? "deleted" : stored.inMemory ? `in memory on ${stored.node}` : "passivated") : null,
     route.node ? null : place(node),
     h("span", { class: "grow" }),
+    sagaButtons(stored),
+    stored ? repairButton("erase", route.path, target) : null,
     live ? ["passivate", "restart"].map((action) => repairButton(action, route.path, target)) : null,
   );
 }
@@ -85,9 +89,10 @@ export const actor = {
   optional: [true],
   background: (route) => ({
     stored: url("/api/state", { path: route.path, node: localNode(route.path ?? "", route.node) }),
+    log: url("/api/log", { path: route.path, cursor: route.cursor }),
     effects: url("/api/effects", { ...effectFilter({ path: "", ...route }), limit: SHOWN_EFFECTS }),
   }),
-  body(all, route, { stored, effects }) {
+  body(all, route, { stored, effects, log }) {
     const { live, node } = selectResponse(all, route);
     return h(
       "div",
@@ -97,6 +102,7 @@ export const actor = {
       h("div", { class: "columns" }, live ? now(live, node) : null, state(live, stored)),
       live?.events.length ? card("Failures and dead letters", eventList(live.events, node)) : null,
       loaded("History", stored, (data) => data && [historyCard(data), requestsCard(data), eventsCard(data)]),
+      log.data ? logCard(log.data, route) : null,
     );
   },
 };

@@ -5,6 +5,7 @@
 import { actor } from "./actor.js";
 import { actors } from "./actors.js";
 import { cluster } from "./cluster.js";
+import { data } from "./data.js";
 import { effects } from "./effects.js";
 import { failures } from "./failures.js";
 import { flow } from "./flow.js";
@@ -16,8 +17,9 @@ import { h, render } from "./preact.js";
 import { confirmDialog, initRepairs, notice } from "./repair.js";
 import { backgroundLoader, get, pollDelay } from "./requests.js";
 import { running } from "./running.js";
+import { sagas } from "./sagas.js";
 
-const VIEWS = { overview, actors, effects, running, failures, flow, cluster, actor };
+const VIEWS = { overview, actors, effects, running, failures, flow, cluster, sagas, data, actor };
 const MENU = [
   ["overview", "Overview", "M4 13h7V4H4zm9 7h7V4h-7zM4 20h7v-5H4z"],
   ["actors", "Actors", "M12 4v5M12 9H6v4M12 9h6v4M4 13h4v4H4zM10 13h4v4h-4zM16 13h4v4h-4zM12 9v4"],
@@ -26,6 +28,8 @@ const MENU = [
   ["failures", "Failures", "M12 4 3 20h18zM12 10v4M12 17v.5"],
   ["flow", "Messages", "M4 7h11M12 4l3 3-3 3M20 17H9M12 14l-3 3 3 3"],
   ["cluster", "Cluster", "M12 3.500a3 3 0 1 1 0 6 3 3 0 0 1 0-6zM5.500 14.500a3 3 0 1 1 0 6 3 3 0 0 1 0-6zM18.500 14.500a3 3 0 1 1 0 6 3 3 0 0 1 0-6zM10.500 9l-3.500 6M13.500 9l3.500 6M8.500 17.500h7"],
+  ["sagas", "Sagas", "M4 5h5v4H4zM10 10h5v4h-5zM16 15h4v4h-4zM9 7h3.500v3M15 12h3v3"],
+  ["data", "Data", "M5 6c0-3 14-3 14 0s-14 3-14 0v12c0 3 14 3 14 0V6M5 12c0 3 14 3 14 0"],
 ];
 
 const shown = { name: "", route: {}, data: null, background: {}, error: "", paused: false, lost: false };
@@ -60,13 +64,13 @@ async function refresh() {
   loader.poll();
   const startTime = performance.now();
   try {
-    const data = await Promise.all(view.urls(route).map((url, i) => get(url, view.optional?.[i])));
-    const more = view.more?.(data, route) ?? [];
-    data.push(...(await Promise.all(more.map((url) => (url ? get(url).catch(() => null) : null)))));
+    const results = await Promise.all(view.urls(route).map((url, i) => get(url, view.optional?.[i])));
+    const more = view.more?.(results, route) ?? [];
+    results.push(...(await Promise.all(more.map((url) => (url ? get(url).catch(() => null) : null)))));
     if (current !== round) {
       return;
     }
-    Object.assign(shown, { name, route, data, background: loader.results, error: "", lost: false });
+    Object.assign(shown, { name, route, data: results, background: loader.results, error: "", lost: false });
   } catch (error) {
     if (current !== round) {
       return;

@@ -12,6 +12,14 @@ const ACTIONS = {
   cancel: { verb: "Cancel", label: "Cancel reminder", done: "canceled", effect: "A canceled reminder never fires. This can't be undone.", destructive: true },
   restart: { verb: "Restart", done: "restarted", effect: "The actor restarts as after a failure, and loses any state that isn't durable.", destructive: true },
   passivate: { verb: "Passivate", done: "passivated", effect: "The actor is removed from memory until its next message." },
+  erase: { verb: "Erase the history of", label: "Erase history", done: "erased", effect: "Rewrites the actor's storage to its current fields. Earlier values, stored replies and the sensitive components of its logged events are removed. This can't be undone.", destructive: true },
+  scrub: { verb: "Scrub", done: "nodes scrubbed", effect: "Removes superseded entries from the files of every node. PostgreSQL needs no scrub." },
+  "check-migration": { verb: "Check", done: "would be migrated", effect: "Counts the states by version and tries each migration, without changing anything." },
+  migrate: { verb: "Migrate", done: "migrated", effect: "Rewrites every outdated state. A release without this version can no longer read them.", destructive: true },
+  rebuild: { verb: "Rebuild", done: "rebuilt", effect: "Clears the projection's tables and processes the whole log again. They are incomplete until it has caught up.", destructive: true },
+  "resume-saga": { verb: "Retry", label: "Retry step", done: "resumed", effect: "Ends the backoff of the current step, or continues the saga if its effect was dropped." },
+  "cancel-saga": { verb: "Cancel", label: "Cancel saga", done: "canceled", effect: "The saga is undone as soon as its current step has ended.", destructive: true },
+  "abort-saga": { verb: "Abort", label: "Abort saga", done: "aborted", effect: "The current step is given up, and is undone with the others although it may never have taken effect.", destructive: true },
   stop: { verb: "Stop", effect: "The repair stops after its current batch. Nothing is undone." },
 };
 const JOB_CHIPS = { running: "accent", completed: "good", stopped: "doubtful", incomplete: "bad" };
@@ -128,7 +136,7 @@ export function jobSummary(job, ...details) {
   const counts = [`${number(job.repaired)} ${ACTIONS[job.request.action].done}`, job.skipped ? `${number(job.skipped)} skipped` : "", job.failed ? `${number(job.failed)} failed` : ""];
   return [
     h("span", { class: `chip ${JOB_CHIPS[job.state]}` }, job.state),
-    h("div", { class: "text grow" }, counts.filter(Boolean).join(", "), details, job.problems.map((each) => h("div", { class: "error" }, each))),
+    h("div", { class: "text grow" }, counts.filter(Boolean).join(", "), details, job.note ? h("div", { class: "muted" }, job.note) : null, job.problems.map((each) => h("div", { class: "error" }, each))),
     job.state === "running" ? repairButton("stop", "this repair", { job: job.job, node: job.node }) : null,
   ];
 }

@@ -53,7 +53,7 @@ public final class SagaWriter {
         result = saga.ends().stream()
                 .map(each -> each.method().returnType().box())
                 .findFirst()
-                .orElse(TypeName.VOID.box());
+                .orElse(STATUS);
         saga.methods()
                 .flatMap(each -> each.provided().stream())
                 .forEach(each -> fields.putIfAbsent(Injected.of(each), "sagaProvided" + fields.size()));
@@ -286,7 +286,10 @@ public final class SagaWriter {
                 .addMethod(getter(
                                 "sagaResult",
                                 result,
-                                saga.ends().stream().map(this::call).findFirst().orElse(CodeBlock.of("null")))
+                                saga.ends().stream()
+                                        .map(this::call)
+                                        .findFirst()
+                                        .orElse(CodeBlock.of("sagaProgress.status()")))
                         .addException(Exception.class)
                         .build())
                 .addMethod(getter("sagaInterceptor", INTERCEPTOR, CodeBlock.of("sagaInterceptor.orElse(null)"))

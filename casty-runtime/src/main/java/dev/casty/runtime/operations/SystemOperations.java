@@ -5,6 +5,7 @@ import dev.casty.inspect.ActorState;
 import dev.casty.inspect.EffectFilter;
 import dev.casty.inspect.EffectPage;
 import dev.casty.inspect.EffectReport;
+import dev.casty.inspect.LoggedEvent;
 import dev.casty.inspect.MigrationResult;
 import dev.casty.inspect.NodeReport;
 import dev.casty.inspect.Operations;
@@ -18,7 +19,9 @@ import dev.casty.runtime.cell.ActorTree;
 import dev.casty.runtime.cell.Environment;
 import dev.casty.runtime.host.Platform;
 import dev.casty.runtime.host.SystemHost;
+import dev.casty.runtime.inspection.StoredState;
 import dev.casty.runtime.operations.AdminWire.Call;
+import dev.casty.runtime.readmodel.LogRecord;
 import dev.casty.runtime.repair.ActorClasses;
 import dev.casty.runtime.spec.TypeIndex;
 import dev.casty.saga.Abort;
@@ -27,13 +30,16 @@ import dev.casty.saga.Resume;
 import dev.casty.saga.SagaStatus;
 import dev.casty.telemetry.Figure;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -49,6 +55,7 @@ public final class SystemOperations implements Operations {
     private final EffectGauges gauges;
     private final ActorAccess actors;
     private final Scrubber scrubber;
+    private final Executor blocking;
     private final Rewrites rewrites;
 
     /** Creates the components, which do nothing until they are used. */
@@ -61,6 +68,7 @@ public final class SystemOperations implements Operations {
             @Nullable OpenJournal journal,
             @Nullable SystemHost host) {
         steps = new AsyncSteps(platform);
+        blocking = platform.isProduction() ? Thread::startVirtualThread : platform.callbacks();
         states = new NodeStates(environment, journal, host);
         actors = new ActorAccess(node, environment, tree, states, new ActorClasses(types), steps);
         var index = new EffectIndex(actors);
@@ -259,5 +267,34 @@ public final class SystemOperations implements Operations {
                 .refOf(path)
                 .askUntypedAsync(givesUpStep ? new Abort(reason) : new Cancel(reason), null)
                 .thenApply(SagaStatus.class::cast);
+    }
+
+    @Override
+    public SortedMap<String, Integer> stateVersions() {
+        var versions = new TreeMap<String, Integer>();
+        for (var type : rewrites.types().get().all().values()) {
+            var state = type.state();
+            if (state != null && state.version() > 1) {
+                versions.put(type.name(), state.version());
+            }
+        }
+        return versions;
+    }
+
+    @Override
+    public CompletableFuture<List<LoggedEvent>> loggedEvents(String path, long before, int limit) {
+        checkLimit(limit);
+        var log = actors.environment().logStore();
+        return log == null
+                ? CompletableFuture.completedFuture(List.of())
+                : CompletableFuture.supplyAsync(
+                        () -> log.history(LogRecord.emitterOf(path), before, true, limit).stream()
+                                .map(each -> new LoggedEvent(
+                                        each.id(),
+                                        each.position(),
+                                        StoredState.withoutPackage(each.type()),
+                                        Instant.ofEpochMilli(each.timeMillis())))
+                                .toList(),
+                        blocking);
     }
 }

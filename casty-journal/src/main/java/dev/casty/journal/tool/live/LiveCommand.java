@@ -57,6 +57,9 @@ public final class LiveCommand implements Command {
             case "state" -> reports.state(parameters);
             case "nodes" -> reports.nodes();
             case "repairs" -> reports.repairs();
+            case "projections" -> reports.projections();
+            case "sagas" -> reports.sagas();
+            case "check-migration" -> new LiveRepair(client, name, parameters, out).run(true);
             default -> new LiveRepair(client, name, parameters, out).run(parsed.matchedOptionValue("--yes", false));
         };
     }

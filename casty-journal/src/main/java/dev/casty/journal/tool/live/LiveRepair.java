@@ -65,7 +65,8 @@ record LiveRepair(DashboardClient client, String action, Map<String, String> tar
     static String summary(JsonValue job) {
         return "repair " + job.text("job") + " on " + job.text("node") + " " + job.text("state") + ": "
                 + Text.number(job.number("repaired"))
-                + " repaired, " + Text.number(job.number("skipped")) + " skipped, " + Text.number(job.number("failed"))
-                + " failed";
+                + (job.get("request").text("action").equals("check-migration") ? " would be migrated, " : " repaired, ")
+                + Text.number(job.number("skipped")) + " skipped, " + Text.number(job.number("failed"))
+                + " failed" + (job.has("note") ? "; " + job.text("note") : "");
     }
 }

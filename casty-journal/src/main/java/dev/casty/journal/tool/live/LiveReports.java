@@ -111,6 +111,35 @@ record LiveReports(DashboardClient client, PrintStream out) {
                 : ExitStatus.FAILED;
     }
 
+    int projections() {
+        var projections = client.get("data", Map.of()).get("projections").items();
+        var table = new TextTable("projection", " behind", " lag", " built", "error");
+        projections.forEach(each -> table.add(
+                each.text("name"),
+                Text.number(each.number("behind")),
+                duration(each, "lag"),
+                each.number("percent") + "%",
+                each.text("error")));
+        table.print(out);
+        return ExitStatus.OK;
+    }
+
+    int sagas() {
+        var overview = client.get("sagas", Map.of());
+        var table = new TextTable("class", "phase", "step", " sagas", "since", "oldest");
+        overview.get("groups")
+                .items()
+                .forEach(each -> table.add(
+                        each.text("type"),
+                        each.text("phase"),
+                        each.text("step"),
+                        Text.number(each.number("count")),
+                        time(each, "since"),
+                        each.texts("oldest").getFirst()));
+        table.print(out);
+        return printGaps(overview);
+    }
+
     int repairs() {
         var jobs = client.get("repairs", Map.of()).get("repairs").items();
         for (var job : jobs) {

@@ -10,6 +10,8 @@ final class LiveSyntax {
 
     private static final String PATH = "The actor's path, as `search` shows it.";
 
+    private static final String TYPE = "The class, such as Cart.";
+
     private LiveSyntax() {}
 
     static CommandSpec spec() {
@@ -32,6 +34,19 @@ final class LiveSyntax {
         confirmed(filtered(add(live, "cancel", "Cancels reminders.")));
         confirmed(operand(add(live, "restart", "Restarts an actor."), "ACTOR", PATH));
         confirmed(operand(add(live, "passivate", "Removes an actor from memory."), "ACTOR", PATH));
+        confirmed(operand(add(live, "erase", "Rewrites an actor's storage to its current fields."), "ACTOR", PATH));
+        confirmed(add(live, "scrub", "Removes superseded entries from all file journals."));
+        operand(
+                add(live, "check-migration", "Counts a class's states by version, and tries their migration."),
+                "TYPE",
+                TYPE);
+        confirmed(operand(add(live, "migrate", "Migrates the outdated states of a class."), "TYPE", TYPE));
+        add(live, "projections", "Shows the progress of each projection.");
+        confirmed(operand(add(live, "rebuild", "Rebuilds a projection from the log."), "PROJECTION", "Its name."));
+        add(live, "sagas", "Counts the sagas at each step.");
+        confirmed(operand(add(live, "resume-saga", "Retries a saga's current step."), "ACTOR", PATH));
+        confirmed(operand(add(live, "cancel-saga", "Undoes a saga when its current step has ended."), "ACTOR", PATH));
+        confirmed(operand(add(live, "abort-saga", "Gives up a saga's current step, and undoes it."), "ACTOR", PATH));
         add(live, "repairs", "Lists the recent repairs that were requested on this node.");
         confirmed(operand(add(live, "stop", "Stops a running repair."), "JOB", "Its id, as `repairs` shows it.")
                 .addOption(condition("--node", "ADDRESS", "The node that runs it, if it is another one.")));

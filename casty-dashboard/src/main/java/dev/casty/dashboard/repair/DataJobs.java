@@ -1,0 +1,106 @@
+package dev.casty.dashboard.repair;
+
+import dev.casty.ActorSystem;
+import dev.casty.dashboard.repair.RepairJob.Work;
+import dev.casty.inspect.MigrationResult;
+import dev.casty.inspect.Operations;
+import dev.casty.inspect.RepairResult;
+import dev.casty.saga.SagaStatus;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The jobs that rebuild, migrate and scrub stored data, and those that steer a saga. */
+record DataJobs(ActorSystem system) {
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+    private static final RepairResult DONE = new RepairResult(1, 0, 0, List.of());
+
+    private Operations operations() {
+        return system.inspector().operations();
+    }
+
+    Work scrub() {
+        return progress -> operations().scrub();
+    }
+
+    Work migration(String type, boolean isDryRun) {
+        return noted((progress, note) -> {
+            Function<MigrationResult, RepairResult> describe = totals -> {
+                note.accept(totals.versions().entrySet().stream()
+                        .map(each -> String.format(Locale.ROOT, "%,d in version %d", each.getValue(), each.getKey()))
+                        .collect(Collectors.joining(
+                                ", ", totals.versions().isEmpty() ? "no states found" : "states found: ", "")));
+                return new RepairResult(totals.migrated(), 0, totals.failed(), totals.problems());
+            };
+            Consumer<MigrationResult> report = totals -> progress.accept(describe.apply(totals));
+            var running = isDryRun
+                    ? operations().checkMigration(type, report)
+                    : operations().migrate(type, report);
+            var result = running.thenApply(describe);
+            var unused = result.whenComplete((any, failure) -> running.cancel(false));
+            return result;
+        });
+    }
+
+    /** Stopping the job only ends its reports, because the projection continues by itself. */
+    Work rebuild(String name) {
+        return noted((progress, note) -> {
+            var result = new CompletableFuture<RepairResult>();
+            Thread.startVirtualThread(() -> {
+                try {
+                    system.projections().rebuild(name);
+                    follow(name, note, result);
+                } catch (InterruptedException | RuntimeException e) {
+                    result.completeExceptionally(e);
+                }
+            });
+            return result;
+        });
+    }
+
+    private void follow(String name, Consumer<String> note, CompletableFuture<RepairResult> result)
+            throws InterruptedException {
+        while (!result.isDone()) {
+            var status = system.projections().status().stream()
+                    .filter(each -> each.name().equals(name))
+                    .findFirst()
+                    .orElseThrow();
+            note.accept((int) (100 * status.progress()) + "% of the log"
+                    + (status.error().isEmpty() ? "" : "; failing: " + status.error()));
+            if (status.progress() >= 1) {
+                result.complete(DONE);
+            } else {
+                Thread.sleep(POLL_INTERVAL);
+            }
+        }
+    }
+
+    Work onSaga(Function<Operations, CompletableFuture<SagaStatus>> action) {
+        return noted((progress, note) -> action.apply(operations()).thenApply(status -> {
+            note.accept((status.phase().name().toLowerCase(Locale.ROOT) + " " + status.step()).strip());
+            return DONE;
+        }));
+    }
+
+    private static Work noted(
+            BiFunction<Consumer<RepairResult>, Consumer<String>, CompletableFuture<RepairResult>> work) {
+        var note = new AtomicReference<>("");
+        return new Work() {
+            @Override
+            public CompletableFuture<RepairResult> start(Consumer<RepairResult> progress) {
+                return work.apply(progress, note::set);
+            }
+
+            @Override
+            public String note() {
+                return note.get();
+            }
+        };
+    }
+}

@@ -1,0 +1,94 @@
+package dev.casty.dashboard.view;
+
+import static dev.casty.dashboard.web.Json.object;
+
+import dev.casty.ActorSystem;
+import dev.casty.dashboard.web.Futures;
+import dev.casty.dashboard.web.Request;
+import dev.casty.dashboard.web.Response;
+import dev.casty.dashboard.web.StatusException;
+import dev.casty.inspect.SagaOverview;
+import dev.casty.journal.JournalException;
+import java.time.Duration;
+import java.util.Locale;
+
+/** The views of sagas, projections and the event log. Every node answers them for the whole cluster. */
+final class DataViews {
+    private static final Duration SCAN_TIMEOUT = Duration.ofSeconds(25);
+    private static final int EVENTS_PER_PAGE = 50;
+
+    private final ActorSystem system;
+    private final SlowReads<SagaOverview> scans = new SlowReads<>();
+
+    DataViews(ActorSystem system) {
+        this.system = system;
+    }
+
+    Object sagas() {
+        var overview = scans.await(
+                "the sagas", SCAN_TIMEOUT, () -> system.inspector().operations().sagas());
+        return object(
+                "groups",
+                overview.groups().stream()
+                        .map(each -> object(
+                                "type",
+                                each.actorType(),
+                                "phase",
+                                each.phase().name().toLowerCase(Locale.ROOT),
+                                "step",
+                                each.step(),
+                                "count",
+                                each.count(),
+                                "since",
+                                each.since(),
+                                "oldest",
+                                each.oldest()))
+                        .toList(),
+                "gaps",
+                overview.gaps());
+    }
+
+    Object data() {
+        try {
+            return object(
+                    "projections",
+                    system.projections().status().stream()
+                            .map(each -> object(
+                                    "name",
+                                    each.name(),
+                                    "behind",
+                                    each.behind(),
+                                    "lag",
+                                    each.lag(),
+                                    "percent",
+                                    (int) (100 * each.progress()),
+                                    "error",
+                                    each.error()))
+                            .toList(),
+                    "versions",
+                    system.inspector().operations().stateVersions());
+        } catch (JournalException e) {
+            throw new StatusException(Response.UNAVAILABLE, Futures.reason(e));
+        }
+    }
+
+    Object log(Request request) {
+        var cursor = request.text("cursor");
+        if (!cursor.matches("[0-9]{0,18}")) {
+            throw new IllegalArgumentException("cursor must be the value of next in an earlier response");
+        }
+        var events = Futures.result(system.inspector()
+                .operations()
+                .loggedEvents(
+                        request.required("path"), cursor.isEmpty() ? 0 : Long.parseLong(cursor), EVENTS_PER_PAGE));
+        return object(
+                "events",
+                events.stream()
+                        .map(each -> object("type", each.type(), "position", each.position(), "time", each.time()))
+                        .toList(),
+                "next",
+                events.size() < EVENTS_PER_PAGE
+                        ? ""
+                        : String.valueOf(events.getLast().id()));
+    }
+}

@@ -1,0 +1,45 @@
+package dev.casty.dashboard;
+
+import dev.casty.annotation.Await;
+import dev.casty.annotation.Emits;
+import dev.casty.annotation.Keyed;
+import dev.casty.annotation.Saga;
+import dev.casty.annotation.Sensitive;
+import dev.casty.annotation.Start;
+import dev.casty.annotation.Step;
+
+@Saga
+@Keyed("signup")
+@Emits(value = Signup.Registered.class, log = "forever")
+abstract class Signup {
+    record Register(String email) {}
+
+    record Confirm() {}
+
+    record Registered(@Sensitive String email) {}
+
+    String email = "";
+
+    Signup(String id) {}
+
+    @Start
+    void register(Register register, SignupContext ctx) {
+        email = register.email();
+        ctx.emit(new Registered(email));
+    }
+
+    @Step(undo = "close")
+    void account() {}
+
+    @Step
+    void mail() {
+        if (!email.contains("@")) {
+            throw new IllegalArgumentException("550 no such mailbox");
+        }
+    }
+
+    @Await(timeout = "3d")
+    void confirmed(Confirm confirm) {}
+
+    void close() {}
+}
