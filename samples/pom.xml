@@ -75,6 +75,7 @@
                 <source>overload/src/main/java</source>
                 <source>durable-cart/src/main/java</source>
                 <source>checkout/src/main/java</source>
+                <source>sagas/src/main/java</source>
                 <source>evolution/src/main/java</source>
                 <source>cluster/src/main/java</source>
                 <source>replicated-cart/src/main/java</source>

@@ -261,3 +261,15 @@ tests:
           - exp_labels: {job: failing, severity: critical}
             exp_annotations: {summary: "A message has been in the outbox table of failing for over a minute. The log has the cause"}
       - {alertname: CastyOutboxStuck, eval_time: 30m}
+
+  - interval: 1m
+    input_series:
+      - {series: 'casty_projection_lag_seconds{projection="healthy"}', values: 1x40}
+      - {series: 'casty_projection_lag_seconds{projection="failing"}', values: 0x4 90x9 0x25}
+    alert_rule_test:
+      - alertname: CastyProjectionLags
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {projection: failing, severity: warning}
+            exp_annotations: {summary: "The projection failing is over a minute behind the event log"}
+      - {alertname: CastyProjectionLags, eval_time: 30m}

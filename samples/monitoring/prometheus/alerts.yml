@@ -118,3 +118,9 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "A message has been in the outbox table of {{ $labels.job }} for over a minute. The log has the cause"
+      - alert: CastyProjectionLags
+        expr: casty_projection_lag_seconds > 60
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The projection {{ $labels.projection }} is over a minute behind the event log"

@@ -84,13 +84,10 @@ async function select() {
   Object.assign(auction, await request(auction.path));
   follow(auction);
   render();
-  // The bids up to this position come from SQL, which may lag behind the actor.
+  // Later bids arrive as events.
   const count = auction.best?.number ?? 0;
-  while (auction === selected && $("earlier-bids").rows.length < count) {
-    const bids = await request(`${auction.path}/bids`);
-    if (auction === selected) $("earlier-bids").replaceChildren(...bids.slice(0, count).reverse().map(row));
-    await pause();
-  }
+  const bids = await request(`${auction.path}/bids`);
+  if (auction === selected) $("earlier-bids").replaceChildren(...bids.slice(0, count).reverse().map(row));
 }
 
 async function showList() {
@@ -98,7 +95,7 @@ async function showList() {
   const contents = JSON.stringify([found, location.hash]);
   if (contents === listed) return; // keeps the keyboard focus
   listed = contents;
-  $("auctions").replaceChildren(...found.map(({ id, title, cents, closed }) => {
+  $("auctions").replaceChildren(...found.map(({ id, listing: { title, cents, closed } }) => {
     const link = element("a", title, element("small", `${cents ? euros(cents) : "No bids"} · ${closed ? "ended" : "open"}`));
     link.href = `#${encodeURIComponent(id)}`;
     link.ariaCurrent = link.hash === location.hash;

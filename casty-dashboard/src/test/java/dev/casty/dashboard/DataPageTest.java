@@ -52,7 +52,7 @@ class DataPageTest {
         PAGE.awaitText("SignupSaga", "confirmed", "completed");
         PAGE.screenshot("sagas");
         PAGE.click("/signup-eve");
-        PAGE.awaitText("550 no such mailbox", "account", "Logged events", "Signup.Registered");
+        PAGE.awaitText("550 no such mailbox", "Completed steps", "Logged events", "Signup.Registered");
         PAGE.screenshot("saga");
 
         PAGE.pressButton("Abort saga");

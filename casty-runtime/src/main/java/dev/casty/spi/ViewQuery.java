@@ -98,7 +98,10 @@ public abstract class ViewQuery<R extends ActorRef, T> {
      */
     public final Page<Listed<R, T>> page(int size, String token) {
         return source().viewPage(key, view, selection, size, Objects.requireNonNull(token, "token"))
-                .map(each -> new Listed<>(key.ref(system, each.getKey()), each.getValue()));
+                .map(each -> new Listed<>(
+                        key.ref(system, each.getKey()),
+                        String.join(",", Objects.requireNonNull(key.parts(each.getKey()), "key")),
+                        each.getValue()));
     }
 
     /** Returns the number of matching rows, in time that grows with that number. */

@@ -7,7 +7,7 @@ import { actorLink, card, facts, link, loaded, none, phase } from "./parts.js";
 import { h } from "./preact.js";
 import { repairButton } from "./repair.js";
 import { url, withoutEmpty } from "./requests.js";
-import { sagaButtons } from "./sagas.js";
+import { sagaButtons, sagaCard } from "./sagas.js";
 import { eventsCard, historyCard, requestsCard, stateCard } from "./stored.js";
 import { duration, number } from "./text.js";
 
@@ -98,6 +98,7 @@ export const actor = {
       "div",
       { class: "stack" },
       summary(live, stored.data, node, route),
+      sagaCard(stored.data),
       loaded("Pending effects", effects, (page) => pending(page, route)),
       h("div", { class: "columns" }, live ? now(live, node) : null, state(live, stored)),
       live?.events.length ? card("Failures and dead letters", eventList(live.events, node)) : null,

@@ -1,5 +1,5 @@
 /** The stored sagas, grouped by their current step. */
-import { actorLink, card, gaps, loaded, none, table } from "./parts.js";
+import { actorLink, card, facts, gaps, loaded, none, table } from "./parts.js";
 import { h } from "./preact.js";
 import { repairButton } from "./repair.js";
 import { get } from "./requests.js";
@@ -31,9 +31,18 @@ function groupCards({ groups, gaps: reasons }) {
   return [gaps(reasons), types.length ? types.map((type) => card(type, table(heads, groups.filter((each) => each.type === type).map(groupRow)))) : card("Sagas", none("No saga is stored."))];
 }
 
+const statusOf = (stored) => stored?.fields.find((each) => each.name === "sagaProgress")?.value?.status;
+
+/** Shows the position in an actor's stored state, if it is a saga. */
+export function sagaCard(stored) {
+  const status = statusOf(stored);
+  const phase = status?.phase.toLowerCase();
+  return status ? card("Saga", h("div", { class: "body" }, facts([["Phase", h("span", { class: `chip ${PHASES[phase]}` }, phase)], ["Step", status.step], ["Since", ago(Date.parse(status.since))], ["Completed steps", status.completed.join(", ")], ["Reason", status.reason]]))) : null;
+}
+
 /** Returns the repair buttons for an actor's stored state, if it is a saga. */
 export const sagaButtons = (stored) =>
-  stored?.fields.some((each) => each.name === "sagaProgress") ? ["resume-saga", "cancel-saga", "abort-saga"].map((action) => repairButton(action, stored.path, { actor: stored.path })) : null;
+  ["RUNNING", "UNDOING"].includes(statusOf(stored)?.phase) ? ["resume-saga", "cancel-saga", "abort-saga"].map((action) => repairButton(action, stored.path, { actor: stored.path })) : null;
 
 /** Counting reads every saga, so it happens once for each visit. */
 async function* scan() {

@@ -3,6 +3,8 @@ package casty.samples.auction;
 import dev.casty.ReplyTo;
 import dev.casty.Result;
 import dev.casty.annotation.*;
+import dev.casty.annotation.Indexed;
+import dev.casty.annotation.View;
 import dev.casty.stream.EventPosition;
 import jakarta.validation.constraints.*;
 import java.time.Duration;
@@ -14,7 +16,7 @@ import java.util.Map;
 @Actor
 @Durable
 @Keyed("auction")
-@Emits(value = Auction.Event.class, to = Catalog.class)
+@Emits(value = Auction.Event.class, log = "forever")
 final class Auction {
     private static final Duration EXTENSION = Duration.ofSeconds(30);
     private static final String PRINTABLE = "\\P{C}{1,60}";
@@ -32,7 +34,9 @@ final class Auction {
 
     record Get() {}
 
-    record View(Open lot, Accepted best, Instant endsAt, boolean closed, EventPosition position) {}
+    record Listing(@Indexed String title, int cents, boolean closed) {}
+
+    record Snapshot(Open lot, Accepted best, Instant endsAt, boolean closed, EventPosition position) {}
 
     sealed interface Event {}
 
@@ -47,9 +51,15 @@ final class Auction {
     Accepted best;
     String bestHold;
     long holds;
+    boolean closed;
     Map<String, ReplyTo<Accepted>> waiting = new HashMap<>();
 
     Auction(String id) {}
+
+    @View
+    Listing listing() {
+        return lot == null ? null : new Listing(lot.title(), best == null ? 0 : best.cents(), closed);
+    }
 
     @On
     void open(Open open, AuctionContext ctx) {
@@ -80,7 +90,7 @@ final class Auction {
     }
 
     private void decide(Wallet.Reserve call, Bid bid, AuctionContext ctx) {
-        if (!ctx.hasReminder("close") || ctx.clock().instant().isAfter(endsAt)) {
+        if (lot == null || closed || ctx.clock().instant().isAfter(endsAt)) {
             reject(call, "The auction has ended", ctx);
         } else if (best != null && bid.cents() <= best.cents()) {
             reject(call, "Your bid must exceed the highest bid", ctx);
@@ -115,11 +125,12 @@ final class Auction {
         if (best != null) {
             ctx.deliverTo(WalletRef.of(ctx, best.bidder())).send(new Wallet.Pay(bestHold, lot.seller()));
         }
+        closed = true;
         ctx.emit(new Closed());
     }
 
     @On
-    View get(Get query, AuctionContext ctx) {
-        return new View(lot, best, endsAt, !ctx.hasReminder("close"), ctx.position());
+    Snapshot get(Get query, AuctionContext ctx) {
+        return new Snapshot(lot, best, endsAt, closed, ctx.position());
     }
 }

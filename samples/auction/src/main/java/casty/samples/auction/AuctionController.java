@@ -3,22 +3,29 @@ package casty.samples.auction;
 import dev.casty.ActorSystem;
 import dev.casty.spring.ServerSentEvents;
 import dev.casty.stream.EventPosition;
+import dev.casty.stream.Logged;
 import jakarta.validation.Valid;
 import java.util.List;
+import java.util.Map;
 import org.springframework.http.HttpStatus;
-import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.web.bind.annotation.*;
 import org.springframework.web.context.request.WebRequest;
 import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
 @RestController
-record AuctionController(ActorSystem system, ServerSentEvents sse, JdbcTemplate db) {
+record AuctionController(ActorSystem system, ServerSentEvents sse) {
     private static final String KEY = "Idempotency-Key";
 
     @GetMapping("/auctions")
     List<?> search(@RequestParam String q) {
-        return db.queryForList("SELECT * FROM listing WHERE position(lower(?) IN lower(title)) > 0 LIMIT 50", q);
+        return AuctionRef.view(system)
+                .titleAtLeast(q)
+                .titleLessThan(q + '\uffff')
+                .orderByTitle()
+                .page(50)
+                .map(each -> Map.of("id", each.key(), "listing", each.row()))
+                .items();
     }
 
     @PutMapping("/auctions/{id}")
@@ -27,7 +34,7 @@ record AuctionController(ActorSystem system, ServerSentEvents sse, JdbcTemplate 
     }
 
     @GetMapping("/auctions/{id}")
-    Auction.View get(@PathVariable String id) {
+    Auction.Snapshot get(@PathVariable String id) {
         return auction(id).ask(new Auction.Get());
     }
 
@@ -38,7 +45,10 @@ record AuctionController(ActorSystem system, ServerSentEvents sse, JdbcTemplate 
 
     @GetMapping("/auctions/{id}/bids")
     List<?> history(@PathVariable String id) {
-        return db.queryForList("SELECT number, bidder, cents FROM bid WHERE auction = ? ORDER BY number", id);
+        return auction(id).history().stream()
+                .map(Logged::event)
+                .filter(Auction.Accepted.class::isInstance)
+                .toList();
     }
 
     @GetMapping("/auctions/{id}/events")

@@ -7,6 +7,7 @@ import dev.casty.ActorFailedException;
 import dev.casty.ActorSystem;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.stream.Logged;
 import dev.casty.testkit.CastyTest;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.Simulation;
@@ -17,29 +18,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
-/** Runs the actors in virtual time, with an in-memory database for the catalog. */
+/** Runs the actors in virtual time. */
 class AuctionTest {
     private static final List<String> BIDDERS = List.of("ada", "bob", "cy");
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final int DEPOSIT = 1_000;
 
-    @AutoClose
-    private final SingleConnectionDataSource database = new SingleConnectionDataSource(
-            "jdbc:h2:mem:;MODE=PostgreSQL;INIT=RUNSCRIPT FROM 'classpath:schema.sql'", true);
-
-    private final JdbcTemplate db = new JdbcTemplate(database);
     private final Map<String, Integer> charges = new HashMap<>();
-
-    @BeforeEach
-    void createTables() {
-        db.execute("SELECT 1"); // the first connection is slow, and must not block a handler
-    }
 
     /** Loses the first response to every charge. */
     private void charge(String idempotencyKey, String user, int cents) {
@@ -49,7 +36,7 @@ class AuctionTest {
     }
 
     private AuctionRef openForOneMinute(Simulation sim) {
-        sim.provide(JdbcTemplate.class, db);
+
         BIDDERS.forEach(user -> WalletRef.of(sim.system(), user).ask(new Wallet.Credit(DEPOSIT)));
         var auction = AuctionRef.of(sim.system(), "clock");
         auction.ask(new Auction.Open("sam", "Clock", 60));
@@ -107,9 +94,9 @@ class AuctionTest {
 
     private void bidThroughACrash(ClusterSimulation cluster) {
         charges.clear();
-        db.update("DELETE FROM bid");
+
         for (int node = 0; node < 2; node++) {
-            cluster.provide(node, JdbcTemplate.class, db).provide(node, Cashier.PaymentProvider.class, this::charge);
+            cluster.provide(node, Cashier.PaymentProvider.class, this::charge);
         }
         var chance = cluster.chance();
         int victim = chance.upTo(1);
@@ -138,8 +125,15 @@ class AuctionTest {
 
         accepted.forEach(events::expect);
         events.expect(new Auction.Closed());
-        assertThat(db.queryForList("SELECT cents FROM bid ORDER BY number", Integer.class))
-                .isEqualTo(accepted.stream().map(Auction.Accepted::cents).toList());
+        assertThat(auction.history().stream().map(Logged::event).filter(Auction.Accepted.class::isInstance))
+                .containsExactlyElementsOf(accepted);
+        assertThat(AuctionRef.view(survivor)
+                        .title("Clock")
+                        .page(1)
+                        .items()
+                        .getFirst()
+                        .row())
+                .isEqualTo(new Auction.Listing("Clock", DEPOSIT, true));
         assertThat(charges).hasSameSizeAs(BIDDERS);
         assertThat(balance(survivor, "dee")).isEqualTo(new Wallet.Balance(0, Map.of()));
         assertThat(Stream.of("ada", "bob", "cy", "sam").map(user -> balance(survivor, user)))

@@ -30,7 +30,6 @@ final class Deployment implements AutoCloseable {
     /** Starts everything except the instances, whose logs will be {@code target/NAME-*.log}. */
     Deployment(String name) throws IOException, InterruptedException {
         String[] options = {
-            "--spring.profiles.active=postgres",
             "--DATABASE=" + database.url(),
             "--payments.port=" + payments.port(),
             "--casty.repair.enabled=true",

@@ -199,7 +199,7 @@ class FailoverTest {
         deployment.type("[name=euros]", "19.99");
         deployment.click("button", "Place bid");
         deployment.awaitText("1\tada\t€19.99");
-        deployment.type("#search", "GLO");
+        deployment.type("#search", "Glo");
         eventually(() ->
                 assertThat(deployment.browser.text()).contains("€19.99 · open").doesNotContain(LOTS));
         deployment.browser.setViewport(390, 900, true);

@@ -14,11 +14,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /**
- * Stages five incidents on two instances. In each, an alert fires, the dashboard names the cause within one click, and
+ * Stages four incidents on two instances. In each, an alert fires, the dashboard names the cause within one click, and
  * the service recovers without a restart. Screenshots are saved in {@code target/pictures}.
  */
 @EnabledIfSystemProperty(named = "casty.depth", matches = "night|\\d+")
@@ -35,7 +33,6 @@ class IncidentsTest {
     private static Alerts alerts;
 
     private static Client client;
-    private static JdbcTemplate db;
 
     @BeforeAll
     static void deploy(@TempDir Path folder) throws Exception {
@@ -45,7 +42,6 @@ class IncidentsTest {
         deployment.start(Release.withNewsletter(folder));
         alerts = new Alerts(deployment.first.client, deployment.second.client);
         client = deployment.balancer.client();
-        db = new JdbcTemplate(new DriverManagerDataSource(deployment.database.url()));
     }
 
     /** Keeps the effects of a failed test from failing the next one. */
@@ -96,23 +92,6 @@ class IncidentsTest {
 
         repair("Resend", "1 resent");
         client.awaitAvailable("eve", 200_500);
-    }
-
-    @Test
-    void aFollowersTableIsMissing() throws IOException {
-        prepare("desk", "finn");
-        db.execute("ALTER TABLE bid RENAME TO bid_old");
-        try {
-            client.bid("desk", "first", "finn", 100).json();
-            client.bid("desk", "second", "finn", 200).json();
-
-            alerts.awaitFiring(STUCK);
-            diagnose("table", "failing event", "relation \"bid\" does not exist");
-        } finally {
-            db.execute("ALTER TABLE bid_old RENAME TO bid");
-        }
-
-        awaitHistory("desk", "100", "200");
     }
 
     @Test

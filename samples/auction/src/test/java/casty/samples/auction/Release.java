@@ -29,14 +29,14 @@ record Release(String classPath) {
                 "int cents, Instant endsAt)",
                 "int cents, Instant endsAt, Instant placedAt)");
         edit(folder.resolve("Auction.java"), "bid.cents(), endsAt)", "bid.cents(), endsAt, ctx.clock().instant())");
-        edit(folder.resolve("Catalog.java"), "var endsAt", "var endsAt, var placedAt");
+
         return compile(folder);
     }
 
     /** Adds a follower that has a repeating reminder and fails on nia's bids, so that it leaves work behind. */
     static Release withNewsletter(Path folder) throws IOException {
         copySources(folder);
-        edit(folder.resolve("Auction.java"), "to = Catalog.class", "to = {Catalog.class, Newsletter.class}");
+        edit(folder.resolve("Auction.java"), "log = ", "to = Newsletter.class, log = ");
         Files.writeString(folder.resolve("Newsletter.java"), """
             package casty.samples.auction;
 

@@ -3,22 +3,24 @@ package casty.samples.auction;
 import static casty.samples.auction.Deployment.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.testkit.postgres.PostgresServer;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.api.io.TempDir;
 
-/** Runs one instance on a folder. */
+/** Runs one instance and kills it. */
 @EnabledIfSystemProperty(named = "casty.depth", matches = "night|\\d+")
-class FolderTest {
+class SingleInstanceTest {
     private static final String TITLE = "100% '<b>brass</b>' clock 🕰";
 
     @Test
-    void validRequestsSurviveAKillAndInvalidOnesChangeNothing(@TempDir Path folder) throws IOException {
-        try (var payments = new PaymentServer();
-                var instance = new Instance("folder", "--FOLDER=" + folder, "--payments.port=" + payments.port())) {
+    void validRequestsSurviveAKillAndInvalidOnesChangeNothing() throws IOException {
+        Deployment.assumeInstalled();
+        try (var database = PostgresServer.start();
+                var payments = new PaymentServer();
+                var instance =
+                        new Instance("single", "--DATABASE=" + database.url(), "--payments.port=" + payments.port())) {
             var client = instance.client;
             instance.start(Release.CURRENT);
             client.open("clock", TITLE, 3_600);
@@ -35,7 +37,7 @@ class FolderTest {
             client.awaitAvailable("ada", 400);
             eventually(
                     () -> assertThat(client.get("/auctions/clock/bids").json()).hasSize(1));
-            assertThat(client.get("/auctions?q=%25").json().findValuesAsString("title"))
+            assertThat(client.get("/auctions?q=100%25").json().findValuesAsString("title"))
                     .containsExactly(TITLE);
         }
     }

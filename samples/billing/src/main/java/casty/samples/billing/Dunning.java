@@ -1,0 +1,67 @@
+package casty.samples.billing;
+
+import dev.casty.annotation.Await;
+import dev.casty.annotation.Keyed;
+import dev.casty.annotation.Limit;
+import dev.casty.annotation.Provided;
+import dev.casty.annotation.Saga;
+import dev.casty.annotation.Sleep;
+import dev.casty.annotation.Start;
+import dev.casty.annotation.Step;
+import dev.casty.saga.StepId;
+import java.time.Duration;
+
+/** Collects one invoice: by card, by card again three days later, or by a bank transfer within two weeks. */
+@Saga
+@Keyed("dunning")
+abstract class Dunning {
+    record Collect(int cents) {}
+
+    record TransferReceived() {}
+
+    private final String customer;
+    int cents;
+    boolean isPaid;
+
+    Dunning(String customer, int invoice) {
+        this.customer = customer;
+    }
+
+    @Start
+    void collect(Collect invoice) {
+        cents = invoice.cents();
+    }
+
+    // region limit
+    @Step
+    @Limit(name = "provider", concurrent = 8, starts = 100, per = "1s")
+    void charge(@Provided PaymentProvider provider, StepId id) {
+        isPaid = provider.charge(id.toString(), customer, cents);
+    }
+
+    @Sleep(when = "isUnpaid")
+    Duration gracePeriod() {
+        return Duration.ofDays(3);
+    }
+    // endregion limit
+
+    @Step(when = "isUnpaid")
+    @Limit(name = "provider", concurrent = 8, starts = 100, per = "1s")
+    void chargeAgain(@Provided PaymentProvider provider, StepId id) {
+        charge(provider, id);
+    }
+
+    @Await(when = "isUnpaid", timeout = "14d", optional = true)
+    void transfer(TransferReceived transfer) {
+        isPaid = true;
+    }
+
+    @Step
+    void settle(DunningContext ctx) {
+        ctx.deliverTo(SubscriptionRef.of(ctx, customer)).send(new Subscription.Settle(cents, isPaid));
+    }
+
+    boolean isUnpaid() {
+        return !isPaid;
+    }
+}

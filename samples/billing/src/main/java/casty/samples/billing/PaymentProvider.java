@@ -1,0 +1,7 @@
+package casty.samples.billing;
+
+/** An external service that charges each idempotency key at most once. */
+interface PaymentProvider {
+    /** Returns false if the card is declined, and throws if the outcome is unknown. */
+    boolean charge(String idempotencyKey, String customer, int cents);
+}

@@ -1,0 +1,4 @@
+CREATE TABLE IF NOT EXISTS revenue (
+  month varchar PRIMARY KEY,
+  cents bigint NOT NULL
+);

@@ -1,0 +1,2 @@
+/** A booking with compensation, and a transfer that waits for an approval. */
+package casty.samples.sagas;
