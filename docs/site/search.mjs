@@ -8,14 +8,15 @@ const EXPECTED = {
   backup: "guide/production",
   "dead letter": "guide/delivery-guarantees",
   "dependency injection": "guide/provided",
-  Flyway: "guide/postgres",
+  Flyway: "reference/postgres",
   "graceful shutdown": "guide/lifecycle",
   idempotent: "guide/calls",
   latency: "performance",
   passivation: "guide/durable-cart",
   retry: "guide/delivery-guarantees",
-  "rolling upgrade": "guide/upgrading",
-  saga: "guide/calls",
+  "rolling upgrade": "reference/upgrading",
+  saga: "guide/sagas",
+  projection: "guide/queries",
   serialization: "guide/evolution",
 };
 

@@ -66,6 +66,7 @@ public final class ViewColumn {
      *
      * @throws IllegalArgumentException if the value can't be stored; the message doesn't contain it
      */
+    @SuppressWarnings("EnumOrdinal") // only an index into the stable names
     public @Nullable Object store(@Nullable Object value) {
         return switch (value) {
             case null -> null;

@@ -2,7 +2,7 @@ package dev.casty.stream;
 
 import dev.casty.query.InvalidQueryException;
 import dev.casty.query.Page;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -31,9 +31,9 @@ public interface History<E> {
     /** Returns all events. The stream reads them a page at a time, as it is consumed. */
     default Stream<Logged<E>> stream() {
         return Stream.iterate(
-                        page(Page.MAX_SIZE),
-                        Objects::nonNull,
-                        last -> last.isLast() ? null : page(Page.MAX_SIZE, last.next()))
-                .flatMap(each -> each.items().stream());
+                        Optional.of(page(Page.MAX_SIZE)),
+                        Optional::isPresent,
+                        last -> last.filter(each -> !each.isLast()).map(each -> page(Page.MAX_SIZE, each.next())))
+                .flatMap(each -> each.orElseThrow().items().stream());
     }
 }

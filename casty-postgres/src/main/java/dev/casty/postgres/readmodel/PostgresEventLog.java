@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 record PostgresEventLog(List<ActorType<?, ?>> emitters, ConnectionPool pool, Connector source, DatabaseCheck database)
         implements LogStore {
     /** Takes a condition and a direction, and the limit as its last parameter. It ends with the row that exceeds the size. */
+    @SuppressWarnings("InlineFormatString") // too long to inline
     private static final String READ = """
         SELECT id, emitter_type, emitter, position, (extract(epoch FROM emitted_at) * 1000)::bigint, type, signature, payload
         FROM (

@@ -26,6 +26,7 @@ final class ViewBackfill {
     private static final int MAX_TRIES = 100;
 
     /** Returns the candidates among the next keys, and the last of those keys even if it is no candidate. */
+    @SuppressWarnings("InlineFormatString") // too long to inline
     private static final String CANDIDATES = """
         WITH page AS MATERIALIZED (
             SELECT key, changed_at FROM {actor} WHERE key > ? AND key < ? ORDER BY key LIMIT %d
@@ -36,6 +37,7 @@ final class ViewBackfill {
         UNION ALL SELECT max(key), NULL, NULL FROM page
         """;
 
+    @SuppressWarnings("InlineFormatString") // too long to inline
     private static final String WRITE = """
         WITH given AS MATERIALIZED (
             SELECT %s, unnest(?::text[]) AS changed_at, unnest(?::text[]) AS seen

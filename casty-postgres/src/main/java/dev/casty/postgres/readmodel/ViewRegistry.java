@@ -29,6 +29,7 @@ public final class ViewRegistry {
 
     private static final Duration MIN_LEASE = Duration.ofSeconds(10);
 
+    @SuppressWarnings("InlineFormatString") // too long to inline
     private static final String CHECK = """
         INSERT INTO {view} AS v (name, part, writers) SELECT ?, unnest(?::text[]), ARRAY [?::uuid]
         ON CONFLICT (name, part) DO UPDATE SET

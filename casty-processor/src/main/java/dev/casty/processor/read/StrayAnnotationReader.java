@@ -27,8 +27,9 @@ public final class StrayAnnotationReader {
             boolean isLimit = name.equals(LimitReader.LIMIT);
             if (isLimit || SagaReader.methodAnnotations().contains(name)) {
                 ElementFilter.methodsIn(round.getElementsAnnotatedWith(annotation)).stream()
-                        .filter(each -> !Sagas.isSaga(each.getEnclosingElement())
-                                && !Annotations.anyUnknown(each.getEnclosingElement()))
+                        .filter(each -> each.getEnclosingElement() instanceof TypeElement holder
+                                && !Sagas.isSaga(holder)
+                                && !Annotations.anyUnknown(holder))
                         .filter(each -> !isLimit || !Annotations.has(each, KnownTypes.ON))
                         .forEach(each -> strays.add(new Stray(name.simpleName(), Origin.of(each))));
             }

@@ -207,7 +207,7 @@ public final class FileLog implements OpenJournal, Scrubbing {
 
     @Override
     public CompletableFuture<?> scrub() {
-        return submitQuery(writer::scrub).thenCompose(done -> done);
+        return submitQuery(() -> List.of(writer.scrub())).thenCompose(List::getFirst);
     }
 
     @Override

@@ -42,7 +42,7 @@ final class PermitQueue {
     private final long node;
     private final RateLimit warnings = new RateLimit(1, Duration.ofMinutes(1));
     private final Map<String, Place> places = new LinkedHashMap<>();
-    private final Map<DeliveredMessage, Permit> permits = new IdentityHashMap<>();
+    private final IdentityHashMap<DeliveredMessage, Permit> permits = new IdentityHashMap<>();
     private long reports;
     private int started;
     private long sweptNanos;

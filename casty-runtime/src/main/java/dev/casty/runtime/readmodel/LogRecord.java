@@ -41,6 +41,6 @@ public record LogRecord(
     }
 
     public long bytes() {
-        return OVERHEAD_BYTES + signature.length() + payload.length;
+        return (long) OVERHEAD_BYTES + signature.length() + payload.length;
     }
 }

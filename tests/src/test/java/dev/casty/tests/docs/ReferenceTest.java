@@ -195,7 +195,7 @@ class ReferenceTest {
                 .isNotEmpty()
                 .allSatisfy(code -> assertThat(Source.ROOT.resolve("docs/errors/" + code + ".md"))
                         .exists());
-        for (var page : List.of("docs/errors/README.md", "docs/guide/warnings.md")) {
+        for (var page : List.of("docs/errors/README.md", "docs/reference/warnings.md")) {
             assertThat(find("(?m)^\\| \\[(CASTY-\\d{4})]", read(Source.ROOT.resolve(page))))
                     .as(page)
                     .containsAll(codes);

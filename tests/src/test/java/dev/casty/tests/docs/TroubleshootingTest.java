@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
  * be reworded or wrapped freely.
  */
 class TroubleshootingTest {
-    private static final Path PAGE = Source.ROOT.resolve("docs/guide/troubleshooting.md");
+    private static final Path PAGE = Source.ROOT.resolve("docs/reference/troubleshooting.md");
 
     /** These modules report to a compiler or a test, rather than to an operator. */
     private static final Set<String> BUILD_TOOLS = Set.of("casty-processor", "casty-lint", "casty-testkit");

@@ -36,8 +36,8 @@ class ViewsTest {
             var page = ItemRef.view(sim.system()).text("Rome").orderByLarge().page(10);
             assertThat(page.items())
                     .containsExactly(
-                            new Listed<>(ItemRef.of(sim.system(), "c"), Item.Row.of("Rome", 1)),
-                            new Listed<>(ItemRef.of(sim.system(), "a"), Item.Row.of("Rome", 3)));
+                            new Listed<>(ItemRef.of(sim.system(), "c"), "c", Item.Row.of("Rome", 1)),
+                            new Listed<>(ItemRef.of(sim.system(), "a"), "a", Item.Row.of("Rome", 3)));
             assertThat(page.isLast()).isTrue();
         });
     }
