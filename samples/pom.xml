@@ -62,6 +62,7 @@
             </goals>
             <configuration>
               <sources>
+                <source>readme/src/main/java</source>
                 <source>first-cart/src/main/java</source>
                 <source>asking/src/main/java</source>
                 <source>lifecycle/src/main/java</source>

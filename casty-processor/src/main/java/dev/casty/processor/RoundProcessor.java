@@ -96,7 +96,15 @@ final class RoundProcessor {
 
     /** The outcome for one actor or union. An incomplete result may improve in the next round. */
     private record Result(
-            Declaration declaration, boolean complete, List<Violation> violations, List<GeneratedFile> files) {}
+            Declaration declaration,
+            boolean complete,
+            List<Violation> violations,
+            List<GeneratedFile> files,
+            List<GeneratedFile> filesAfterError) {
+        Result(Declaration declaration, boolean complete, List<Violation> violations, List<GeneratedFile> files) {
+            this(declaration, complete, violations, files, files);
+        }
+    }
 
     /**
      * Processes one round.
@@ -249,7 +257,11 @@ final class RoundProcessor {
             note(SagaDiagramWriter.write(saga));
         }
         return new Result(
-                saga.declaration(), saga.resolved(), violations, isValid ? List.of(SagaWriter.write(saga)) : List.of());
+                saga.declaration(),
+                saga.resolved(),
+                violations,
+                isValid ? List.of(SagaWriter.write(saga)) : SagaWriter.placeholders(saga),
+                SagaWriter.placeholders(saga));
     }
 
     private boolean awaitsLombok(TypeElement actor) {
@@ -278,7 +290,7 @@ final class RoundProcessor {
         for (var each : results) {
             if (each.complete() || isLast || before.contains(name(each))) {
                 reporter.print(each.violations());
-                each.files().forEach(file -> write(file, each.declaration()));
+                (isLast ? each.filesAfterError() : each.files()).forEach(file -> write(file, each.declaration()));
             } else {
                 deferred.add(name(each));
             }

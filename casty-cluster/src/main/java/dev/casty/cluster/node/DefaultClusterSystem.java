@@ -17,6 +17,7 @@ import dev.casty.inspect.Inspector;
 import dev.casty.runtime.host.HealthChecks;
 import dev.casty.runtime.host.Platform;
 import dev.casty.runtime.host.SystemConfig;
+import dev.casty.runtime.inspection.CastyVersion;
 import dev.casty.runtime.spec.DependencyCheck;
 import dev.casty.runtime.spec.TypeIndex;
 import dev.casty.spi.EventSource;
@@ -114,6 +115,7 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
         var bind = new NodeAddress(config.bindHost(), config.port());
         var security = NodeSecurity.of(config);
         var settings = security.transportSettings(config);
+        CastyVersion.log();
         var types = WireTypes.load();
         DependencyCheck.check(bind.toString(), config.provisions());
         var transport = NettyTransport.bind(settings);

@@ -1,6 +1,7 @@
 package dev.casty.journal.tool;
 
 import dev.casty.journal.tool.console.ExitStatus;
+import dev.casty.runtime.inspection.CastyVersion;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -56,7 +57,7 @@ final class Help {
     static int version(PrintStream out) throws IOException {
         try (var in = Help.class.getResourceAsStream("version.txt")) {
             var version = in == null ? "of unknown version" : new String(in.readAllBytes(), StandardCharsets.UTF_8);
-            out.println("casty-journal " + version.strip());
+            out.println("casty-journal " + version.strip() + CastyVersion.COMMIT);
         }
         return ExitStatus.OK;
     }

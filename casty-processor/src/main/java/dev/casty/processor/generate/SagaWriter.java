@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 
 /** Generates the durable actor for a saga: a subclass whose handlers pass each message to the runtime's {@code SagaRun}. */
@@ -68,6 +69,18 @@ public final class SagaWriter {
         writer.addHandlers();
         writer.addAccessors();
         return new GeneratedFile.Source(file.build(writer.type));
+    }
+
+    /**
+     * Returns empty classes in place of those that a saga gets. After an error the compiler runs no further round, so every use of them
+     * would be a follow-up error.
+     */
+    public static List<GeneratedFile> placeholders(SagaModel saga) {
+        var file = new SourceFile(saga.declaration(), Set.of(), Set.of());
+        var prefix = saga.context().simpleName().replaceFirst("Context$", "");
+        return Stream.of(saga.actor(), saga.context(), saga.context().peerClass(prefix + "Ref"))
+                .<GeneratedFile>map(each -> new GeneratedFile.Source(file.build(file.visibleClassBuilder(each))))
+                .toList();
     }
 
     private static ClassName api(String name) {

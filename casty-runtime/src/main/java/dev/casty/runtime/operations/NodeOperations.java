@@ -7,6 +7,7 @@ import dev.casty.inspect.ActorState;
 import dev.casty.inspect.NodeReport;
 import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.CellRepairs;
+import dev.casty.runtime.inspection.CastyVersion;
 import dev.casty.runtime.operations.NodeStates.Ownership;
 import dev.casty.runtime.repair.ActorRepair;
 import dev.casty.runtime.repair.ActorRepair.Outcome;

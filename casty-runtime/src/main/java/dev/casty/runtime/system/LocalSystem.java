@@ -20,6 +20,7 @@ import dev.casty.runtime.host.ScopedSpecAdapter;
 import dev.casty.runtime.host.SystemConfig;
 import dev.casty.runtime.host.SystemHost;
 import dev.casty.runtime.host.WakeUpPoller;
+import dev.casty.runtime.inspection.CastyVersion;
 import dev.casty.runtime.jfr.RecordingMonitor;
 import dev.casty.runtime.keys.BlockingReads;
 import dev.casty.runtime.layout.AdaptingJournal;
@@ -94,6 +95,9 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
     public static ActorSystem start(SystemConfig config, int workers) {
         // Do everything that can fail before starting any threads, so that a failure leaks nothing.
         DependencyCheck.check(config.name(), config.provisions());
+        if (config.journal() != null) {
+            CastyVersion.log();
+        }
         var journal = open(config);
         return new LocalSystem(config, Platform.production(config.name(), workers), journal, null).startWakeUps();
     }

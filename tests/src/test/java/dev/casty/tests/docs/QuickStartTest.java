@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the README's quick-start project, which is built outside the checkout and so by no Maven module. */
+/** Tests the guide's minimal project, which is built outside the checkout and so by no Maven module. */
 class QuickStartTest {
     private static final Path PROJECT = Source.ROOT.resolve("samples/quick-start");
     private static final Pattern CASTY = Pattern.compile(
@@ -23,7 +23,7 @@ class QuickStartTest {
     Path folder;
 
     @Test
-    void theProgramPrintsWhatTheReadmePromises() throws Exception {
+    void theProgramPrintsWhatTheGuidePromises() throws Exception {
         var classPath = System.getProperty("java.class.path");
         var source = Files.readString(PROJECT.resolve("src/main/java/Cart.java"));
         var compiled = Compiled.of(folder, Map.of("Cart.java", source), "-processorpath", classPath);
@@ -32,7 +32,7 @@ class QuickStartTest {
         var printed = run(folder + File.pathSeparator + classPath, "Cart");
 
         assertThat(printed).startsWith("in the cart: ");
-        assertThat(Files.readString(Source.ROOT.resolve("README.md")))
+        assertThat(Files.readString(Source.ROOT.resolve("docs/guide/set-up.md")))
                 .contains("mvn -q compile exec:exec   # " + printed);
     }
 

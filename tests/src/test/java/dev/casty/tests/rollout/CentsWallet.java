@@ -1,4 +1,4 @@
-package casty.samples.evolution.after;
+package dev.casty.tests.rollout;
 
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
@@ -11,9 +11,9 @@ import dev.casty.annotation.StateVersion;
 /** Counts in cents, but still stores whole euros, as its previous version did. */
 @Actor
 @Durable
-@Keyed("wallet")
+@Keyed("rollout.wallet")
 @StateVersion(2)
-final class Wallet {
+final class CentsWallet {
     // region revert
     long cents;
 
@@ -34,7 +34,7 @@ final class Wallet {
 
     record Deposit(long cents) {}
 
-    Wallet(String owner) {}
+    CentsWallet(String owner) {}
 
     @On
     long deposit(Deposit deposit) {

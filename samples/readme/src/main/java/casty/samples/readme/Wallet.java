@@ -1,0 +1,37 @@
+package casty.samples.readme;
+
+import dev.casty.annotation.Actor;
+import dev.casty.annotation.Durable;
+import dev.casty.annotation.Keyed;
+import dev.casty.annotation.On;
+
+// region wallet
+@Actor(Wallet.Message.class)
+@Durable
+@Keyed("wallet")
+final class Wallet {
+    sealed interface Message {}
+
+    record Pay(String to, long cents) implements Message {}
+
+    record Credit(long cents) implements Message {}
+
+    long balance;
+
+    Wallet(String owner) {}
+
+    @On
+    long pay(Pay payment, WalletContext ctx) {
+        balance -= payment.cents();
+        ctx.deliverTo(WalletRef.of(ctx, payment.to())).send(new Credit(payment.cents()));
+        return balance;
+    }
+
+    // region credit
+    @On
+    void credit(Credit credit) {
+        balance += credit.cents();
+    }
+    // endregion credit
+}
+// endregion wallet
