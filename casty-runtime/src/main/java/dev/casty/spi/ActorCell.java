@@ -152,4 +152,10 @@ public interface ActorCell {
     default Surroundings surroundings() {
         return Surroundings.NONE;
     }
+
+    /** Implements {@link SagaRun#of}. */
+    default <R extends @Nullable Object> SagaRun<R> sagaRun(
+            SagaActor<R> saga, GeneratedContext<?> context, SagaRun.Refusals refusals) {
+        throw new UnsupportedOperationException("a saga needs an actor system, because it sends messages to itself");
+    }
 }

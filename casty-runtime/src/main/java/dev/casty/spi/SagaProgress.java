@@ -33,15 +33,15 @@ public record SagaProgress(SagaStatus status, @Nullable Calls calls, Map<String,
     /** The hashes of the start message and of its type, and its trace context. */
     public record Origin(int signature, long hash, Map<String, String> trace) {}
 
-    SagaProgress with(SagaStatus next) {
+    public SagaProgress with(SagaStatus next) {
         return new SagaProgress(next, calls, early, origin);
     }
 
-    SagaProgress withCalls(@Nullable Calls next) {
+    public SagaProgress withCalls(@Nullable Calls next) {
         return new SagaProgress(status, next, early, origin);
     }
 
-    SagaProgress withEarly(String step, @Nullable Early message) {
+    public SagaProgress withEarly(String step, @Nullable Early message) {
         var next = new TreeMap<>(early);
         next.compute(step, (any, previous) -> message);
         return new SagaProgress(status, calls, next, origin);

@@ -2,316 +2,61 @@ package dev.casty.spi;
 
 import dev.casty.ReplyTo;
 import dev.casty.Result;
-import dev.casty.codec.Packer;
-import dev.casty.runtime.durable.parts.Fingerprint;
-import dev.casty.runtime.durable.parts.StoredMessage;
-import dev.casty.runtime.host.StoredReplyTo;
-import dev.casty.runtime.retry.RetryPolicy;
-import dev.casty.saga.Abort;
-import dev.casty.saga.Cancel;
-import dev.casty.saga.Resume;
 import dev.casty.saga.SagaStatus;
-import dev.casty.saga.SagaStatus.Phase;
-import dev.casty.saga.StepId;
-import dev.casty.saga.StepRefusedException;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
-import java.util.List;
-import java.util.Map;
-import java.util.NoSuchElementException;
-import java.util.Objects;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Implements the handlers of a generated saga, for one message.
+ * The handlers of a generated saga, for one message. Only the runtime implements this interface. A method returns null
+ * instead of a status if it has refused the message.
  *
  * @param <R> the type of the saga's result
  * @since 0.1.0
  */
-public final class SagaRun<R extends @Nullable Object> {
-    private static final Logger LOG = LoggerFactory.getLogger(SagaRun.class);
-
-    /** Plain asks leave no sign when they time out, so only the latest ones are kept. */
-    private static final int MAX_PLAIN_WAITERS = 100;
-
-    private final SagaActor<R> saga;
-    private final GeneratedContext<?> context;
-    private final ActorType<?, ?> type;
-    private final SagaPosition<R> position;
-
-    public SagaRun(SagaActor<R> saga, GeneratedContext<?> context) {
-        this.saga = saga;
-        this.context = context;
-        type = GeneratedRef.of(context.self()).actorType();
-        position = new SagaPosition<>(saga, context);
+public interface SagaRun<R extends @Nullable Object> {
+    /** Lets a saga take the refusals of its steps, which would otherwise refuse the current message. */
+    @FunctionalInterface
+    interface Refusals {
+        /** Passes refusals to the receiver from now on. Null ends that. */
+        void divertTo(@Nullable Consumer<Throwable> receiver);
     }
 
-    // ---- messages from outside
-
-    /** Handles the start message. Returns null if it is refused. */
-    public @Nullable SagaStatus start(Object message, SagaStep.Action action) throws Exception {
-        var print = Fingerprint.of(message, type.codecs(), type.messages().indexOf(message.getClass()), this::encode);
-        var known = saga.sagaProgress();
-        if (known != null) {
-            return print.differsFrom(new Fingerprint(
-                            "", known.origin().signature(), known.origin().hash()))
-                    ? refuse(new IllegalStateException(name() + " has already been started with a different message"))
-                    : known.status();
-        }
-        var refusal = invoke(action, "", message);
-        if (refusal != null) {
-            return refuse(refusal);
-        }
-        saga.sagaProgress(new SagaProgress(
-                new SagaStatus(Phase.RUNNING, "", List.of(), "", context.clock().instant()),
-                null,
-                Map.of(),
-                new SagaProgress.Origin(
-                        print.fingerprint().signature(),
-                        print.fingerprint().content(),
-                        context.cell().traceHeaders())));
-        position.proceedFrom(0);
-        return position.status();
+    static <R extends @Nullable Object> SagaRun<R> of(SagaActor<R> saga, GeneratedContext<?> context) {
+        return context.cell().sagaRun(saga, context, receiver -> context.onRefusal = receiver);
     }
 
-    /** Handles the message of an {@code @Await} step. Returns null if it is refused. */
-    public @Nullable SagaStatus offer(String step, Object message) throws Exception {
-        var status = status();
-        if (status == null) {
-            return null;
-        }
-        if (status.phase() != Phase.RUNNING
-                || !status.reason().isEmpty()
-                || position.indexOf(step) < position.indexOf(status.step())) {
-            return refuse(new IllegalStateException(name() + " no longer waits at the step " + step));
-        } else if (position.progress().early().containsKey(step)) {
-            return refuse(new IllegalStateException(name() + " already has a message for the step " + step));
-        } else if (!status.step().equals(step)) {
-            int number = type.messages().indexOf(message.getClass());
-            var codecs = type.codecs();
-            var early = new SagaProgress.Early(
-                    codecs.stableName(number),
-                    codecs.signature(number),
-                    encode(out -> codecs.message(number).write(out, message)));
-            saga.sagaProgress(position.progress().withEarly(step, early));
-            return status;
-        }
-        var refusal = receive(message);
-        return refusal == null ? position.status() : refuse(refusal);
-    }
+    /** Handles the start message. */
+    @Nullable
+    SagaStatus start(Object message, SagaStep.Action action) throws Exception;
 
-    /** Returns the status, or refuses the message and returns null if the saga has not been started. */
-    public @Nullable SagaStatus status() {
-        return saga.sagaProgress() == null ? refuse(notStarted()) : position.status();
-    }
+    /** Handles the message of an {@code @Await} step. */
+    @Nullable
+    SagaStatus offer(String step, Object message) throws Exception;
 
-    public void result(ReplyTo<R> waiter) throws Exception {
-        var waiters = saga.sagaWaiters();
-        if (saga.sagaProgress() == null) {
-            waiter.fail(notStarted());
-        } else if (position.status().hasEnded()) {
-            position.reply(waiter);
-        } else {
-            waiters.add(waiter);
-            var plain = waiters.stream()
-                    .filter(each -> !(each instanceof StoredReplyTo))
-                    .toList();
-            if (plain.size() > MAX_PLAIN_WAITERS) {
-                waiters.remove(plain.getFirst());
-            }
-        }
-    }
+    /** Handles {@link dev.casty.saga.GetStatus}. */
+    @Nullable
+    SagaStatus status();
 
-    /** Handles {@link Cancel} and {@link Abort}. Returns null if it is refused. */
-    public @Nullable SagaStatus cancel(String reason, boolean givesUpStep) throws Exception {
-        var status = status();
-        if (status == null || status.phase() != Phase.RUNNING) {
-            return status != null && status.phase() == Phase.COMPLETED
-                    ? refuse(new IllegalStateException(name() + " is already completed"))
-                    : status;
-        }
-        position.fail("canceled: " + reason);
-        boolean isWaiting = position.current().kind != SagaStep.Kind.STEP;
-        if (isWaiting || givesUpStep && position.progress().calls() == null) {
-            position.finish(!isWaiting, "");
-        }
-        return position.status();
-    }
+    /** Handles {@link dev.casty.saga.GetResult}. */
+    void result(ReplyTo<R> waiter) throws Exception;
 
-    /** Handles {@link Resume}. Returns null if it is refused. */
-    public @Nullable SagaStatus resume() throws Exception {
-        var status = status();
-        if (status == null || status.hasEnded()) {
-            return status;
-        }
-        var trigger = status.phase() == Phase.UNDOING ? position.current().undoTrigger : position.current().trigger;
-        if (position.progress().calls() != null) {
-            // A result that an operator has dropped is unknown.
-            if (context.openCalls() == 0) {
-                record(true, "lost the result of a call");
-            }
-        } else if (trigger != null) {
-            position.trigger(trigger);
-        } else if (status.phase() == Phase.UNDOING) {
-            position.finishUndo();
-        } else {
-            receiveEarly();
-        }
-        return position.status();
-    }
+    /** Handles {@link dev.casty.saga.Cancel} and {@link dev.casty.saga.Abort}. */
+    @Nullable
+    SagaStatus cancel(String reason, boolean givesUpStep) throws Exception;
 
-    // ---- the saga's own messages
+    /** Handles {@link dev.casty.saga.Resume}. */
+    @Nullable
+    SagaStatus resume() throws Exception;
 
     /** Makes an attempt of a step, unless the saga has left it. */
-    public void run(String step, Object trigger) throws Exception {
-        if (position.isAt(Phase.RUNNING, step) && position.progress().calls() == null) {
-            var refusal = invoke(intercepted(position.current().action, false), step, trigger);
-            record(
-                    refusal == null && context.openCalls() == 0,
-                    refusal == null ? "" : "was refused: " + refusal.getMessage());
-        }
-    }
+    void run(String step, Object trigger) throws Exception;
 
     /** Makes an attempt of an undo method, unless the saga has left it. */
-    public void undo(String step, Object trigger) throws Exception {
-        if (position.isAt(Phase.UNDOING, step) && position.progress().calls() == null) {
-            var refusal =
-                    invoke(intercepted(Objects.requireNonNull(position.current().undo, "undo"), true), step, trigger);
-            if (refusal != null) {
-                throw new IllegalStateException("the undo method of " + step + " must not refuse", refusal);
-            }
-            record(true, "");
-        }
-    }
+    void undo(String step, Object trigger) throws Exception;
 
-    public void timeout(String step) throws Exception {
-        if (step.isEmpty()) {
-            context.deleteState();
-        } else if (position.isAt(Phase.RUNNING, step) && !receiveEarly()) {
-            var kind = position.current().kind;
-            var calls = position.progress().calls();
-            if (calls == null) {
-                position.finish(kind != SagaStep.Kind.AWAIT, kind == SagaStep.Kind.SLEEP ? "" : "timed out");
-            } else {
-                record(false, "timed out");
-            }
-        }
-    }
+    /** Ends a step that has timed out, or deletes the saga if the name is empty. */
+    void timeout(String step) throws Exception;
 
     /** Called by the runtime after the {@code @OnResult} method. */
-    public void answered(Result<?> result) throws Exception {
-        var progress = saga.sagaProgress();
-        if (progress == null || progress.calls() == null) {
-            return;
-        }
-        var failure = switch (result) {
-            case Result.Done<?> done -> "";
-            case Result.Refused<?>(var reason) -> "was refused: " + reason;
-            case Result.Unknown<?> unknown -> "has a call with an unknown result";
-        };
-        if (!failure.isEmpty() && progress.status().phase() == Phase.UNDOING) {
-            throw new IllegalStateException("undoing " + progress.status().step() + " " + failure
-                    + ". Correct that by hand, drop this result and resume " + name());
-        }
-        record(!(result instanceof Result.Refused), failure);
-    }
-
-    /** Adds an outcome to the current step, which ends unless it has open calls. */
-    private void record(boolean hasEffect, String failure) throws Exception {
-        var before = Objects.requireNonNullElse(position.progress().calls(), new SagaProgress.Calls(false, ""));
-        var calls = new SagaProgress.Calls(
-                before.hasEffect() || hasEffect, before.failure().isEmpty() ? failure : before.failure());
-        if (context.openCalls() > 0) {
-            saga.sagaProgress(position.progress().withCalls(calls));
-        } else if (position.status().phase() == Phase.UNDOING) {
-            position.finishUndo();
-        } else {
-            position.finish(calls.hasEffect(), calls.failure());
-        }
-    }
-
-    // ---- calling the user's methods
-
-    /** Returns whether a stored message has ended the current step. */
-    private boolean receiveEarly() throws Exception {
-        var step = position.status().step();
-        var early = position.progress().early().get(step);
-        if (early == null) {
-            return false;
-        }
-        saga.sagaProgress(position.progress().withEarly(step, null));
-        var refusal = receive(new StoredMessage(early.type(), early.signature(), early.encodedMessage())
-                .decode(type, context.cell().surroundings()));
-        if (refusal != null) {
-            LOG.warn(
-                    "{} refused the message that it had stored for the step {}, and keeps waiting",
-                    name(),
-                    step,
-                    refusal);
-        }
-        return refusal == null;
-    }
-
-    /** Returns the refusal of the message, unless it has ended the current step. */
-    private @Nullable Throwable receive(Object message) throws Exception {
-        var refusal = invoke(position.current().action, position.status().step(), message);
-        if (refusal instanceof StepRefusedException) {
-            position.fail(position.status().step() + " was refused: " + refusal.getMessage());
-        } else if (refusal != null) {
-            return refusal;
-        }
-        position.finish(refusal == null, "");
-        return null;
-    }
-
-    private SagaStep.Action intercepted(SagaStep.Action action, boolean isUndo) {
-        var interceptor = saga.sagaInterceptor();
-        return interceptor == null
-                ? action
-                : (id, message) -> {
-                    interceptor.before(id, isUndo);
-                    action.run(id, message);
-                };
-    }
-
-    /** Returns the method's refusal, or null. Any other exception fails the handler. */
-    private @Nullable Throwable invoke(SagaStep.Action action, String step, Object message) throws Exception {
-        var refusal = new AtomicReference<Throwable>();
-        context.onRefusal = refusal::set;
-        try {
-            action.run(new StepId(name(), step), message);
-            return refusal.get();
-        } catch (Exception e) {
-            if (e instanceof StepRefusedException || RetryPolicy.aborts(message, type, e)) {
-                return e;
-            }
-            throw e;
-        } finally {
-            context.onRefusal = null;
-        }
-    }
-
-    private @Nullable SagaStatus refuse(Throwable cause) {
-        context.refuse(cause);
-        return null;
-    }
-
-    private NoSuchElementException notStarted() {
-        return new NoSuchElementException(name() + " has not been started, or has been deleted after its end");
-    }
-
-    private String name() {
-        var path = context.self().path();
-        return path.substring(path.lastIndexOf('/') + 1);
-    }
-
-    private byte[] encode(Consumer<Packer> writer) {
-        var out = new Packer(Unpooled.buffer(), context.cell().surroundings());
-        writer.accept(out);
-        return ByteBufUtil.getBytes(out.buffer());
-    }
+    void answered(Result<?> result) throws Exception;
 }

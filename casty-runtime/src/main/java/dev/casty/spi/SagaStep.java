@@ -10,23 +10,18 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1.0
  */
 public final class SagaStep {
-    final String name;
-    final Kind kind;
-    final Action action;
-    /** The message that the saga delivers to itself to run the step. */
-    final @Nullable Object trigger;
+    private final String name;
+    private final Kind kind;
+    private final Action action;
+    private final @Nullable Object trigger;
+    private @Nullable Action undo;
+    private @Nullable Object undoTrigger;
+    private Callable<Boolean> condition = () -> true;
+    private Callable<?> timeout = () -> null;
+    private boolean isOptional;
 
-    @Nullable
-    Action undo;
-
-    @Nullable
-    Object undoTrigger;
-
-    Callable<Boolean> condition = () -> true;
-    Callable<?> timeout = () -> null;
-    boolean isOptional;
-
-    enum Kind {
+    /** The annotation of the step's method. */
+    public enum Kind {
         STEP,
         AWAIT,
         SLEEP
@@ -79,5 +74,42 @@ public final class SagaStep {
     public SagaStep optional() {
         isOptional = true;
         return this;
+    }
+
+    public String name() {
+        return name;
+    }
+
+    public Kind kind() {
+        return kind;
+    }
+
+    public Action action() {
+        return action;
+    }
+
+    /** Returns the message that the saga delivers to itself to run the step. */
+    public @Nullable Object trigger() {
+        return trigger;
+    }
+
+    public @Nullable Action undo() {
+        return undo;
+    }
+
+    public @Nullable Object undoTrigger() {
+        return undoTrigger;
+    }
+
+    public Callable<Boolean> condition() {
+        return condition;
+    }
+
+    public Callable<?> timeout() {
+        return timeout;
+    }
+
+    public boolean isOptional() {
+        return isOptional;
     }
 }

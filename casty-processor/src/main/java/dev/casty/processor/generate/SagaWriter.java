@@ -172,7 +172,7 @@ public final class SagaWriter {
 
     // @On
     // void sagaRunCar(RunCar message, TripContext ctx) throws Exception {
-    //     new SagaRun<>(this, ctx).run("car", message);
+    //     SagaRun.of(this, ctx).run("car", message);
     // }
     private void addHandlers() {
         var start = saga.starts().getFirst();
@@ -247,7 +247,7 @@ public final class SagaWriter {
 
     private void add(MethodSpec.Builder handler, String call, Object... arguments) {
         var prefix = handler.build().returnType().equals(TypeName.VOID) ? "" : "return ";
-        type.addMethod(handler.addStatement("$Lnew $T<>(this, ctx).$L", prefix, RUN, CodeBlock.of(call, arguments))
+        type.addMethod(handler.addStatement("$L$T.of(this, ctx).$L", prefix, RUN, CodeBlock.of(call, arguments))
                 .build());
     }
 

@@ -15,14 +15,18 @@ import dev.casty.runtime.effects.RequestMessage;
 import dev.casty.runtime.effects.context.EffectMessage;
 import dev.casty.runtime.host.CallResult;
 import dev.casty.runtime.host.StoredReplyTo;
+import dev.casty.runtime.saga.SagaInterpreter;
 import dev.casty.runtime.spawn.SpawnRules;
 import dev.casty.runtime.telemetry.ObservedMessage;
 import dev.casty.runtime.timer.ReceiveTimeout;
 import dev.casty.runtime.timer.Timers;
 import dev.casty.spi.ActorCell;
+import dev.casty.spi.GeneratedContext;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.Handlers;
 import dev.casty.spi.Outcome;
+import dev.casty.spi.SagaActor;
+import dev.casty.spi.SagaRun;
 import dev.casty.spi.Target;
 import dev.casty.stream.EventPosition;
 import java.time.Duration;
@@ -421,5 +425,11 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
             case null, default -> null;
         };
         return observed == null ? Map.of() : Map.copyOf(ObservedMessage.headersOf(observed));
+    }
+
+    @Override
+    default <R extends @Nullable Object> SagaRun<R> sagaRun(
+            SagaActor<R> saga, GeneratedContext<?> context, SagaRun.Refusals refusals) {
+        return new SagaInterpreter<>(saga, context, this, refusals);
     }
 }

@@ -126,7 +126,7 @@ final class HandlerInvoker {
             return Outcome.UNHANDLED;
         }
         if (cell.instance() instanceof SagaActor<?> saga) {
-            new SagaRun<>(saga, cell.context()).answered(result);
+            SagaRun.of(saga, cell.context()).answered(result);
         }
         return Outcome.ACKNOWLEDGED;
     }

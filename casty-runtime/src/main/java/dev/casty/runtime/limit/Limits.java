@@ -3,6 +3,7 @@ package dev.casty.runtime.limit;
 import dev.casty.ActorSystem;
 import dev.casty.runtime.ask.DeliveredMessage;
 import dev.casty.runtime.host.Platform;
+import dev.casty.runtime.limit.grant.LimiterType;
 import dev.casty.spi.LimitSettings;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.Measure;

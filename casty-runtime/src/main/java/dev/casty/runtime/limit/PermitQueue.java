@@ -3,6 +3,8 @@ package dev.casty.runtime.limit;
 import dev.casty.Cancellable;
 import dev.casty.runtime.ask.DeliveredMessage;
 import dev.casty.runtime.host.Platform;
+import dev.casty.runtime.limit.grant.LimiterType;
+import dev.casty.runtime.limit.grant.PermitReport;
 import dev.casty.runtime.time.RateLimit;
 import dev.casty.spi.LimitSettings;
 import java.time.Duration;
@@ -34,7 +36,7 @@ final class PermitQueue {
     private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(5);
 
     /** A permit that has not been used by then is void, because its lease may be about to end. */
-    private static final long PERMIT_NANOS = TimeUnit.MILLISECONDS.toNanos(Limiter.LEASE_MILLIS / 2);
+    private static final long PERMIT_NANOS = TimeUnit.MILLISECONDS.toNanos(PermitReport.LEASE_MILLIS / 2);
 
     private final LimitSettings limit;
     private final Platform platform;

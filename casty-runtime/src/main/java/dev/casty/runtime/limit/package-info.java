@@ -1,4 +1,4 @@
-/** Enforces {@code @Limit}: a durable actor for each limit grants permits, and each node queues the deliveries that wait for one. */
+/** Enforces {@code @Limit} on one node, by queuing the deliveries that wait for a permit. */
 @NullMarked
 package dev.casty.runtime.limit;
 

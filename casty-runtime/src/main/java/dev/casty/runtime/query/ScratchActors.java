@@ -20,7 +20,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Restores stored states into instances that never run, to compute their rows. Thread-safe. */
-public final class ScratchActors implements ViewStore.RowSource {
+final class ScratchActors implements ViewStore.RowSource {
     private final Provisions provisions;
     private final Function<String, Surroundings> surroundings;
     private final StateForms forms = new StateForms();

@@ -1,7 +1,7 @@
 package dev.casty.runtime.spec;
 
 import dev.casty.codec.CodecException;
-import dev.casty.runtime.limit.LimiterType;
+import dev.casty.runtime.limit.grant.LimiterType;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.ActorTypes;
 import dev.casty.spi.KeyType;

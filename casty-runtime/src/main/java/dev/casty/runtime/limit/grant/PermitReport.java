@@ -1,4 +1,4 @@
-package dev.casty.runtime.limit;
+package dev.casty.runtime.limit.grant;
 
 import dev.casty.codec.Codec;
 import dev.casty.codec.Packer;
@@ -16,8 +16,11 @@ import java.util.stream.LongStream;
  * @param started the attempts that have started since the last report that was answered
  * @param waitMillis how long the node's oldest delivery has been waiting
  */
-record PermitReport(
+public record PermitReport(
         LimitSettings limit, long node, long number, int held, int unused, int started, int wanted, long waitMillis) {
+    /** How long a node keeps its permits without reporting. */
+    public static final long LEASE_MILLIS = 30_000;
+
     static final Codec<PermitReport> CODEC = new Codec<>() {
         @Override
         public void write(Packer out, PermitReport report) {

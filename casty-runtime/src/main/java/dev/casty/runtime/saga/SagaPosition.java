@@ -1,4 +1,4 @@
-package dev.casty.spi;
+package dev.casty.runtime.saga;
 
 import dev.casty.ReplyTo;
 import dev.casty.runtime.host.Descriptions;
@@ -6,6 +6,12 @@ import dev.casty.saga.Resume;
 import dev.casty.saga.SagaFailedException;
 import dev.casty.saga.SagaStatus;
 import dev.casty.saga.SagaStatus.Phase;
+import dev.casty.spi.ActorCell;
+import dev.casty.spi.GeneratedContext;
+import dev.casty.spi.GeneratedRef;
+import dev.casty.spi.SagaActor;
+import dev.casty.spi.SagaProgress;
+import dev.casty.spi.SagaStep;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -22,9 +28,11 @@ final class SagaPosition<R extends @Nullable Object> {
 
     private final SagaActor<R> saga;
     private final GeneratedContext<?> context;
+    private final ActorCell cell;
     private final List<SagaStep> steps;
 
-    SagaPosition(SagaActor<R> saga, GeneratedContext<?> context) {
+    SagaPosition(SagaActor<R> saga, GeneratedContext<?> context, ActorCell cell) {
+        this.cell = cell;
         this.saga = saga;
         this.context = context;
         steps = saga.sagaSteps(context);
@@ -55,7 +63,7 @@ final class SagaPosition<R extends @Nullable Object> {
     /** An unknown step fails the handler, which is retried until a release that has the step runs it. */
     int indexOf(String name) {
         return IntStream.range(0, steps.size())
-                .filter(at -> steps.get(at).name.equals(name))
+                .filter(at -> steps.get(at).name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException(
                         context.self().path() + " can't continue, because this release has no step " + name));
@@ -68,7 +76,7 @@ final class SagaPosition<R extends @Nullable Object> {
             return;
         }
         for (var step : steps.subList(index, steps.size())) {
-            if (step.condition.call()) {
+            if (step.condition().call()) {
                 begin(step);
                 return;
             }
@@ -77,20 +85,24 @@ final class SagaPosition<R extends @Nullable Object> {
     }
 
     private void begin(SagaStep step) throws Exception {
-        moveTo(Phase.RUNNING, step.name);
-        switch (step.timeout.call()) {
+        moveTo(Phase.RUNNING, step.name());
+        switch (step.timeout().call()) {
             case Duration delay ->
-                context.remindOnce(REMINDER, delay.isNegative() ? Duration.ZERO : delay, saga.sagaTimeout(step.name));
-            case Instant time -> context.remindOnce(REMINDER, time, saga.sagaTimeout(step.name));
+                cell.remind(
+                        REMINDER,
+                        delay.isNegative() ? Duration.ZERO : delay,
+                        Duration.ZERO,
+                        saga.sagaTimeout(step.name()));
+            case Instant time -> cell.remind(REMINDER, time, Duration.ZERO, saga.sagaTimeout(step.name()));
             case null, default -> {
-                if (step.kind == SagaStep.Kind.SLEEP) {
-                    throw new IllegalStateException("the @Sleep method " + step.name + " must not return null");
+                if (step.kind() == SagaStep.Kind.SLEEP) {
+                    throw new IllegalStateException("the @Sleep method " + step.name() + " must not return null");
                 }
             }
         }
-        if (step.trigger != null) {
-            trigger(step.trigger);
-        } else if (progress().early().containsKey(step.name)) {
+        if (step.trigger() != null) {
+            trigger(step.trigger());
+        } else if (progress().early().containsKey(step.name())) {
             trigger(new Resume());
         }
     }
@@ -109,13 +121,13 @@ final class SagaPosition<R extends @Nullable Object> {
     void finish(boolean hasEffect, String failure) throws Exception {
         var step = current();
         if (hasEffect) {
-            setCompleted(Stream.concat(status().completed().stream(), Stream.of(step.name))
+            setCompleted(Stream.concat(status().completed().stream(), Stream.of(step.name()))
                     .toList());
         }
-        if (!failure.isEmpty() && !step.isOptional) {
-            fail(step.name + " " + failure);
+        if (!failure.isEmpty() && !step.isOptional()) {
+            fail(step.name() + " " + failure);
         }
-        proceedFrom(indexOf(step.name) + 1);
+        proceedFrom(indexOf(step.name()) + 1);
     }
 
     /** Records the first reason to undo the saga, which takes effect when the current step has ended. */
@@ -140,9 +152,9 @@ final class SagaPosition<R extends @Nullable Object> {
     private void undoNext() throws Exception {
         while (!status().completed().isEmpty()) {
             var step = step(status().completed().getLast());
-            if (step.undoTrigger != null) {
-                moveTo(Phase.UNDOING, step.name);
-                trigger(step.undoTrigger);
+            if (step.undoTrigger() != null) {
+                moveTo(Phase.UNDOING, step.name());
+                trigger(step.undoTrigger());
                 return;
             }
             dropLastCompleted();
@@ -157,8 +169,11 @@ final class SagaPosition<R extends @Nullable Object> {
     private void end(Phase outcome) throws Exception {
         moveTo(outcome, "");
         saga.sagaProgress(new SagaProgress(status(), null, Map.of(), progress().origin()));
-        context.remindOnce(
-                REMINDER, GeneratedRef.of(context.self()).actorType().requestRetention(), saga.sagaTimeout(""));
+        cell.remind(
+                REMINDER,
+                GeneratedRef.of(context.self()).actorType().requestRetention(),
+                Duration.ZERO,
+                saga.sagaTimeout(""));
         for (var each : saga.sagaWaiters()) {
             reply(each);
         }

@@ -1,4 +1,4 @@
-package dev.casty.runtime.limit;
+package dev.casty.runtime.limit.grant;
 
 import dev.casty.ActorSpec;
 import dev.casty.ActorSystem;
@@ -42,7 +42,7 @@ public final class LimiterType extends ActorType<Limiter, LimiterType.Ref> {
 
     private LimiterType() {}
 
-    Ref of(ActorSystem system, String name) {
+    public Ref of(ActorSystem system, String name) {
         return key.ref(system, key.name().text("name", name).build());
     }
 
@@ -116,7 +116,7 @@ public final class LimiterType extends ActorType<Limiter, LimiterType.Ref> {
         return new GeneratedContext<>(cell, ref(cell.target())) {};
     }
 
-    static final class Ref extends GeneratedRef {
+    public static final class Ref extends GeneratedRef {
         Ref(Target target) {
             super(target);
         }
@@ -126,7 +126,7 @@ public final class LimiterType extends ActorType<Limiter, LimiterType.Ref> {
             return INSTANCE;
         }
 
-        CompletableFuture<Integer> report(PermitReport report, Duration timeout) {
+        public CompletableFuture<Integer> report(PermitReport report, Duration timeout) {
             return askLater(report, timeout);
         }
     }

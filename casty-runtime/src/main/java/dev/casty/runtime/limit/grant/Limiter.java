@@ -1,4 +1,4 @@
-package dev.casty.runtime.limit;
+package dev.casty.runtime.limit.grant;
 
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
@@ -17,9 +17,6 @@ import java.util.stream.LongStream;
  * across a crash or a failover of this actor.
  */
 final class Limiter {
-    /** How long a node keeps its permits without reporting. */
-    static final long LEASE_MILLIS = 30_000;
-
     /** How long a node's wish counts against the others. */
     private static final long WISH_MILLIS = 1_000;
 
@@ -100,7 +97,7 @@ final class Limiter {
             if (Math.abs(now
                             - Objects.requireNonNull(contacts.get(node), "contact")
                                     .millis())
-                    > LEASE_MILLIS) {
+                    > PermitReport.LEASE_MILLIS) {
                 contacts.remove(node);
                 var lost = holders.remove(node);
                 addStarts(limit, lost == null ? 0 : lost.unused(), now);
