@@ -25,8 +25,8 @@ final class KeyScale {
                 var connection = DriverManager.getConnection(server.url());
                 var statement = connection.createStatement()) {
             var builder = ActorSystem.builder()
-                    .journal(PostgresJournal.at(server.url()).timeout(Saga.TIMEOUT))
-                    .askTimeout(Saga.TIMEOUT);
+                    .journal(PostgresJournal.at(server.url()).timeout(Caller.TIMEOUT))
+                    .askTimeout(Caller.TIMEOUT);
             try (var system = builder.build()) {
                 lookUp(system, "warm-up-", 20L * THREADS);
                 lookUp(system, "unknown-", Long.parseLong(args[0]));

@@ -32,7 +32,7 @@ final class LocalAccounts implements AutoCloseable {
         batch = inFlight * OPERATIONS_PER_SLOT;
         system = ActorSystem.builder()
                 .journal(FileJournal.at(folder))
-                .askTimeout(Saga.TIMEOUT)
+                .askTimeout(Caller.TIMEOUT)
                 .build();
         owners = IntStream.range(0, Math.min(inFlight, MAX_ACCOUNTS))
                 .mapToObj(i -> "customer-" + i)
@@ -92,8 +92,8 @@ final class LocalAccounts implements AutoCloseable {
 
     int call() {
         AskWindow.ask(inFlight, inFlight, i -> {
-            var run = new Saga.Run(List.of(owners[(int) (i % owners.length)]), OPERATIONS_PER_SLOT);
-            return SagaRef.of(system, i).once("run-" + credits).askAsync(run);
+            var run = new Caller.Run(List.of(owners[(int) (i % owners.length)]), OPERATIONS_PER_SLOT);
+            return CallerRef.of(system, i).once("run-" + credits).askAsync(run);
         });
         return counted();
     }

@@ -32,7 +32,7 @@ final class RemoteReaders {
         var name = "emitter-%05d".formatted(readers);
         var spec = AccountRef.spec(name);
         emitter = cluster.node(0).actor(name, spec.scope(ClusterScope.cluster().onThisNode()));
-        emitter.ask(new Account.Balance(), Saga.TIMEOUT);
+        emitter.ask(new Account.Balance(), Caller.TIMEOUT);
         var events =
                 cluster.node(1).actor(name, spec.scope(ClusterScope.cluster())).events(EventPosition.START);
         for (int i = 0; i < readers; i++) {
@@ -58,8 +58,8 @@ final class RemoteReaders {
 
     private int emit() throws InterruptedException {
         long startNanos = System.nanoTime();
-        emitter.ask(new Account.Credit(true), Saga.TIMEOUT);
-        if (!received.tryAcquire(readers, Saga.TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+        emitter.ask(new Account.Credit(true), Caller.TIMEOUT);
+        if (!received.tryAcquire(readers, Caller.TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
             throw new IllegalStateException(
                     "only " + received.availablePermits() + " of " + readers + " readers got the event");
         }

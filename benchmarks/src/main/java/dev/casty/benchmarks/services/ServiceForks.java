@@ -37,10 +37,15 @@ public record ServiceForks(Plan plan, Path disk) {
     private Outcome run(ServiceSubject subject, String name) throws IOException, InterruptedException {
         var folder = Files.createTempDirectory(disk, "casty-services");
         try {
-            var arguments = new ArrayList<>(List.of(subject.name(), folder.toString()));
+            var arguments =
+                    new ArrayList<>(List.of(subject.name(), folder.toString(), Integer.toString(plan.changes())));
             arguments.addAll(plan.timing().toArguments());
             return new ForkedJvm(
-                            name, List.of("-Xmx" + plan.heap()), ServiceSubject.class, arguments, Plan.FULL.timeout())
+                            name,
+                            List.of("-Xmx" + plan.heap()),
+                            ServiceSubject.class,
+                            arguments,
+                            Plan.FULL.timeout().multipliedBy(3))
                     .run();
         } finally {
             Folders.delete(folder);

@@ -11,7 +11,12 @@ enum ServiceSubject {
     EVENT("a change with an event", "a change", "1.20", "us"),
     ONCE("an ask with `once(id)`", "an ask", "1.25", "us"),
     CALL("a call between durable actors", "an ask", "2.30", "us"),
-    SAGAS("a step of 512 three-step sagas on PostgreSQL", "a step of DBOS", "0.33", "us"),
+    SAGAS("a step of 512 three-step sagas on PostgreSQL", "a step of DBOS", "0.25", "us"),
+    FAN_OUT("CPU time per call of a step with 1,000 calls", "with 100 calls", "1.20", "us"),
+    PAGE("a page of 50 from a view of a million actors", "an indexed query", "1.50", "us"),
+    VIEW("database CPU time of a change with a view of two indexes", "without a view", "1.60", "us"),
+    LOG("database CPU time of a change with a logged event", "without an event", "1.40", "us"),
+    REBUILD("an event of a rebuild", "one transaction per event", "0.33", "us"),
     READERS("an event with 10,000 readers on another node", "with one reader", "1.00", "bytes"),
     EVENT_MANY("a change with an event, 512 in flight", "a change", "", "us"),
     ONCE_MANY("an ask with `once(id)`, 512 in flight", "an ask", "", "us"),
@@ -31,7 +36,7 @@ enum ServiceSubject {
         this.unit = unit;
     }
 
-    /** The arguments are the subject, a folder for its journal, and the {@link Timing}. */
+    /** The arguments are the subject, a folder for its journal, the number of actors in a view, and the {@link Timing}. */
     public static void main(String[] args) throws Exception {
         var folder = Path.of(args[1]);
         var timing = Timing.parseTrailing(args);
@@ -46,10 +51,25 @@ enum ServiceSubject {
             case ONCE -> compareWithAsk(LocalAccounts::askOnce, 1, folder, timing);
             case CALL -> compareWithAsk(LocalAccounts::call, 1, folder, timing);
             case SAGAS -> PostgresSagas.compare(timing);
+            case FAN_OUT -> PostgresSagas.compareFanOuts(timing);
+            case PAGE -> onPostgres(timing, each -> each.comparePages(Integer.parseInt(args[2])));
+            case VIEW -> onPostgres(timing, PostgresReadModels::compareViewWrites);
+            case LOG -> onPostgres(timing, PostgresReadModels::compareLogWrites);
+            case REBUILD -> onPostgres(timing, PostgresReadModels::compareRebuilds);
             case READERS -> RemoteReaders.compare(timing);
             case EVENT_MANY -> compareWithAsk(LocalAccounts::askWithEvent, IN_FLIGHT, folder, timing);
             case ONCE_MANY -> compareWithAsk(LocalAccounts::askOnce, IN_FLIGHT, folder, timing);
             case CALL_MANY -> compareWithAsk(LocalAccounts::call, IN_FLIGHT, folder, timing);
+        }
+    }
+
+    private interface Comparison {
+        void run(PostgresReadModels models) throws Exception;
+    }
+
+    private static void onPostgres(Timing timing, Comparison comparison) throws Exception {
+        try (var models = new PostgresReadModels(timing)) {
+            comparison.run(models);
         }
     }
 

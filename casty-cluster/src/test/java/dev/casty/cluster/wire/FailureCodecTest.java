@@ -26,11 +26,23 @@ class FailureCodecTest {
     }
 
     @Test
-    void aFailureWhoseTypeDoesNotTellMayHaveBeenProcessed() {
+    void aFailureThatIsKnownToBeUnprocessedStaysSoAndKeepsItsText() {
         assertThat(List.of(
                         new ActorStoppedException("stopped", null, false),
                         new UnhandledMessageException("unhandled", false),
-                        new AskCycleException("cycle", false),
+                        new AskCycleException("cycle", false)))
+                .allSatisfy(failure -> {
+                    assertThat(transmit(failure).mayHaveBeenProcessed()).isFalse();
+                    assertThat(transmit(failure)).hasMessage(failure.getMessage());
+                });
+    }
+
+    @Test
+    void anyOtherFailureMayHaveBeenProcessedWhateverItsText() {
+        assertThat(List.of(
+                        new ActorStoppedException("stopped (not processed)", null, true),
+                        new UnhandledMessageException("unhandled", true),
+                        new AskCycleException("cycle", true),
                         new NodeUnreachableException("down"),
                         new QuorumUnavailableException("no quorum")))
                 .allMatch(failure -> transmit(failure).mayHaveBeenProcessed());

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /** Calls accounts one after the other, and replies with the number of steps that were done. */
 @Actor
 @Durable
-@Keyed("saga")
-final class Saga {
+@Keyed("caller")
+final class Caller {
     static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     /** The steps go to the owners' accounts in turn. */
@@ -31,12 +31,12 @@ final class Saga {
     @Nullable
     ReplyTo<Long> client;
 
-    Saga(long number) {
+    Caller(long number) {
         this.number = number;
     }
 
     @On
-    void run(Run order, ReplyTo<Long> replyTo, SagaContext ctx) {
+    void run(Run order, ReplyTo<Long> replyTo, CallerContext ctx) {
         owners = new ArrayList<>(order.owners());
         steps = order.steps();
         done = 0;
@@ -45,7 +45,7 @@ final class Saga {
     }
 
     @OnResult(Account.class)
-    void credited(Account.Credit call, Result<Long> result, SagaContext ctx) {
+    void credited(Account.Credit call, Result<Long> result, CallerContext ctx) {
         if (result instanceof Result.Done<Long> && ++done < steps) {
             callNext(ctx);
         } else {
@@ -54,7 +54,7 @@ final class Saga {
         }
     }
 
-    private void callNext(SagaContext ctx) {
+    private void callNext(CallerContext ctx) {
         ctx.call(AccountRef.of(ctx, owners.get(done % owners.size())), new Account.Credit(false), TIMEOUT);
     }
 }
