@@ -9,6 +9,8 @@ import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.DevelopmentCluster;
 import dev.casty.journal.FileJournal;
+import dev.casty.journal.MemoryJournal;
+import dev.casty.saga.GetResult;
 import dev.casty.telemetry.ActorInfo;
 import dev.casty.telemetry.JournalWrite;
 import dev.casty.telemetry.MessageInfo;
@@ -85,6 +87,10 @@ class MetersOfTheGuideTest {
         try (var system =
                         ActorSystem.builder().journal(FileJournal.at(directory)).build();
                 var cluster = DevelopmentCluster.start(2, MetersOfTheGuideTest::withGenerousTimeouts);
+                var shipping = ActorSystem.builder()
+                        .journal(new MemoryJournal())
+                        .askTimeout(Duration.ofMinutes(1))
+                        .build();
                 var ofSystem = new CastyMetrics(system);
                 var ofNode = new CastyMetrics(ownerOfReplicatedActor(cluster))) {
             system.actor("till", TillRef.spec()).ask(new Till.Pay(1));
@@ -92,6 +98,8 @@ class MetersOfTheGuideTest {
             system.actor("till", TillRef.spec()).ask(new Till.Pay(1));
             new PolledMeters(system, registry, Tags.of("system", "again")).start();
             ofNode.bindTo(registry);
+            ship(shipping);
+            new PolledMeters(shipping, registry, Tags.of("system", "shipping")).start();
 
             var lines = registry.getMeters().stream()
                     .filter(each -> !each.getId().getName().endsWith(".histogram")) // this registry's histogram buckets
@@ -103,6 +111,16 @@ class MetersOfTheGuideTest {
                     .collect(Collectors.toCollection(TreeSet::new));
             assertThat(String.join("\n", listed)).isEqualTo(String.join("\n", lines));
         }
+    }
+
+    private static void ship(ActorSystem system) {
+        system.projections().start(new ShipmentsProjector(new Shipments()));
+        var shipment = ShipmentRef.of(system, 1);
+        shipment.ask(new Shipment.Order());
+        shipment.ask(new GetResult());
+        await().atMost(Duration.ofMinutes(1))
+                .until(() ->
+                        system.figures().stream().anyMatch(each -> each.tags().containsKey("projection")));
     }
 
     /** Returns a node that owns an actor with a replica on another node. */

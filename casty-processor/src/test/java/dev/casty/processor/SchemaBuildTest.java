@@ -111,6 +111,25 @@ class SchemaBuildTest {
     }
 
     @Test
+    void aSagaIsCheckedEvenIfItsActorIsGeneratedOutsideTheModule(@TempDir Path output) throws IOException {
+        var saga = new Sources(module.resolve("src/main/java")).add("test/Sale.java", """
+            package test;
+            import dev.casty.annotation.*;
+            @Saga @Keyed("sale") abstract class Sale {
+                record Begin() {}
+                Sale(int number) {}
+                @Start void begin(Begin begin) {}
+                @Step void charge() {}
+            }
+            """);
+
+        Compiler.JAVAC.compile(
+                saga.files(), output, Compiler.libraries(), List.of(new CastyProcessor()), List.of(UPDATE));
+
+        assertThat(Files.readString(file)).contains("charge");
+    }
+
+    @Test
     void anUpdateWithoutAFileWarns() throws IOException {
         Files.delete(file);
 

@@ -14,6 +14,7 @@ import dev.casty.cluster.QuorumUnavailableException;
 import dev.casty.journal.JournalUnavailableException;
 import dev.casty.query.InvalidQueryException;
 import dev.casty.query.ViewNotReadyException;
+import dev.casty.saga.SagaFailedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.Ordered;
@@ -80,6 +81,10 @@ final class AskProblems {
     }
 
     private static ResponseEntity<ProblemDetail> answer(AskException failure) {
+        if (failure.getCause() instanceof SagaFailedException) {
+            LOG.debug("A request waited for a saga that was undone", failure);
+            return problem(HttpStatus.CONFLICT, "This could not be completed, and has been undone.");
+        }
         var status = statusOf(failure);
         if (status == HttpStatus.INTERNAL_SERVER_ERROR) {
             LOG.error("A request failed because an ask failed. Fix the cause if this repeats", failure);

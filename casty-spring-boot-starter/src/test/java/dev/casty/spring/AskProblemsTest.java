@@ -6,6 +6,7 @@ import dev.casty.ActorFailedException;
 import dev.casty.InvalidKeyException;
 import dev.casty.RequestConflictException;
 import dev.casty.journal.JournalUnavailableException;
+import dev.casty.saga.SagaFailedException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.springframework.http.HttpStatus;
@@ -72,5 +73,14 @@ class AskProblemsTest {
                 .hasStatus(409)
                 .bodyText()
                 .contains("idempotency key");
+    }
+
+    @Test
+    void aSagaThatWasUndoneIsAConflict() {
+        assertThat(responseTo(new ActorFailedException("/trip failed", new SagaFailedException("secret"))))
+                .hasStatus(409)
+                .bodyText()
+                .contains("undone")
+                .doesNotContain("secret");
     }
 }

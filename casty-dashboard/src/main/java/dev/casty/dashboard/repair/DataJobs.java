@@ -39,13 +39,20 @@ record DataJobs(ActorSystem system) {
                 return new RepairResult(totals.migrated(), 0, totals.failed(), totals.problems());
             };
             Consumer<MigrationResult> report = totals -> progress.accept(describe.apply(totals));
-            var running = isDryRun
-                    ? operations().checkMigration(type, report)
-                    : operations().migrate(type, report);
+            var running = isDryRun ? operations().checkMigration(type, report) : migrate(type, report);
             var result = running.thenApply(describe);
             var unused = result.whenComplete((any, failure) -> running.cancel(false));
             return result;
         });
+    }
+
+    /** A migration that isn't final is a mistake in the request, not a failure of the dashboard. */
+    private CompletableFuture<MigrationResult> migrate(String type, Consumer<MigrationResult> report) {
+        try {
+            return operations().migrate(type, report);
+        } catch (IllegalStateException notFinal) {
+            throw new IllegalArgumentException(notFinal.getMessage(), notFinal);
+        }
     }
 
     /** Stopping the job only ends its reports, because the projection continues by itself. */

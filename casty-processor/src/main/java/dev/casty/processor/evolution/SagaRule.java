@@ -23,7 +23,15 @@ final class SagaRule {
             if (index < 0) {
                 violations.putIfAbsent(
                         known.name(),
-                        stranding(evolution, known, evolution.origin(), "was removed")
+                        stranding(
+                                        evolution,
+                                        known,
+                                        evolution.actor().steps().stream()
+                                                .findFirst()
+                                                .map(each ->
+                                                        each.body().method().origin())
+                                                .orElseGet(evolution::origin),
+                                        "was removed")
                                 .help(
                                         "if it was renamed, add @StableName(\"" + known.name() + "\") to its method;",
                                         "otherwise keep it and mark it @Retired, so that running sagas finish it and"

@@ -57,7 +57,8 @@ public final class SagaWriter {
                 .orElse(STATUS);
         saga.methods()
                 .flatMap(each -> each.provided().stream())
-                .forEach(each -> fields.putIfAbsent(Injected.of(each), "sagaProvided" + fields.size()));
+                .forEach(each ->
+                        fields.putIfAbsent(Injected.of(each), each.parameter().name() + "_" + fields.size()));
     }
 
     public static GeneratedFile write(SagaModel saga) {
@@ -128,7 +129,7 @@ public final class SagaWriter {
         return ParameterizedTypeName.get(ClassName.get(List.class), ParameterizedTypeName.get(REPLY_TO, result));
     }
 
-    // TripSaga(String id, @Provided Agency sagaProvided0, @Provided Optional<StepInterceptor> sagaInterceptor) {
+    // TripSaga(String id, @Provided Agency agency_0, @Provided Optional<StepInterceptor> sagaInterceptor) {
     //     super(id);
     private void addConstructor() {
         var inherited = saga.constructors().getFirst();

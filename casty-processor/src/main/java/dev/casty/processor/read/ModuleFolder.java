@@ -1,6 +1,7 @@
 package dev.casty.processor.read;
 
 import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.Sagas;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -11,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.annotation.processing.Filer;
 import javax.lang.model.element.Element;
+import javax.lang.model.element.TypeElement;
 import javax.tools.StandardLocation;
 
 /**
@@ -50,7 +52,9 @@ public record ModuleFolder(Path path, Path sourceRoot) {
     }
 
     private static Optional<Path> sourceFolder(Compilation compilation, Element type) {
-        return compilation.names().sourceFiles().locationOf(type).flatMap(ModuleFolder::folderOf);
+        // The actor of a saga is generated, possibly outside the module.
+        var written = type instanceof TypeElement actor ? Sagas.behind(actor).orElse(actor) : type;
+        return compilation.names().sourceFiles().locationOf(written).flatMap(ModuleFolder::folderOf);
     }
 
     private static Optional<Path> folderOf(URI file) {

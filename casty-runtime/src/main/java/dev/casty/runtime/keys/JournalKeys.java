@@ -10,6 +10,7 @@ import dev.casty.spi.KeyType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -66,8 +67,12 @@ public record JournalKeys(
     /** Passes every name of the class to a reader, with whatever entries the journal has under it. Blocks. */
     public void forEachState(BiConsumer<String, List<Entry>> reader) {
         var listing = new Listing();
-        for (var names = listing.nextNames(); names != null; names = listing.nextNames()) {
+        Function<List<String>, Boolean> readAll = names -> {
             read(names, listing.window, reader);
+            return true;
+        };
+        while (listing.next(readAll) != null) {
+            // Each call reads one batch.
         }
     }
 
@@ -83,12 +88,11 @@ public record JournalKeys(
 
         @Nullable
         List<String> next() {
-            var names = nextNames();
-            return names == null ? null : withState(names, window);
+            return next(names -> withState(names, window));
         }
 
-        @Nullable
-        List<String> nextNames() {
+        /** Returns null at the end. If the reader throws, the next call gives it the same names. */
+        <T> @Nullable T next(Function<List<String>, T> reader) {
             if (unread.isEmpty()) {
                 if (cursor == null) {
                     return null;
@@ -102,8 +106,9 @@ public record JournalKeys(
             }
             var batch = unread.subList(0, Math.min(window.size(), unread.size()));
 
+            var result = reader.apply(batch);
             unread = unread.subList(batch.size(), unread.size());
-            return batch;
+            return result;
         }
     }
 }

@@ -21,10 +21,12 @@ public final class Limits {
             Measure.level("casty.limit.running", "messages", "Attempts on this node that hold a permit.");
 
     private final Platform platform;
+    private final boolean isOnlyProcess;
     private final Supplier<ActorSystem> system;
     private final Map<String, PermitQueue> queues = new ConcurrentSkipListMap<>();
 
-    public Limits(Platform platform, Supplier<ActorSystem> system) {
+    public Limits(Platform platform, Supplier<ActorSystem> system, boolean isOnlyProcess) {
+        this.isOnlyProcess = isOnlyProcess;
         this.platform = platform;
         this.system = system;
     }
@@ -33,7 +35,8 @@ public final class Limits {
     public void run(LimitSettings limit, DeliveredMessage delivered, Runnable handler) {
         var queue = queues.computeIfAbsent(
                 limit.name(),
-                name -> new PermitQueue(limit, platform, () -> LimiterType.INSTANCE.of(system.get(), name)));
+                name -> new PermitQueue(
+                        limit, platform, isOnlyProcess, () -> LimiterType.INSTANCE.of(system.get(), name)));
         if (!delivered.mayReachHandler()) {
             queue.withdraw(delivered.delivery().id());
             handler.run();

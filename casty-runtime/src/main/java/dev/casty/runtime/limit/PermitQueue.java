@@ -40,6 +40,7 @@ final class PermitQueue {
 
     private final LimitSettings limit;
     private final Platform platform;
+    private final boolean isOnlyProcess;
     private final Supplier<LimiterType.Ref> limiter;
     private final long node;
     private final RateLimit warnings = new RateLimit(1, Duration.ofMinutes(1));
@@ -69,7 +70,8 @@ final class PermitQueue {
 
     private record Permit(Stage stage, long requestedNanos) {}
 
-    PermitQueue(LimitSettings limit, Platform platform, Supplier<LimiterType.Ref> limiter) {
+    PermitQueue(LimitSettings limit, Platform platform, boolean isOnlyProcess, Supplier<LimiterType.Ref> limiter) {
+        this.isOnlyProcess = isOnlyProcess;
         this.limit = limit;
         this.platform = platform;
         this.limiter = limiter;
@@ -161,6 +163,7 @@ final class PermitQueue {
         return new PermitReport(
                 limit,
                 node,
+                isOnlyProcess,
                 ++reports,
                 permits.size(),
                 (int) permits.values().stream()

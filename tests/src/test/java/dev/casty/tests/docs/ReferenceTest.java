@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ReferenceTest {
     private static final String ANNOTATIONS = "docs/reference/annotations.md";
     private static final String CONFIGURATION = "docs/reference/configuration.md";
-    private static final String POSTGRES = "docs/guide/postgres.md";
+    private static final String POSTGRES = "docs/reference/postgres.md";
 
     /** The source folder of each package in the API. */
     private static final Map<String, Path> PACKAGES = new TreeMap<>();
@@ -86,7 +86,7 @@ class ReferenceTest {
     }
 
     @Test
-    void everyPostgresSettingHasARowInTheGuide() throws IOException {
+    void everyPostgresSettingHasARow() throws IOException {
         var settings =
                 find("public (?:static )?PostgresJournal (\\w+)\\(", CLASSES.get("dev.casty.postgres.PostgresJournal"));
         var rows = Tables.of(POSTGRES).keySet().stream().map(call -> call.replaceFirst("\\(.*", ""));

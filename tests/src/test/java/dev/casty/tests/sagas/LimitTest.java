@@ -93,6 +93,24 @@ class LimitTest {
     }
 
     @Test
+    void aRestartedProcessGetsThePermitsOfItsPredecessorAtOnce() {
+        Simulation.run(1, new MemoryJournal(), sim -> {
+            var server = new MailServer();
+            sim.provide(MailServer.class, server);
+            IntStream.range(0, 4)
+                    .forEach(each -> SubscriberRef.of(sim.system(), each).ask(new Subscriber.Notify()));
+            sim.advance(Duration.ofSeconds(1));
+            assertThat(server.starts).hasSize(4);
+
+            sim.crash();
+            SubscriberRef.of(sim.system(), 4).ask(new Subscriber.Notify());
+            sim.advance(Duration.ofSeconds(2));
+
+            assertThat(server.starts).hasSizeGreaterThan(4);
+        });
+    }
+
+    @Test
     void aWithdrawnCallLeavesTheQueue() {
         Simulation.run(1, new MemoryJournal(), sim -> {
             var server = new MailServer();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.inspect.ActorQuery;
 import dev.casty.inspect.EffectFilter;
 import dev.casty.inspect.EffectReport;
 import dev.casty.inspect.RepairAction;
@@ -226,6 +227,23 @@ class SagaTest {
             remittance.ask(new Cancel("no longer needed"));
             assertThatThrownBy(() -> sim.await(result)).hasMessageContaining("no longer needed");
             assertThat(balance(sim, "a")).isEqualTo(1_000);
+        });
+    }
+
+    @Test
+    void manyWaitingSagasKeepNoActorInMemory() {
+        int sagas = Depth.of(50, 1_000, 100_000);
+        simulate(sim -> {
+            for (int saga = 0; saga < sagas; saga++) {
+                RemittanceRef.of(sim.system(), "" + saga).ask(new Remittance.Order("a", List.of(), 0));
+            }
+            sim.advance(Duration.ofHours(1));
+
+            assertThat(sim.system().inspector().actors(ActorQuery.all()).found())
+                    .isZero();
+            assertThat(sim.await(sim.system().inspector().operations().sagas()).groups())
+                    .extracting(each -> each.step() + " " + each.count())
+                    .containsExactly("approved " + sagas);
         });
     }
 

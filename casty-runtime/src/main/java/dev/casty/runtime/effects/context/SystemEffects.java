@@ -13,6 +13,7 @@ import dev.casty.runtime.time.Clock;
 import dev.casty.runtime.time.RateLimit;
 import dev.casty.runtime.time.Scheduler;
 import dev.casty.spi.ActorType;
+import dev.casty.spi.SagaActor;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.Measure;
 import dev.casty.telemetry.StuckEffect;
@@ -118,7 +119,9 @@ public final class SystemEffects {
     /** Logs, once for each handler, that the return value of a durable receiver goes nowhere. */
     public void discardedResult(ActorType<?, ?> receiver, Object message) {
         var handler = List.<Class<?>>of(receiver.actorClass(), message.getClass());
-        if (!discardedResults.contains(handler) && discardedResults.add(handler)) {
+        // A saga's generated handlers return its status only for the sake of asks.
+        boolean isSaga = SagaActor.class.isAssignableFrom(receiver.actorClass());
+        if (!isSaga && !discardedResults.contains(handler) && discardedResults.add(handler)) {
             events.warn(
                     receiver.actorClass(),
                     receiver.name() + " returned a value for a delivered " + Descriptions.name(message)

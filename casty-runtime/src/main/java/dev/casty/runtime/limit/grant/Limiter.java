@@ -38,7 +38,7 @@ final class Limiter {
     /** Returns the number of permits that the node gets. */
     int report(PermitReport report, long now) {
         var limit = report.limit();
-        expire(limit, now);
+        expire(report, now);
         var contact = contacts.get(report.node());
         if (contact != null && report.number() <= contact.number()) {
             return 0;
@@ -83,7 +83,8 @@ final class Limiter {
         return holders.values().stream().mapToLong(count).sum();
     }
 
-    private void expire(LimitSettings limit, long now) {
+    private void expire(PermitReport report, long now) {
+        var limit = report.limit();
         starts.headMap(now, true).clear();
         // After the clock was set back, no start may count for more than about one period.
         var distant = starts.tailMap(now + 2 * limit.periodMillis(), false);
@@ -94,10 +95,9 @@ final class Limiter {
         holders.forEach(
                 (node, holder) -> contacts.putIfAbsent(node, new Contact(now, holder.number(), Long.MAX_VALUE)));
         for (var node : List.copyOf(contacts.keySet())) {
-            if (Math.abs(now
-                            - Objects.requireNonNull(contacts.get(node), "contact")
-                                    .millis())
-                    > PermitReport.LEASE_MILLIS) {
+            long silence = Math.abs(
+                    now - Objects.requireNonNull(contacts.get(node), "contact").millis());
+            if (silence > PermitReport.LEASE_MILLIS || report.isOnlyProcess() && node != report.node()) {
                 contacts.remove(node);
                 var lost = holders.remove(node);
                 addStarts(limit, lost == null ? 0 : lost.unused(), now);

@@ -10,6 +10,7 @@ import java.util.stream.LongStream;
  * What a node has and wants of one limit. The counts of held permits are absolute, so a lost report or reply leaks nothing.
  *
  * @param node identifies the process
+ * @param isOnlyProcess whether there is no cluster, so that any other holder is a process that has ended
  * @param number increases with each report of the node
  * @param held the permits that the node has, including those that are not used yet
  * @param unused the permits whose attempts have not started
@@ -17,7 +18,15 @@ import java.util.stream.LongStream;
  * @param waitMillis how long the node's oldest delivery has been waiting
  */
 public record PermitReport(
-        LimitSettings limit, long node, long number, int held, int unused, int started, int wanted, long waitMillis) {
+        LimitSettings limit,
+        long node,
+        boolean isOnlyProcess,
+        long number,
+        int held,
+        int unused,
+        int started,
+        int wanted,
+        long waitMillis) {
     /** How long a node keeps its permits without reporting. */
     public static final long LEASE_MILLIS = 30_000;
 
@@ -29,6 +38,7 @@ public record PermitReport(
                 report.limit.starts(),
                 report.limit.periodMillis(),
                 report.node,
+                report.isOnlyProcess ? 1 : 0,
                 report.number,
                 report.held,
                 report.unused,
@@ -47,6 +57,7 @@ public record PermitReport(
             return new PermitReport(
                     new LimitSettings(in.unpackString(), in.unpackInt(), in.unpackInt(), in.unpackLong()),
                     in.unpackLong(),
+                    in.unpackInt() != 0,
                     in.unpackLong(),
                     in.unpackInt(),
                     in.unpackInt(),
