@@ -2,6 +2,7 @@ package dev.casty.tests.rules;
 
 import static dev.casty.tests.rules.Teller.call;
 import static dev.casty.tests.rules.Teller.deliver;
+import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -134,6 +135,11 @@ class StuckEffectsTest {
 
             var warnings = warningsDuring(() -> {
                 deliver(app.teller("full-shop"), app.teller("ledger"), "bad");
+                // The second failure is the last one that writes anything before the dead letter.
+                while (app.script.attemptsOf("bad") < 2) {
+                    app.advance(ofMillis(10));
+                }
+                app.advance(ofMillis(20));
                 simulation.fillDisk(true);
                 app.advance(ofSeconds(10));
                 simulation.fillDisk(false);
