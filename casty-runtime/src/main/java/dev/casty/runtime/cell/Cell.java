@@ -141,6 +141,8 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
             HandlerInvoker.process(this, element, null, 0);
         } else {
             switch (envelope) {
+                case DeliveredMessage delivered
+                when type().limit(delivered.message()) != null -> HandlerInvoker.handleLimited(this, delivered);
                 case DeliveredMessage delivered -> HandlerInvoker.handleDelivery(this, delivered);
                 case RequestAttempt attempt -> HandlerInvoker.handleRequest(this, attempt);
                 case Ask ask when ask.message() instanceof EventRequest -> CellEffects.answerEventRequest(this, ask);

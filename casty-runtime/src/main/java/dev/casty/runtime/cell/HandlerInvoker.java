@@ -201,17 +201,14 @@ final class HandlerInvoker {
 
     // ---- deliveries, replies and reminders
 
-    /** Handles a reliable delivery, unless it is a duplicate or out of order. */
-    static void handleDelivery(Cell cell, DeliveredMessage delivered) {
-        var limit = cell.type().limit(delivered.message());
-        if (limit == null) {
-            receive(cell, delivered);
-        } else {
-            cell.environment().limits().run(limit, delivered, () -> receive(cell, delivered));
-        }
+    /** Handles a delivery for a handler with a {@code @Limit}, once it has a permit. */
+    static void handleLimited(Cell cell, DeliveredMessage delivered) {
+        var limit = Objects.requireNonNull(cell.type().limit(delivered.message()), "limit");
+        cell.environment().limits().run(limit, delivered, () -> handleDelivery(cell, delivered));
     }
 
-    private static void receive(Cell cell, DeliveredMessage delivered) {
+    /** Handles a reliable delivery, unless it is a duplicate or out of order. */
+    static void handleDelivery(Cell cell, DeliveredMessage delivered) {
         delivered.handledBy(cell.type());
         var persistence = cell.plan().durable() ? cell.persistence() : null;
         if (persistence != null) {

@@ -49,6 +49,19 @@ class GuaranteesTest {
         Seeds.forEach(seeds, seed -> check(deploying, storage, seed));
     }
 
+    @Slow
+    @ParameterizedTest
+    @EnumSource
+    void readModelsErasureAndSagasAgreeWithTheStatesInGeneratedPrograms(Storage storage) {
+        var trading = new Checker(new Selection(
+                Selection.ALL.features(),
+                Selection.ALL.faults(),
+                Selection.ALL.kinds(),
+                Set.of(Feature.SHOP, Feature.DEPLOY)));
+        int seeds = storage == Storage.FILE ? Depth.of(5, 20, 2_000) : Depth.of(1, 3, 500);
+        Seeds.forEach(seeds, seed -> check(trading, storage, seed));
+    }
+
     @ParameterizedTest(name = "{2}")
     @CsvSource({
         "FILE, 23975, a delivery waits for room in the mailbox of an actor that stops",

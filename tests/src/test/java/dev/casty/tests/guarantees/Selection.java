@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 /**
  * The features and faults that generated programs may use, and the kinds of violation that are reported.
  *
- * @param required the features among {@link Feature#ADDED} that every program uses
+ * @param required the features that every program uses: {@link Feature#SHOP}, or any of {@link Feature#ADDED}
  */
 public record Selection(Set<Feature> features, Set<Fault> faults, Set<Kind> kinds, Set<Feature> required) {
     public static final Selection ALL =

@@ -12,7 +12,7 @@ import dev.casty.annotation.Step;
 import java.time.Duration;
 import java.util.List;
 
-/** Moves money from one purse to several others, once somebody has approved. */
+/** Moves money from one purse to several others, after an approval. */
 @Saga
 @Keyed("sagas.remittance")
 abstract class Remittance {
@@ -43,7 +43,7 @@ abstract class Remittance {
     @Await(timeout = "8h")
     void approved(Approve approval, RemittanceContext ctx) {
         if (approval.by().equals(order.from())) {
-            ctx.refuse(new IllegalArgumentException("nobody approves their own transfer"));
+            ctx.refuse(new IllegalArgumentException("a payer may not approve their own transfer"));
         }
     }
 

@@ -7,7 +7,7 @@ import dev.casty.spi.LimitSettings;
 import java.util.stream.LongStream;
 
 /**
- * What a node has and wants of one limit. The counts of held permits are absolute, so a lost report or reply leaks nothing.
+ * The permits of one limit that a node holds and wants. The counts of held permits are absolute, so a lost report or reply leaks nothing.
  *
  * @param node identifies the process
  * @param isOnlyProcess whether there is no cluster, so that any other holder is a process that has ended

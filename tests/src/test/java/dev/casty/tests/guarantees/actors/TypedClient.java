@@ -7,6 +7,7 @@ import dev.casty.stream.Emitted;
 import dev.casty.stream.EventPosition;
 import dev.casty.tests.guarantees.execution.Client;
 import dev.casty.tests.guarantees.execution.Recorder;
+import dev.casty.tests.guarantees.execution.Shop;
 import dev.casty.tests.guarantees.program.Program;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -67,5 +68,10 @@ public record TypedClient(Recorder recorder) implements Client {
         var workers = new TreeMap<String, WorkerRef>();
         refs.workers().forEach((name, worker) -> workers.put(name, (WorkerRef) worker));
         return new Peers(workers, (GatewayRef) refs.gateway());
+    }
+
+    @Override
+    public Shop shop(ActorSystem node) {
+        return new TypedShop(node);
     }
 }

@@ -50,4 +50,6 @@ public interface Client {
 
     /** Returns a worker's events from the start. */
     Flow.Publisher<? extends Emitted<? extends Numbered>> events(ActorRef worker);
+
+    Shop shop(ActorSystem node);
 }

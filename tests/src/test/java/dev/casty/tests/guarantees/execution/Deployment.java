@@ -30,4 +30,9 @@ interface Deployment {
 
     /** Returns the size in bytes of each record by its path, if the storage can list them. May restart the nodes. */
     Optional<Map<String, Integer>> storedBytes();
+
+    /** Returns all entries as text, or an empty string if the storage can't list them. May restart the nodes. */
+    default String storedText() {
+        return "";
+    }
 }

@@ -4,6 +4,7 @@ import dev.casty.SystemEvent;
 import dev.casty.stream.Emitted;
 import dev.casty.telemetry.StuckEffect;
 import dev.casty.telemetry.SystemListener;
+import dev.casty.tests.guarantees.program.Program;
 import dev.casty.tests.guarantees.trace.Observation.DeadLetter;
 import dev.casty.tests.guarantees.trace.Observation.GaveUp;
 import dev.casty.tests.guarantees.trace.Observation.Stuck;
@@ -30,6 +31,9 @@ final class EventRecorder implements SystemListener {
     @Override
     public void event(SystemEvent event, @Nullable Class<?> actor) {
         var name = name(event.path());
+        if (name.startsWith(Program.SHOP)) {
+            return; // The audit judges the shop.
+        }
         if (event instanceof SystemEvent.DeadLetter letter && !isDrop(letter)) {
             var content = letter.message() instanceof Emitted<?> emitted ? emitted.event() : letter.message();
             if (content instanceof Tracked message) {

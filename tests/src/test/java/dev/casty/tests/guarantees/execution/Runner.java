@@ -54,6 +54,7 @@ public final class Runner {
     private final Application application;
     private final Timeline timeline;
     private final Prober prober;
+    private final Shopkeeper shopkeeper;
     private final Set<Kind> kinds;
 
     private Runner(Deployment deployment, World world, Set<Kind> kinds) {
@@ -61,7 +62,8 @@ public final class Runner {
         this.kinds = kinds;
         recorder = world.recorder();
         application = new Application(deployment, world);
-        timeline = new Timeline(deployment, application, world);
+        shopkeeper = new Shopkeeper(deployment, world);
+        timeline = new Timeline(deployment, application, shopkeeper, world);
         prober = new Prober(deployment, application, recorder);
     }
 
@@ -131,6 +133,15 @@ public final class Runner {
         waitQuietly();
         probe();
         var trace = recorder.trace();
+        var audits = shopkeeper.audit(trace);
+        if (!audits.isEmpty()) {
+            // The audit takes time and may restart the node, so the workers' leftovers are not checked.
+            return new Trace(
+                    trace.program(),
+                    Stream.concat(trace.observations().stream(), audits.stream())
+                            .toList(),
+                    trace.end());
+        }
         boolean checksLeftovers = Stream.of(Kind.RECORD_REMAINS, Kind.READ_LEAVES_RECORD, Kind.LARGE_VALUE_REMAINS)
                 .anyMatch(kinds::contains);
         return checksLeftovers && Oracle.expectsEmptyJournal(trace) ? withLeftovers(trace) : trace;

@@ -9,6 +9,7 @@ import dev.casty.tests.guarantees.program.Program;
 import dev.casty.tests.guarantees.program.Release;
 import dev.casty.tests.guarantees.release.ReleaseLoader;
 import dev.casty.tests.guarantees.trace.Observation.Rewound;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -140,5 +141,15 @@ final class SingleNode implements Deployment {
                 path, entries.stream().mapToInt(each -> each.payload().length).sum())));
         restart(simulation::restart);
         return Optional.of(sizes);
+    }
+
+    @Override
+    public String storedText() {
+        var text = new StringBuilder();
+        journal.whileClosed(contents -> contents.values()
+                .forEach(entries ->
+                        entries.forEach(each -> text.append(new String(each.payload(), StandardCharsets.ISO_8859_1)))));
+        restart(simulation::restart);
+        return text.toString();
     }
 }

@@ -19,6 +19,7 @@ final class Timeline {
     private final Deployment deployment;
     private final Application application;
     private final World world;
+    private final Shopkeeper shopkeeper;
     private final Operator operator;
     private final Rollout rollout;
     private final List<Active> active = new ArrayList<>();
@@ -27,7 +28,8 @@ final class Timeline {
     /** The tasks that send the {@code once} requests again. */
     private final List<Runnable> repetitions = new ArrayList<>();
 
-    Timeline(Deployment deployment, Application application, World world) {
+    Timeline(Deployment deployment, Application application, Shopkeeper shopkeeper, World world) {
+        this.shopkeeper = shopkeeper;
         this.deployment = deployment;
         this.application = application;
         this.world = world;
@@ -69,6 +71,7 @@ final class Timeline {
             case Action.Follow follow -> readers.add(follow(follow));
             case Action.Repair repair -> operator.start(application.node(repair.node()), repair);
             case Action.Deploy deploy -> rollout.deploy(deploy);
+            case Action.Shop shop -> shopkeeper.trade(application.node(shop.node()), shop);
             case Action.Wait wait -> advanceTo(now() + wait.millis());
             case Action.Inject inject -> inject(inject);
             case Action.Transact transact -> transact(transact);

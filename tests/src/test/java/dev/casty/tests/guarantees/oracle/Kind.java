@@ -131,7 +131,16 @@ public enum Kind {
     /** A deleted actor keeps a large value of a completed effect, such as a reply that its caller has received. */
     LARGE_VALUE_REMAINS(18),
     /** A delivery between two idle actors was delayed on a healthy system. */
-    RECEIVER_HELD_UP(19);
+    RECEIVER_HELD_UP(19),
+
+    /** A view, the event log or a projection differs from the states. */
+    READ_MODEL_DIFFERS(1),
+
+    /** A saga has not ended, or has booked only some of its legs. */
+    SAGA_INCOMPLETE(2),
+
+    /** An erased value is still stored, or a later one is missing. */
+    ERASURE_INCOMPLETE(21);
 
     private final int rule;
 

@@ -48,6 +48,10 @@ public final class Oracle {
         var history = new History(trace);
         var violations = new ArrayList<>(Channels.checkIds(history));
         violations.addAll(new Promises(history).checkMeaning());
+        trace.all(Observation.Audited.class).stream()
+                .filter(each -> !each.expected().equals(each.actual()))
+                .map(Oracle::violation)
+                .forEach(violations::add);
         if (!history.commits().violations().isEmpty()) {
             violations.addAll(history.commits().violations());
             return violations;
@@ -119,6 +123,16 @@ public final class Oracle {
                 && !effect.receiver().equals(Program.topLevel(effect.receiver()))
                 && !history.commits().isLost(effect.origin())
                 && history.committed(effect, Result.HANDLED).isEmpty();
+    }
+
+    private static Violation violation(Observation.Audited audit) {
+        var kind = switch (audit.aspect()) {
+            case ACKNOWLEDGED_TRADE -> Kind.COMMITTED_CHANGE_LOST;
+            case VIEW, LOG, PROJECTION -> Kind.READ_MODEL_DIFFERS;
+            case ERASURE -> Kind.ERASURE_INCOMPLETE;
+            case SAGA -> Kind.SAGA_INCOMPLETE;
+        };
+        return Violation.of(kind, "%s", audit);
     }
 
     private static Moment healed(Trace trace) {

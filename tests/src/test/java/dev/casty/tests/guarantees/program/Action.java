@@ -13,6 +13,9 @@ public sealed interface Action {
     /** Enqueues messages in a database transaction, which stays open for the given time while later actions run. */
     record Transact(int node, List<Command.Deliver> messages, int millis, boolean commits) implements Action {}
 
+    /** Makes a trade with the account or saga that has this number, without waiting for the reply. */
+    record Shop(int node, Trade trade, int number) implements Action {}
+
     /** Queries an actor that never changes. */
     record Query(int node) implements Action {}
 

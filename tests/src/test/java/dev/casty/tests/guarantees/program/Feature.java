@@ -53,7 +53,10 @@ public enum Feature {
     /** Calls without a deadline, if the program has {@link #INVOKE}. */
     NO_DEADLINE,
     /** A second release of the actors, which may be rolled back. */
-    DEPLOY;
+    DEPLOY,
+
+    /** Views, the event log, a projection, erasure and sagas. A program has them only if they are required. */
+    SHOP;
 
     /** The features that have random numbers of their own, so that they leave the rest of a seed's program unchanged. */
     public static final Set<Feature> ADDED = Set.copyOf(EnumSet.range(KEYS, DEPLOY));

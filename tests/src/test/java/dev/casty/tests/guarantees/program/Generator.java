@@ -41,7 +41,7 @@ public final class Generator {
         random = new SplittableRandom(seed * Storage.values().length + storage.ordinal()).split();
         double featureShare = random.nextDouble(0.15, 0.7);
         features = permittedFeatures.stream()
-                .filter(each -> !Feature.ADDED.contains(each))
+                .filter(each -> !Feature.ADDED.contains(each) && each != Feature.SHOP)
                 .sorted()
                 .filter(each -> random.nextDouble() < (isEffect(each) ? 0.7 : featureShare))
                 .toList();
@@ -57,7 +57,7 @@ public final class Generator {
                 .toList();
     }
 
-    /** Generates a program that has the required features, which must be among {@link Feature#ADDED}. */
+    /** Generates a program that has the required features, which must be {@link Feature#SHOP} or among {@link Feature#ADDED}. */
     public static Program generate(
             Storage storage, long seed, Set<Feature> features, Set<Fault> faults, Set<Feature> required) {
         var generator = new Generator(storage, seed, features, faults, required);
@@ -68,7 +68,7 @@ public final class Generator {
         for (var feature : LAYERS) {
             program = generator.added.contains(feature) ? generator.add(feature, program) : program;
         }
-        return program;
+        return required.contains(Feature.SHOP) ? TradeGenerator.addTo(program) : program;
     }
 
     private Program add(Feature feature, Program program) {

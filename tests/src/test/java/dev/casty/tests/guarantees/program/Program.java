@@ -22,6 +22,12 @@ public record Program(Storage storage, long seed, boolean newArguments, List<Set
     /** The name of the actor that sends the messages of database transactions. */
     public static final String RELAY = "casty_outbox";
 
+    /** The number of accounts in the shop, and of its sagas. */
+    public static final int SHOP_KEYS = 4;
+
+    /** The beginning of the names of the shop's actors. */
+    public static final String SHOP = "shop.";
+
     /** The name of the child that an actor may spawn. */
     public static final String CHILD = "child";
 

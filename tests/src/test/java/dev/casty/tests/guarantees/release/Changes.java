@@ -19,6 +19,7 @@ final class Changes {
         replaceFollower();
         changeHandlers();
         changeRetries();
+        changeShop(release);
         if (release == Release.ONE_WAY) {
             sendNewMessage();
         } else {
@@ -60,6 +61,20 @@ final class Changes {
         sources.replace("Worker", "DELIVERY_ATTEMPTS = 0", "DELIVERY_ATTEMPTS = 1");
         sources.replace("Worker", "void delivery\\(", "@Retry(maxAttempts = 1) $0");
         sources.replace("Worker", "void published\\(", "@Retry(maxAttempts = 1) $0");
+    }
+
+    /** Adds a column, an event's component and a step, and renames a step. A release that stays rolled back must not run its new step. */
+    private void changeShop(Release release) {
+        sources.replace("Account", "@Indexed int sales", "$0, @Indexed int erased");
+        sources.replace("Account", "new Row\\(sales.size\\(\\)", "$0, erased");
+        sources.replace("Account", "@Nullable String buyer", "$0, java.util.Optional<String> channel");
+        sources.replace(
+                "Account", "new Sold\\(sell.sale\\(\\), sell.buyer\\(\\)", "$0, java.util.Optional.of(\"web\")");
+        sources.replace("Purchase", "void debit", "@StableName(\"debit\") void withdraw");
+        sources.replace(
+                "Purchase",
+                "@Await",
+                (release == Release.COMPATIBLE ? "@Retired " : "") + "@Step void reserve() {} $0");
     }
 
     private void sendNewMessage() {

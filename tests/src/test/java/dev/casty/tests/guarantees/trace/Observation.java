@@ -224,4 +224,17 @@ public sealed interface Observation {
     }
 
     record StreamEnded(Moment at, int reader, Ending how) implements Observation {}
+
+    /** What an audit of the shop compares. */
+    enum Aspect {
+        ACKNOWLEDGED_TRADE,
+        VIEW,
+        LOG,
+        PROJECTION,
+        ERASURE,
+        SAGA
+    }
+
+    /** The shop was audited at the end of a run. The expected value follows from the actors' states and their replies. */
+    record Audited(Moment at, Aspect aspect, String subject, Object expected, Object actual) implements Observation {}
 }
