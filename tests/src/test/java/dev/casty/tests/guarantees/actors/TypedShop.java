@@ -22,11 +22,13 @@ import java.util.stream.Stream;
 record TypedShop(ActorSystem node) implements Shop {
     @Override
     public CompletableFuture<?> send(Trade trade, int number, int id) {
-        var account = AccountRef.of(node, number);
         var purchase = PurchaseRef.of(node, number);
         return switch (trade) {
-            case SELL -> account.once("sale " + id).askAsync(new Account.Sell(id, Shop.buyer(id)), ASK_TIMEOUT);
-            case ERASE -> account.askAsync(new Account.Forget(), ASK_TIMEOUT);
+            case SELL ->
+                AccountRef.of(node, number)
+                        .once("sale " + id)
+                        .askAsync(new Account.Sell(id, Shop.buyer(id)), ASK_TIMEOUT);
+            case ERASE -> AccountRef.of(node, number).askAsync(new Account.Forget(), ASK_TIMEOUT);
             case PURCHASE -> purchase.askAsync(new Purchase.Order(), ASK_TIMEOUT);
             case APPROVE -> purchase.askAsync(new Purchase.Approve(), ASK_TIMEOUT);
             case CANCEL -> purchase.askAsync(new Cancel("by the buyer"), ASK_TIMEOUT);
