@@ -137,10 +137,15 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
                     ? refuse(new IllegalStateException(name() + " is already completed"))
                     : status;
         }
-        position.fail("canceled: " + reason);
+        var irreversible = position.pointOfNoReturn();
+        if (irreversible.isPresent() && !givesUpStep) {
+            return refuse(new IllegalStateException(name() + " can no longer be canceled, because its completed step "
+                    + irreversible.get().name() + " has no undo method"));
+        }
+        position.cancel(reason);
         boolean isWaiting = position.current().kind() != SagaStep.Kind.STEP;
         if (isWaiting || givesUpStep && position.progress().calls() == null) {
-            position.finish(!isWaiting, "");
+            position.finish(!isWaiting, "was given up");
         }
         return position.status();
     }
@@ -202,7 +207,8 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
             var calls = position.progress().calls();
             if (calls == null) {
                 position.finish(kind != SagaStep.Kind.AWAIT, kind == SagaStep.Kind.SLEEP ? "" : "timed out");
-            } else {
+            } else if (!position.isFinal(position.current())) {
+                // The calls of a final step can't be undone, so only their results decide.
                 record(false, "timed out");
             }
         }

@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** Moves a saga from step to step, forward and backward, as part of one handler's change. */
 final class SagaPosition<R extends @Nullable Object> {
     private static final String REMINDER = "casty.saga";
+    private static final String CANCELED = "canceled: ";
     private static final int MAX_REASON_LENGTH = 500;
 
     private final SagaActor<R> saga;
@@ -126,8 +128,34 @@ final class SagaPosition<R extends @Nullable Object> {
         }
         if (!failure.isEmpty() && !step.isOptional()) {
             fail(step.name() + " " + failure);
+        } else if (failure.isEmpty() && status().reason().startsWith(CANCELED) && isFinal(step)) {
+            var now = status();
+            set(new SagaStatus(now.phase(), now.step(), now.completed(), "", now.since())); // the request came too late
         }
         proceedFrom(indexOf(step.name()) + 1);
+    }
+
+    /** Requests that the saga be undone when the current step has ended. */
+    void cancel(String reason) {
+        fail(CANCELED + reason);
+    }
+
+    /** Returns the first completed step after which the saga can't be canceled. */
+    Optional<SagaStep> pointOfNoReturn() {
+        return status().completed().stream()
+                .map(this::step)
+                .filter(this::isFinal)
+                .findFirst();
+    }
+
+    /** Whether undoing the saga would reverse earlier steps but leave this one, such as the credit after a debit. */
+    boolean isFinal(SagaStep step) {
+        return step.kind() == SagaStep.Kind.STEP
+                && step.undo() == null
+                && !step.isOptional()
+                && status().completed().stream()
+                        .takeWhile(each -> !each.equals(step.name()))
+                        .anyMatch(each -> step(each).undo() != null);
     }
 
     /** Records the first reason to undo the saga, which takes effect when the current step has ended. */

@@ -201,6 +201,52 @@ class SagaTest {
     }
 
     @Test
+    void aCancellationThatRacesAStepWithoutUndoNeverCreatesMoney() {
+        var outcomes = new HashSet<SagaStatus.Phase>();
+        for (boolean isApprovedFirst : List.of(true, false)) {
+            for (boolean aborts : List.of(true, false)) {
+                simulate(sim -> {
+                    var remittance = remit(sim, 10);
+                    sim.advance(SETTLED);
+                    if (isApprovedFirst) {
+                        remittance.ask(new Remittance.Approve("boss"));
+                    }
+                    var unused =
+                            aborts ? remittance.askAsync(new Abort("now")) : remittance.askAsync(new Cancel("now"));
+                    sim.advance(SETTLED);
+
+                    var phase = remittance.ask(new GetStatus()).phase();
+                    outcomes.add(phase);
+                    assertThat(List.of(balance(sim, "a"), balance(sim, "b")))
+                            .isEqualTo(
+                                    phase == SagaStatus.Phase.COMPLETED
+                                            ? List.of(980L, 1_010L)
+                                            : List.of(1_000L, 1_000L));
+                });
+            }
+        }
+        assertThat(outcomes).containsExactlyInAnyOrder(SagaStatus.Phase.COMPLETED, SagaStatus.Phase.UNDONE);
+    }
+
+    @Test
+    void aFinalStepIgnoresItsTimeoutOnceItHasMadeItsCallsAndEndsCancellation() {
+        simulate(sim -> {
+            var payout = PayoutRef.of(sim.system(), 1);
+            payout.ask(new Payout.Begin());
+            sim.advance(Duration.ofMinutes(5));
+            SlowPurseRef.of(sim.system()).ask(new SlowPurse.Answer());
+            sim.advance(SETTLED);
+
+            assertThat(payout.ask(new GetStatus()))
+                    .extracting(SagaStatus::step, SagaStatus::reason)
+                    .containsExactly("receipt", "");
+            assertThatThrownBy(() -> payout.ask(new Cancel("too late")))
+                    .hasMessageContaining("credit has no undo method");
+            assertThat(balance(sim, "a")).isEqualTo(990);
+        });
+    }
+
+    @Test
     void aRefusedCallIsNotUndone() {
         simulate(sim -> {
             assertThatThrownBy(() -> remit(sim, 900).ask(new GetResult()))
