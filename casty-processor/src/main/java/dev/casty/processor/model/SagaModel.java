@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param actor the name of the actor class to generate
  * @param annotations the annotations that the actor class takes over
+ * @param unannotated the methods that no annotation of Casty gives a role, which include the undo and when methods
  * @param steps the {@code @Step}, {@code @Await} and {@code @Sleep} methods in source order
  */
 public record SagaModel(
@@ -33,6 +34,7 @@ public record SagaModel(
         List<SagaMethod> starts,
         List<Step> steps,
         List<SagaMethod> ends,
+        List<SagaMethod> unannotated,
         boolean resolved,
         Set<String> warnings) {
     public static final ClassName STEP_ID = ClassName.get("dev.casty.saga", "StepId");

@@ -86,8 +86,16 @@ public final class SagaReader {
                 methods(each -> Annotations.has(each, START)),
                 steps,
                 methods(each -> Annotations.has(each, END)),
+                methods(SagaReader::isUnannotated),
                 types.isResolved(),
                 types.warnings());
+    }
+
+    private static boolean isUnannotated(ExecutableElement method) {
+        return method.getAnnotationMirrors().stream()
+                .map(SagaReader::nameOf)
+                .filter(each -> each.packageName().equals(Sagas.SAGA.packageName()))
+                .allMatch(each -> each.equals(KnownTypes.RETRY) || each.equals(LimitReader.LIMIT));
     }
 
     private List<AnnotationSpec> annotations() {

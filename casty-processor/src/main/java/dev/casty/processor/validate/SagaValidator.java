@@ -38,6 +38,9 @@ public final class SagaValidator {
         saga.starts().forEach(each -> validator.checkReceiver(each, "@Start", messages));
         saga.steps().forEach(each -> validator.check(each, names, messages));
         saga.ends().forEach(validator::checkEnd);
+        if (validator.violations.isEmpty()) {
+            saga.unannotated().forEach(validator::checkUsed);
+        }
         return validator.violations;
     }
 
@@ -155,6 +158,25 @@ public final class SagaValidator {
                     "its @Retry has a limit, which would have no effect",
                     "remove maxAttempts and timeLimit; a step is given up after @Step(timeout = ...), and an undo"
                             + " method never");
+        }
+    }
+
+    /** Finds a forgotten {@code @Step} or {@code undo}, without which the saga would silently skip the work. */
+    private void checkUsed(SagaModel.SagaMethod each) {
+        var name = each.method().name();
+        boolean hasWorkerForm = isProcedure(each)
+                && each.messages().isEmpty()
+                && !each.method().parameters().isEmpty();
+        if (hasWorkerForm
+                && saga.steps().stream()
+                        .map(SagaModel.Step::undo)
+                        .noneMatch(undo -> undo != null && undo.name().equals(name))) {
+            violations.add(Violation.of(
+                            Code.INVALID_STEP,
+                            each.method().origin(),
+                            name + " has the form of a step, but is neither a step nor an undo method")
+                    .help("annotate it with @Step, name it in @Step(undo = ...), or make it private if it is"
+                            + " a helper"));
         }
     }
 

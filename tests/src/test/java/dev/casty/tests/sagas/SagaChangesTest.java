@@ -59,6 +59,18 @@ class SagaChangesTest {
     }
 
     @Test
+    void aForgottenStepOrUndoIsAnError() throws IOException {
+        Files.createFile(folder.resolve("casty.schema"));
+        var refund = "void refund(JobContext ctx) {}";
+
+        assertThat(compile(FIRST, refund).output())
+                .contains("CASTY-0772", "refund has the form of a step")
+                .containsOnlyOnce("error:");
+        assertThat(compile(FIRST, "private " + refund).output()).doesNotContain("error:");
+        assertThat(compile(FIRST.replace("back", "refund"), refund).output()).doesNotContain("error:");
+    }
+
+    @Test
     void theSchemaGateRejectsEveryChangeThatWouldStrandASaga() throws IOException {
         Files.createFile(folder.resolve("casty.schema"));
         assertThat(compile(FIRST, WAIT, LAST).output())
