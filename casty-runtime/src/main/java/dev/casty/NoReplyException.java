@@ -1,9 +1,12 @@
 package dev.casty;
 
+import dev.casty.runtime.host.RequestStatus;
+
 /**
  * Thrown when a handler returns without the reply that the ask requires. This happens if a {@code void} fallback
  * handler for several message types calls neither {@link ActorContext#reply} nor {@link ActorContext#refuse}. It
- * indicates a bug in that handler, which the exception's message names.
+ * indicates a bug in that handler, which the exception's message names. It is also thrown for a repeated {@code once}
+ * request whose reply is no longer stored.
  *
  * <p>Don't retry: the message has been handled, so a retry would repeat the work and fail again.
  *
@@ -15,5 +18,10 @@ public final class NoReplyException extends AskException {
     /** Creates an exception whose message names the actor, the handler and the message type. */
     public NoReplyException(String message) {
         super(message, null);
+    }
+
+    /** Returns whether this was a repeated request whose reply has been {@linkplain ActorContext#erase erased}. */
+    public boolean isErased() {
+        return RequestStatus.ERASED.equals(getMessage());
     }
 }

@@ -6,6 +6,7 @@ import dev.casty.AskInterruptedException;
 import dev.casty.AskTimeoutException;
 import dev.casty.InvalidKeyException;
 import dev.casty.MailboxFullException;
+import dev.casty.NoReplyException;
 import dev.casty.RequestConflictException;
 import dev.casty.UnhandledMessageException;
 import dev.casty.cluster.NodeUnreachableException;
@@ -84,6 +85,10 @@ final class AskProblems {
         if (failure.getCause() instanceof SagaFailedException) {
             LOG.debug("A request waited for a saga that was undone", failure);
             return problem(HttpStatus.CONFLICT, "This could not be completed, and has been undone.");
+        }
+        if (failure instanceof NoReplyException noReply && noReply.isErased()) {
+            LOG.debug("A request was repeated after its reply had been erased", failure);
+            return problem(HttpStatus.GONE, "This was already handled, and its result has been erased.");
         }
         var status = statusOf(failure);
         if (status == HttpStatus.INTERNAL_SERVER_ERROR) {

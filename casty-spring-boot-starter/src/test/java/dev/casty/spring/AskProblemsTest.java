@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.ActorFailedException;
 import dev.casty.InvalidKeyException;
+import dev.casty.NoReplyException;
 import dev.casty.RequestConflictException;
 import dev.casty.journal.JournalUnavailableException;
+import dev.casty.runtime.host.RequestStatus;
 import dev.casty.saga.SagaFailedException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -73,6 +75,15 @@ class AskProblemsTest {
                 .hasStatus(409)
                 .bodyText()
                 .contains("idempotency key");
+    }
+
+    @Test
+    void anErasedReplyIsGoneButAMissingOneIsAServerError() {
+        assertThat(responseTo(new NoReplyException(RequestStatus.ERASED)))
+                .hasStatus(410)
+                .bodyText()
+                .contains("erased");
+        assertThat(responseTo(new NoReplyException("/cart did not answer"))).hasStatus(500);
     }
 
     @Test

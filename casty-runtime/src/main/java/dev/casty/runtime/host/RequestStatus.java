@@ -27,6 +27,9 @@ public record RequestStatus(Kind kind, String text) {
     /** There is no reply yet, and the caller gets a {@link CallSignal} when there is one. */
     public static final RequestStatus PROMISED = new RequestStatus(Kind.PENDING, "promised");
 
+    /** The text for a reply that was erased. Journals store it, and callers recognize it, so it must not change. */
+    public static final String ERASED = "it was handled, but its reply has been erased";
+
     private static final int MAX_REASON_LENGTH = 2000;
 
     /** Returns the reason that an exception gives for a refusal. */

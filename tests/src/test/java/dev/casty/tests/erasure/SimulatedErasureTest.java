@@ -74,7 +74,9 @@ class SimulatedErasureTest {
             sim.restart();
 
             assertThatThrownBy(() -> patient(sim.system()).once("admission").ask(new Patient.Admit(NAME)))
-                    .isInstanceOf(NoReplyException.class)
+                    .isInstanceOfSatisfying(
+                            NoReplyException.class,
+                            failure -> assertThat(failure.isErased()).isTrue())
                     .hasMessageContaining("erased")
                     .hasMessageNotContaining(NAME);
             assertThat(patient(sim.system()).ask(new Patient.Describe())).startsWith("name= fees=100");

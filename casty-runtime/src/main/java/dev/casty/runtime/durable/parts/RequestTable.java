@@ -5,6 +5,7 @@ import dev.casty.codec.Unpacker;
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.delivery.DeliveryPosition;
 import dev.casty.runtime.delivery.RequestTag;
+import dev.casty.runtime.host.RequestStatus;
 import dev.casty.runtime.host.StoredReplyTo;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -39,7 +40,7 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
     private static final long TOMBSTONE_REPLY_BYTES = 1 << 20;
 
     private static final StoredReply DISCARDED = StoredReply.none("");
-    private static final StoredReply ERASED = StoredReply.none("it was handled, but its reply has been erased");
+    private static final StoredReply ERASED = StoredReply.none(RequestStatus.ERASED);
 
     private final TreeSet<Request> byExpiry = new TreeSet<>(RequestTable::compareExpiry);
 
