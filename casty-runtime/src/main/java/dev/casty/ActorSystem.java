@@ -266,8 +266,9 @@ public interface ActorSystem extends AutoCloseable {
 
         /**
          * Makes {@link #build} fail if any actor class on the class path has a {@code @Provided} dependency that is
-         * missing. Use it in applications that use all of their actor classes. By default, missing dependencies are
-         * logged at startup, and only spawning an affected actor throws.
+         * missing, or a view or an event log that the journal doesn't support. Use it in applications that use all of
+         * their actor classes. By default, these problems are logged at startup, and only spawning an affected actor
+         * throws.
          */
         public Builder requireProvided() {
             provisions = provisions.required();

@@ -22,7 +22,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param journal Directory of the file journal in which durable actors store their state. Ignored if there is a Journal
  *     bean.
  * @param requireProvided Whether to fail at startup if any actor class has a provided constructor parameter for which
- *     there is no bean.
+ *     there is no bean, or a view or an event log that the journal doesn't support.
  * @param strict Whether an unknown property that begins with "casty." fails startup instead of causing a warning.
  * @param destroyCallersFirst Whether beans that depend on the actor system, and that no actor receives in its
  *     constructor, are destroyed before the system closes, so that their destroy methods can call actors.

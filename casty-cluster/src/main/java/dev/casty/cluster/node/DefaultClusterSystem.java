@@ -14,11 +14,13 @@ import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.transport.Transport;
 import dev.casty.cluster.transport.netty.NettyTransport;
 import dev.casty.inspect.Inspector;
+import dev.casty.journal.SharedJournal;
 import dev.casty.runtime.host.HealthChecks;
 import dev.casty.runtime.host.Platform;
 import dev.casty.runtime.host.SystemConfig;
 import dev.casty.runtime.inspection.CastyVersion;
 import dev.casty.runtime.spec.DependencyCheck;
+import dev.casty.runtime.spec.StorageSupport;
 import dev.casty.runtime.spec.TypeIndex;
 import dev.casty.spi.EventSource;
 import dev.casty.spi.GeneratedRef;
@@ -118,6 +120,9 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
         CastyVersion.log();
         var types = WireTypes.load();
         DependencyCheck.check(bind.toString(), config.provisions());
+        if (config.journal() != null && !(config.journal() instanceof SharedJournal)) {
+            DependencyCheck.checkStorage(bind.toString(), config.provisions(), new StorageSupport(false, false));
+        }
         var transport = NettyTransport.bind(settings);
         var platform = Platform.production(transport.address().toString(), config.workers());
         DefaultClusterSystem started;

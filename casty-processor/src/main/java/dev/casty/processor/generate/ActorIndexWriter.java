@@ -2,6 +2,7 @@ package dev.casty.processor.generate;
 
 import dev.casty.processor.generate.output.GeneratedFile.Resource;
 import dev.casty.processor.model.ActorModel;
+import dev.casty.processor.model.EventModel;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -26,7 +27,9 @@ final class ActorIndexWriter {
         var files = new ArrayList<Resource>();
         files.add(listing(actor, "actors", table));
         files.add(reflection(actor, table));
-        if (InjectionWriter.hasRequiredDependency(actor)) {
+        if (InjectionWriter.hasRequiredDependency(actor)
+                || !actor.views().isEmpty()
+                || actor.emits() instanceof EventModel.Emits emits && emits.isLogged()) {
             files.add(listing(actor, "requiring", table));
         }
         return files;

@@ -10,6 +10,7 @@ import dev.casty.runtime.readmodel.LogRecord;
 import dev.casty.runtime.readmodel.LogStore;
 import dev.casty.runtime.readmodel.ReadModels;
 import dev.casty.runtime.readmodel.ViewStore;
+import dev.casty.runtime.spec.StorageSupport;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.KeyType;
 import dev.casty.spi.QuerySource;
@@ -66,19 +67,16 @@ public final class SystemQueries implements QuerySource {
 
     /** Throws if the journal can't support the view or the event log of a class. */
     public void check(ActorType<?, ?> type) {
-        if (type.state() != null && type.state().view() != null) {
-            views(type);
-        }
-        if (type.events() != null && type.events().logRetention() != null) {
-            log(type);
-        }
+        new StorageSupport(views != null, ReadModels.logOf(journal) != null)
+                .problem(type)
+                .ifPresent(problem -> {
+                    throw new IllegalStateException(problem);
+                });
     }
 
     private ViewStore views(ActorType<?, ?> type) {
         if (views == null) {
-            throw new IllegalStateException(type.name()
-                    + " has a @View, which needs a journal with all of its states: PostgreSQL, or the journal"
-                    + " of a single process. Replicas don't support views");
+            throw new IllegalStateException(StorageSupport.lacksViews(type));
         }
         return views;
     }
@@ -86,9 +84,7 @@ public final class SystemQueries implements QuerySource {
     private LogStore log(ActorType<?, ?> type) {
         var log = ReadModels.logOf(journal);
         if (log == null) {
-            throw new IllegalStateException(type.name()
-                    + " logs its events, which needs a PostgreSQL journal, or a simulation with a"
-                    + " MemoryJournal or a shared journal. Use one, or remove log from its @Emits");
+            throw new IllegalStateException(StorageSupport.lacksEventLog(type));
         }
         return log;
     }

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 final class ActorListings {
     private static final String FOLDER = "META-INF/casty/actors/";
 
-    /** Lists only the actors that have injected dependencies, so that startup needn't load the others. */
+    /** Lists only the actors with injected dependencies, a view or an event log, so that startup needn't load the others. */
     private static final String REQUIRING = "META-INF/casty/requiring/";
 
     private static final Pattern CLASS_NAME =
@@ -67,12 +67,12 @@ final class ActorListings {
         return loadFolder(FOLDER);
     }
 
-    /** Like {@link #all}, but only the types that have injected dependencies. */
+    /** Like {@link #all}, but only the types that depend on injected values or on a kind of storage. */
     List<ActorType<?, ?>> withDependencies() {
         return loadFolder(REQUIRING);
     }
 
-    /** Whether any type may have injected dependencies. */
+    /** Whether any type may have such dependencies. */
     static boolean anyHasDependencies(Set<ClassLoader> loaders) {
         return urls(loaders, REQUIRING).findAny().isPresent();
     }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks at startup that the {@code @Provided} dependencies of all actor classes are available. An application may
+ * Checks at startup that the {@code @Provided} dependencies and the storage of all actor classes are available. An application may
  * contain actors that it never spawns, for example in a library or during a test, so a missing dependency is an error
  * only if the application has asked for that.
  */
@@ -34,6 +34,23 @@ public final class DependencyCheck {
             LoggerFactory.getLogger(DependencyCheck.class)
                     .warn("{}\nSpawning these actors fails until their dependencies are provided", text);
         }
+    }
+
+    /** Like {@link #check}, for the views and event logs that the storage doesn't support. */
+    public static void checkStorage(String system, Provisions provisions, StorageSupport storage) {
+        var problems = TypeIndex.withDependencies().stream()
+                .flatMap(type -> storage.problem(type).stream())
+                .sorted()
+                .toList();
+        if (problems.isEmpty()) {
+            return;
+        }
+        var text = "The storage of the system '" + system + "' doesn't support all actor classes:\n  "
+                + String.join("\n  ", problems);
+        if (provisions.isRequired()) {
+            throw new IllegalStateException(text);
+        }
+        LoggerFactory.getLogger(DependencyCheck.class).warn("{}\nUsing these actors fails", text);
     }
 
     private static List<String> findProblems(List<ActorType<?, ?>> types, Provisions provisions) {

@@ -58,7 +58,7 @@ public final class TypeIndex {
                 : load();
     }
 
-    /** Returns the types that have injected dependencies. Loads no class if there are none. */
+    /** Returns the types that depend on injected values or on a kind of storage. Loads no class if there are none. */
     static List<ActorType<?, ?>> withDependencies() {
         var loaders = loaders();
         return ActorListings.anyHasDependencies(loaders)

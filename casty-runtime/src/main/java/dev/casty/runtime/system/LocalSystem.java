@@ -25,8 +25,10 @@ import dev.casty.runtime.jfr.RecordingMonitor;
 import dev.casty.runtime.keys.BlockingReads;
 import dev.casty.runtime.layout.AdaptingJournal;
 import dev.casty.runtime.operations.SystemOperations;
+import dev.casty.runtime.readmodel.ReadModels;
 import dev.casty.runtime.spawn.SpawnRules;
 import dev.casty.runtime.spec.DependencyCheck;
+import dev.casty.runtime.spec.StorageSupport;
 import dev.casty.runtime.telemetry.SystemListeners;
 import dev.casty.spi.EventSource;
 import dev.casty.spi.GeneratedRef;
@@ -99,6 +101,17 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
             CastyVersion.log();
         }
         var journal = open(config);
+        if (journal != null) {
+            try {
+                DependencyCheck.checkStorage(
+                        config.name(),
+                        config.provisions(),
+                        new StorageSupport(true, ReadModels.logOf(journal) != null));
+            } catch (RuntimeException e) {
+                journal.close();
+                throw e;
+            }
+        }
         return new LocalSystem(config, Platform.production(config.name(), workers), journal, null).startWakeUps();
     }
 

@@ -10,14 +10,14 @@ import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /** Captures all of Casty's log from the level INFO. */
-final class CapturedLog implements AutoCloseable {
+public final class CapturedLog implements AutoCloseable {
     private final Logger casty = (Logger) LoggerFactory.getLogger("dev.casty");
     private final Logger events = (Logger) LoggerFactory.getLogger("dev.casty.events");
     private final List<Level> levels =
             Stream.of(casty, events).map(Logger::getLevel).toList();
     private final ListAppender<ILoggingEvent> appender = new ListAppender<>();
 
-    CapturedLog() {
+    public CapturedLog() {
         appender.start();
         casty.addAppender(appender);
         casty.setAdditive(false);
@@ -26,7 +26,7 @@ final class CapturedLog implements AutoCloseable {
     }
 
     /** Returns the lines as a log file would have them, including those of stack traces. */
-    List<String> lines() {
+    public List<String> lines() {
         return appender.list.stream()
                 .map(each -> each.getLevel() + " " + each.getFormattedMessage() + "\n"
                         + ThrowableProxyUtil.asString(each.getThrowableProxy()))

@@ -6,11 +6,14 @@ import static org.awaitility.Awaitility.await;
 
 import dev.casty.ActorFailedException;
 import dev.casty.ActorSystem;
+import dev.casty.Provider;
+import dev.casty.Requirement;
 import dev.casty.journal.FileJournal;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.stream.History;
 import dev.casty.stream.Logged;
 import dev.casty.testkit.Simulation;
+import dev.casty.tests.outage.CapturedLog;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -72,6 +75,29 @@ class EventLogTest {
                     .isEqualTo(List.of("rm.till-7", "7", 2L));
             assertThat(last.time()).isBetween(before, system.clock().instant());
         });
+    }
+
+    @Test
+    void aFileJournalNamesTheClassAtStartup(@TempDir Path directory) {
+        var everything = new Provider() {
+            @Override
+            public boolean has(Requirement<?> requirement) {
+                return true;
+            }
+
+            @Override
+            public Object provide(Requirement<?> requirement) {
+                throw new AssertionError("no actor is started");
+            }
+        };
+        var builder = ActorSystem.builder().journal(FileJournal.at(directory)).provide(everything);
+        try (var log = new CapturedLog()) {
+            builder.build().close();
+            assertThat(log.lines()).anyMatch(line -> line.contains("Till logs its events"));
+        }
+
+        assertThatThrownBy(builder.requireProvided()::build).hasMessageContaining("Till logs its events");
+        FileJournal.at(directory).open().close(); // the failed start has released the lock
     }
 
     @Test
