@@ -8,7 +8,6 @@ import japicmp.model.JApiClass;
 import japicmp.model.JApiCompatibility;
 import japicmp.model.JApiCompatibilityChange;
 import japicmp.model.JApiCompatibilityChangeType;
-import japicmp.model.JApiMethod;
 import japicmp.output.OutputFilter;
 import java.io.File;
 import java.io.IOException;
@@ -136,17 +135,7 @@ final class ApiCheck {
         type.getInterfaces().forEach(each -> check(type, " implements " + each.getFullyQualifiedName(), each));
         type.getFields().forEach(each -> check(type, "." + each.getName(), each));
         type.getConstructors().forEach(each -> check(type, " constructor", each));
-        type.getMethods().stream()
-                .filter(each -> !isNewElementWithDefault(each))
-                .forEach(each -> check(type, "." + each.getName() + "()", each));
-    }
-
-    /** Existing uses of an annotation still compile after it gains such an element. */
-    private static boolean isNewElementWithDefault(JApiMethod method) {
-        return method.getOldMethod().isEmpty()
-                && method.getNewMethod()
-                        .filter(each -> each.getMethodInfo().getAttribute("AnnotationDefault") != null)
-                        .isPresent();
+        type.getMethods().forEach(each -> check(type, "." + each.getName() + "()", each));
     }
 
     private void check(JApiClass type, String member, JApiCompatibility element) {

@@ -8,6 +8,7 @@ import dev.casty.annotation.Await
 import dev.casty.annotation.Durable
 import dev.casty.annotation.Emits
 import dev.casty.annotation.End
+import dev.casty.annotation.EventLog
 import dev.casty.annotation.Indexed
 import dev.casty.annotation.Keyed
 import dev.casty.annotation.Limit
@@ -41,7 +42,8 @@ class Couriers {
 @Actor
 @Durable
 @Keyed("deposit")
-@Emits(Deposit.Taken::class, log = "forever")
+@Emits(Deposit.Taken::class)
+@EventLog
 class Deposit(owner: String) {
     data class Take(val cents: Long, val name: String)
 

@@ -25,7 +25,8 @@ public @interface Emits {
 
     /**
      * How many of its newest events the actor keeps for readers, from 1 to 100,000. It keeps fewer if they exceed 1 MiB. A
-     * reader that falls further behind gets an error, and a larger number makes the state slower to load. Followers don't depend on this limit. With a {@link #log}, the default is 100.
+     * reader that falls further behind gets an error, and a larger number makes the state slower to load. Followers don't
+     * depend on this limit. With an {@link EventLog}, the default is 100.
      */
     int keep() default 1_000;
 
@@ -40,12 +41,4 @@ public @interface Emits {
      * that part of the emitter's key, or else the component with that {@link StableName} and type.
      */
     Class<?>[] to() default {};
-
-    /**
-     * How long the event log keeps the events: {@code "forever"}, or a duration such as {@code "90d"}. By default they are not
-     * logged. The log is written in the same commit as the state, and needs PostgreSQL or a simulation. It feeds
-     * {@linkplain Projection projections} and the method {@code history()}, which the ref gets. An expired event stays until
-     * every projection of this class has processed it.
-     */
-    String log() default "";
 }

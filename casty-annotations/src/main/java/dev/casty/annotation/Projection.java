@@ -7,7 +7,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a class that applies {@linkplain Emits#log logged} events to the application's own tables, exactly once. Its SQL
+ * Marks a class that applies {@linkplain EventLog logged} events to the application's own tables, exactly once. Its SQL
  * commits in one transaction with its position in the log.
  *
  * <pre>{@code

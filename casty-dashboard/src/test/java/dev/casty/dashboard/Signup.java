@@ -2,6 +2,7 @@ package dev.casty.dashboard;
 
 import dev.casty.annotation.Await;
 import dev.casty.annotation.Emits;
+import dev.casty.annotation.EventLog;
 import dev.casty.annotation.Keyed;
 import dev.casty.annotation.Saga;
 import dev.casty.annotation.Sensitive;
@@ -10,7 +11,8 @@ import dev.casty.annotation.Step;
 
 @Saga
 @Keyed("signup")
-@Emits(value = Signup.Registered.class, log = "forever")
+@Emits(Signup.Registered.class)
+@EventLog
 abstract class Signup {
     record Register(String email) {}
 

@@ -1,6 +1,7 @@
 package dev.casty.micrometer;
 
 import dev.casty.annotation.Emits;
+import dev.casty.annotation.EventLog;
 import dev.casty.annotation.Keyed;
 import dev.casty.annotation.Limit;
 import dev.casty.annotation.Saga;
@@ -10,7 +11,8 @@ import dev.casty.annotation.Step;
 /** A saga with a limit and an event log, whose meters exist only in programs that use them. */
 @Saga
 @Keyed("shipment")
-@Emits(value = Shipment.Shipped.class, log = "forever")
+@Emits(Shipment.Shipped.class)
+@EventLog
 abstract class Shipment {
     record Order() {}
 

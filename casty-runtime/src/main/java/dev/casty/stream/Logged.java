@@ -3,7 +3,7 @@ package dev.casty.stream;
 import java.time.Instant;
 
 /**
- * An event from the {@linkplain dev.casty.annotation.Emits#log event log}.
+ * An event from the {@linkplain dev.casty.annotation.EventLog event log}.
  *
  * @param emitter the name of the actor that emitted the event, such as {@code account-ada}. Unlike its path, it is the same
  *     with and without a cluster

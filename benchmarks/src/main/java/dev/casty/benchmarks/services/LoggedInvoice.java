@@ -3,6 +3,7 @@ package dev.casty.benchmarks.services;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.Emits;
+import dev.casty.annotation.EventLog;
 import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
 
@@ -10,7 +11,8 @@ import dev.casty.annotation.On;
 @Actor
 @Durable
 @Keyed("logged")
-@Emits(value = LoggedInvoice.Added.class, log = "forever")
+@Emits(LoggedInvoice.Added.class)
+@EventLog
 final class LoggedInvoice {
     long total;
     long due;

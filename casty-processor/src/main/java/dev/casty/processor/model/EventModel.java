@@ -9,6 +9,7 @@ import dev.casty.processor.model.declaration.Parameter;
 import dev.casty.processor.model.declaration.Visibility;
 import dev.casty.processor.model.type.TypeShape;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The {@code @Emits} annotation of an actor class, if it has one. */
 public sealed interface EventModel {
@@ -23,19 +24,23 @@ public sealed interface EventModel {
 
     record Silent() implements EventModel {}
 
+    /** An {@code @EventLog} on an actor without {@code @Emits}, which is an error. */
+    record LogWithoutEvents(Origin origin) implements EventModel {}
+
     /**
      * The values of the annotation.
      *
      * @param type the declared type of all events
      * @param visibility the effective visibility of that type
      * @param events empty if the type is not a class without type parameters
+     * @param log the retention of its {@code @EventLog}, if it has one
      */
     record Emits(
             Value<TypeName> type,
             Visibility visibility,
             List<Event> events,
             Value<Integer> keep,
-            Value<DurationText> log,
+            @Nullable Value<DurationText> log,
             List<Follower> followers)
             implements EventModel {
         /** Returns a copy from which no code for followers is generated. */
@@ -44,7 +49,7 @@ public sealed interface EventModel {
         }
 
         public boolean isLogged() {
-            return !log.value().text().isEmpty();
+            return log != null;
         }
     }
 

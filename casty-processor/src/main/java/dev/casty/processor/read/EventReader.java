@@ -24,10 +24,13 @@ import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.TypeMirror;
+import org.jspecify.annotations.Nullable;
 
 /** Reads an actor's {@code @Emits} annotation. */
 final class EventReader {
     static final ClassName EMITS = KnownTypes.annotation("Emits");
+    static final ClassName EVENT_LOG = KnownTypes.annotation("EventLog");
+    private static final String FOREVER = "forever";
 
     private static final int DEFAULT_KEEP = 1_000;
     private static final int DEFAULT_KEEP_IF_LOGGED = 100;
@@ -63,7 +66,9 @@ final class EventReader {
     EventModel read(FollowerReader followers) {
         var annotation = Annotations.find(actor, EMITS).orElse(null);
         if (annotation == null) {
-            return new EventModel.Silent();
+            return Annotations.find(actor, EVENT_LOG)
+                    .<EventModel>map(log -> new EventModel.LogWithoutEvents(Origin.of(actor, log)))
+                    .orElseGet(EventModel.Silent::new);
         }
         var value = Annotations.value(annotation, "value").orElse(null);
         if (value == null || !(value.getValue() instanceof TypeMirror type)) {
@@ -76,7 +81,7 @@ final class EventReader {
                 compilation.classOf(type).map(Declarations::effectiveVisibility).orElse(Visibility.PUBLIC),
                 leaves.stream().map(EventReader::event).toList(),
                 keep(annotation),
-                log(annotation),
+                log(),
                 followers.read(annotation, leaves));
     }
 
@@ -90,25 +95,20 @@ final class EventReader {
         return value != null && value.getValue() instanceof Integer keep
                 ? new Value<>(keep, Origin.of(actor, annotation, value))
                 : new Value<>(
-                        isLogged(annotation) ? DEFAULT_KEEP_IF_LOGGED : DEFAULT_KEEP, Origin.of(actor, annotation));
+                        Annotations.has(actor, EVENT_LOG) ? DEFAULT_KEEP_IF_LOGGED : DEFAULT_KEEP,
+                        Origin.of(actor, annotation));
     }
 
-    static boolean isLogged(AnnotationMirror emits) {
-        return !logText(emits).isEmpty();
-    }
-
-    private static String logText(AnnotationMirror emits) {
-        return Annotations.value(emits, "log")
+    private @Nullable Value<DurationText> log() {
+        var annotation = Annotations.find(actor, EVENT_LOG).orElse(null);
+        if (annotation == null) {
+            return null;
+        }
+        var text = Annotations.value(annotation, "retention")
                 .flatMap(each -> Annotations.text(each.getValue()))
-                .orElse("");
-    }
-
-    private Value<DurationText> log(AnnotationMirror annotation) {
-        var text = logText(annotation);
+                .orElse(FOREVER);
         return new Value<>(
-                text.equals("forever")
-                        ? new Parsed(text, Duration.ofMillis(Long.MAX_VALUE))
-                        : DurationParser.parse(text),
+                text.equals(FOREVER) ? new Parsed(text, Duration.ofMillis(Long.MAX_VALUE)) : DurationParser.parse(text),
                 Origin.of(actor, annotation));
     }
 }

@@ -58,6 +58,7 @@ public final class MisplacedAnnotationReader {
             KnownTypes.QUERYABLE,
             KeyReader.KEYED,
             EventReader.EMITS,
+            EventReader.EVENT_LOG,
             FollowerReader.IGNORES);
 
     private MisplacedAnnotationReader() {}

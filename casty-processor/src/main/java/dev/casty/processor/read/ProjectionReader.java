@@ -102,9 +102,7 @@ public final class ProjectionReader {
         return new ProjectionModel.Emitter(
                 name,
                 Sagas.stableName(emitter),
-                Annotations.find(emitter, EventReader.EMITS)
-                        .filter(EventReader::isLogged)
-                        .isPresent());
+                Annotations.has(emitter, EventReader.EMITS) && Annotations.has(emitter, EventReader.EVENT_LOG));
     }
 
     private Method method(ExecutableElement method) {

@@ -60,7 +60,7 @@ public final class ProjectionValidator {
                 .filter(each -> !each.isLogged())
                 .forEach(each -> report.accept(
                         each.name().simpleName() + " doesn't log its events",
-                        "annotate " + each.name().simpleName() + " with @Emits(value = ..., log = \"forever\")"));
+                        "annotate " + each.name().simpleName() + " with @Emits and @EventLog"));
     }
 
     private static void check(ProjectionModel projection, ProjectionModel.Handler handler, List<Violation> violations) {

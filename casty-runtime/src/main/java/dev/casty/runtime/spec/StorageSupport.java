@@ -23,6 +23,6 @@ public record StorageSupport(boolean hasViews, boolean hasEventLog) {
 
     public static String lacksEventLog(ActorType<?, ?> type) {
         return type.name() + " logs its events, which needs a PostgreSQL journal, or a simulation with a"
-                + " MemoryJournal or a shared journal. Use one, or remove log from its @Emits";
+                + " MemoryJournal or a shared journal. Use one, or remove its @EventLog";
     }
 }

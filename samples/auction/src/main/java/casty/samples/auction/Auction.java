@@ -3,6 +3,7 @@ package casty.samples.auction;
 import dev.casty.ReplyTo;
 import dev.casty.Result;
 import dev.casty.annotation.*;
+import dev.casty.annotation.EventLog;
 import dev.casty.annotation.Indexed;
 import dev.casty.annotation.View;
 import dev.casty.stream.EventPosition;
@@ -16,7 +17,8 @@ import java.util.Map;
 @Actor
 @Durable
 @Keyed("auction")
-@Emits(value = Auction.Event.class, log = "forever")
+@Emits(Auction.Event.class)
+@EventLog
 final class Auction {
     private static final Duration EXTENSION = Duration.ofSeconds(30);
     private static final String PRINTABLE = "\\P{C}{1,60}";

@@ -36,7 +36,10 @@ record Release(String classPath) {
     /** Adds a follower that has a repeating reminder and fails on nia's bids, so that it leaves work behind. */
     static Release withNewsletter(Path folder) throws IOException {
         copySources(folder);
-        edit(folder.resolve("Auction.java"), "log = ", "to = Newsletter.class, log = ");
+        edit(
+                folder.resolve("Auction.java"),
+                "@Emits(Auction.Event.class)",
+                "@Emits(value = Auction.Event.class, to = Newsletter.class)");
         Files.writeString(folder.resolve("Newsletter.java"), """
             package casty.samples.auction;
 

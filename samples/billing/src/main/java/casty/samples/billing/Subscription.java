@@ -3,6 +3,7 @@ package casty.samples.billing;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.Emits;
+import dev.casty.annotation.EventLog;
 import dev.casty.annotation.Indexed;
 import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
@@ -17,7 +18,8 @@ import java.util.NoSuchElementException;
 @Durable
 @Keyed("subscription")
 // region emits
-@Emits(value = Subscription.Event.class, log = "forever")
+@Emits(Subscription.Event.class)
+@EventLog
 // endregion emits
 final class Subscription {
     record Subscribe(@Sensitive String email, int cents) {}

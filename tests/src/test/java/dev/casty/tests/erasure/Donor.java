@@ -3,6 +3,7 @@ package dev.casty.tests.erasure;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.Emits;
+import dev.casty.annotation.EventLog;
 import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
 import dev.casty.annotation.Sensitive;
@@ -13,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 @Actor
 @Durable
 @Keyed("erasure.donor")
-@Emits(value = Donor.Donated.class, log = "forever")
+@Emits(Donor.Donated.class)
+@EventLog
 final class Donor {
     record Donated(@Sensitive @Nullable String name, long cents) {}
 

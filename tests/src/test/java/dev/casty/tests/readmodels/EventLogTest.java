@@ -13,12 +13,16 @@ import dev.casty.journal.MemoryJournal;
 import dev.casty.stream.History;
 import dev.casty.stream.Logged;
 import dev.casty.testkit.Simulation;
+import dev.casty.tests.docs.Compiled;
 import dev.casty.tests.outage.CapturedLog;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -75,6 +79,20 @@ class EventLogTest {
                     .isEqualTo(List.of("rm.till-7", "7", 2L));
             assertThat(last.time()).isBetween(before, system.clock().instant());
         });
+    }
+
+    @Test
+    void aLogNeedsEventsAndAValidRetention(@TempDir Path directory) throws IOException {
+        assertThat(errorsOf(directory, "@EventLog")).contains("CASTY-0406", "emits no events");
+        assertThat(errorsOf(directory, "@Emits(String.class) @EventLog(retention = \"\")"))
+                .contains("CASTY-0502", "not a valid retention");
+    }
+
+    private static String errorsOf(Path directory, String annotations) throws IOException {
+        var source = "import dev.casty.annotation.*; @Actor @Durable " + annotations
+                + " class Log { int count; @On void add(Integer amount) {} }";
+        return Compiled.withCasty(Files.createTempDirectory(directory, "release"), Map.of("Log.java", source))
+                .output();
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.casty.tests.readmodels;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.Emits;
+import dev.casty.annotation.EventLog;
 import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
 import dev.casty.annotation.OnRebuild;
@@ -14,7 +15,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 @Actor
 @Durable
 @Keyed("rm.sensor")
-@Emits(value = Sensor.Reading.class, log = "1d")
+@Emits(Sensor.Reading.class)
+@EventLog(retention = "1d")
 final class Sensor {
     record Reading(int value) {}
 

@@ -3,6 +3,7 @@ package dev.casty.tests.readmodels;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.Emits;
+import dev.casty.annotation.EventLog;
 import dev.casty.annotation.Indexed;
 import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
@@ -12,7 +13,8 @@ import dev.casty.annotation.View;
 @Actor
 @Durable
 @Keyed("rm.till")
-@Emits(value = Till.Event.class, log = "forever")
+@Emits(Till.Event.class)
+@EventLog
 final class Till {
     sealed interface Event {}
 

@@ -49,7 +49,8 @@ public final class EventTypeWriter {
         code.add("\n.build(),$<$<\n$L", emits.keep().value());
         emits.followers().forEach(each -> code.add(",\n$T.class", each.name()));
         code.add(")");
-        if (emits.log().value() instanceof Parsed retention) {
+        var log = emits.log();
+        if (log != null && log.value() instanceof Parsed retention) {
             code.add("\n.logged($LL)", retention.duration().toMillis());
         }
         dispatch.addMethod(SourceFile.overriding("events", EVENT_TYPE)

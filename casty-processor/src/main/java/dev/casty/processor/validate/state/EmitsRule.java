@@ -2,6 +2,7 @@ package dev.casty.processor.validate.state;
 
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability.Durable;
+import dev.casty.processor.model.EventModel;
 import dev.casty.processor.model.EventModel.Emits;
 import dev.casty.processor.model.EventModel.Event;
 import dev.casty.processor.model.SupervisionModel.Parsed;
@@ -17,6 +18,14 @@ public final class EmitsRule implements Rule<ActorModel> {
 
     @Override
     public Stream<Violation> check(ActorModel actor) {
+        if (actor.emits() instanceof EventModel.LogWithoutEvents log) {
+            return Stream.of(Violation.of(
+                            Code.MISPLACED_ANNOTATION,
+                            log.origin(),
+                            "@EventLog has no effect, because "
+                                    + actor.declaration().label() + " emits no events")
+                    .help("declare its events with @Emits, or remove @EventLog"));
+        }
         if (!(actor.emits() instanceof Emits emits)) {
             return Stream.empty();
         }
@@ -73,15 +82,15 @@ public final class EmitsRule implements Rule<ActorModel> {
     }
 
     private static Stream<Violation> log(Emits emits) {
-        var retention = emits.log().value();
-        return !emits.isLogged()
-                        || retention instanceof Parsed parsed
+        var log = emits.log();
+        return log == null
+                        || log.value() instanceof Parsed parsed
                                 && parsed.duration().isPositive()
                 ? Stream.empty()
                 : Stream.of(Violation.of(
                                 Code.BAD_DURATION,
-                                emits.log().origin(),
-                                "log = \"" + retention.text() + "\" is not a valid retention")
+                                log.origin(),
+                                "\"" + log.value().text() + "\" is not a valid retention")
                         .help("use \"forever\", or a positive duration such as \"90d\""));
     }
 
@@ -93,6 +102,6 @@ public final class EmitsRule implements Rule<ActorModel> {
                                 Code.KEEP_OUT_OF_RANGE,
                                 emits.keep().origin(),
                                 "keep must be between 1 and " + MAX_KEEP + ", but was " + keep)
-                        .help("keep as many events as a reader may miss; for a complete history, set log"));
+                        .help("keep as many events as a reader may miss; for a complete history, add @EventLog"));
     }
 }

@@ -3,6 +3,7 @@ package dev.casty.tests.guarantees.actors;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.Emits;
+import dev.casty.annotation.EventLog;
 import dev.casty.annotation.Indexed;
 import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
@@ -17,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 @Actor
 @Durable
 @Keyed(value = "shop.account", idle = "3s")
-@Emits(value = Account.Sold.class, log = "forever")
+@Emits(Account.Sold.class)
+@EventLog
 final class Account {
     record Sell(int sale, String buyer) {}
 
