@@ -6,6 +6,8 @@
     </encoder>
   </appender>
   <logger name="dev.casty.events" level="OFF"/>
+  <!-- No test uses all actor classes of this module. -->
+  <logger name="dev.casty.runtime.spec.DependencyCheck" level="OFF"/>
   <root level="WARN">
     <appender-ref ref="console"/>
   </root>

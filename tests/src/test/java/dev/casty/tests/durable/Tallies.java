@@ -3,6 +3,7 @@ package dev.casty.tests.durable;
 import dev.casty.ActorSystem;
 import dev.casty.journal.FileJournal;
 import dev.casty.tests.patience.PatientSystem;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 
@@ -25,7 +26,11 @@ final class Tallies {
                 .build();
     }
 
+    /** The test parses the standard output, so the log must go elsewhere. */
+    private static final PrintStream ACKNOWLEDGMENTS = System.out;
+
     public static void main(String[] args) {
+        System.setOut(System.err);
         var system = open(Path.of(args[0]));
         for (int thread = 0; thread < THREADS; thread++) {
             int first = thread;
@@ -65,7 +70,7 @@ final class Tallies {
             }
             for (int actor = first; actor < ACTORS; actor += THREADS) {
                 answers[actor].join();
-                System.out.println(actor + " " + next[actor]);
+                ACKNOWLEDGMENTS.println(actor + " " + next[actor]);
                 next[actor]++;
             }
         }
@@ -78,7 +83,7 @@ final class Tallies {
                 for (int to : receivers(from)) {
                     int number = given.getOrDefault("purse-" + to, 0) + 1;
                     var coin = new Purse.Hand(number, "purse-" + from, "purse-" + to, purse(system, to));
-                    System.out.println(
+                    ACKNOWLEDGMENTS.println(
                             from + " " + to + " " + purse(system, from).ask(coin));
                 }
             }

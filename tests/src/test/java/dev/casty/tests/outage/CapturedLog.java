@@ -12,17 +12,18 @@ import org.slf4j.LoggerFactory;
 /** Captures all of Casty's log from the level INFO. */
 public final class CapturedLog implements AutoCloseable {
     private final Logger casty = (Logger) LoggerFactory.getLogger("dev.casty");
-    private final Logger events = (Logger) LoggerFactory.getLogger("dev.casty.events");
-    private final List<Level> levels =
-            Stream.of(casty, events).map(Logger::getLevel).toList();
+    private final List<Logger> loggers = Stream.of(
+                    "dev.casty", "dev.casty.events", "dev.casty.runtime.spec.DependencyCheck")
+            .map(name -> (Logger) LoggerFactory.getLogger(name))
+            .toList();
+    private final List<Level> levels = loggers.stream().map(Logger::getLevel).toList();
     private final ListAppender<ILoggingEvent> appender = new ListAppender<>();
 
     public CapturedLog() {
         appender.start();
         casty.addAppender(appender);
         casty.setAdditive(false);
-        casty.setLevel(Level.INFO);
-        events.setLevel(Level.INFO);
+        loggers.forEach(each -> each.setLevel(Level.INFO));
     }
 
     /** Returns the lines as a log file would have them, including those of stack traces. */
@@ -42,8 +43,9 @@ public final class CapturedLog implements AutoCloseable {
 
     @Override
     public void close() {
-        casty.setLevel(levels.getFirst());
-        events.setLevel(levels.getLast());
+        for (int at = 0; at < loggers.size(); at++) {
+            loggers.get(at).setLevel(levels.get(at));
+        }
         casty.setAdditive(true);
         casty.detachAppender(appender);
     }
