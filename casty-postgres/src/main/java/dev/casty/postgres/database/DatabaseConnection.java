@@ -8,9 +8,9 @@ import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -28,11 +28,14 @@ import org.postgresql.PGStatement;
 public final class DatabaseConnection implements ConnectionHolder {
     private static final int DRIVER_PREPARE_THRESHOLD = 5;
 
+    /** Applications choose the filters and page sizes of view queries, so there can be any number of statements. */
+    private static final int MAX_CACHED_STATEMENTS = 256;
+
     private final Connection connection;
     private final Consumer<Backend> onAbandon;
     private final RequestSender sender = new RequestSender();
-    private final Map<String, PreparedStatement> standalone = new HashMap<>();
-    private final Map<String, PreparedStatement> transactional = new HashMap<>();
+    private final SequencedMap<String, PreparedStatement> standalone = new LinkedHashMap<>(16, 0.75f, true);
+    private final SequencedMap<String, PreparedStatement> transactional = new LinkedHashMap<>(16, 0.75f, true);
     private Tables tables;
     private TableFormat format = TableFormat.TAILS;
     private Duration timeout;
@@ -238,7 +241,8 @@ public final class DatabaseConnection implements ConnectionHolder {
         return statement;
     }
 
-    private PreparedStatement prepare(Map<String, PreparedStatement> cache, String sql, String before, String after)
+    private PreparedStatement prepare(
+            SequencedMap<String, PreparedStatement> cache, String sql, String before, String after)
             throws SQLException {
         var statement = cache.get(sql);
         if (statement == null) {
@@ -247,6 +251,9 @@ public final class DatabaseConnection implements ConnectionHolder {
                 statement.unwrap(PGStatement.class).setPrepareThreshold(0);
             }
             cache.put(sql, statement);
+            if (cache.size() > MAX_CACHED_STATEMENTS) {
+                cache.pollFirstEntry().getValue().close();
+            }
         }
         return statement;
     }

@@ -75,16 +75,16 @@ final class ViewSql {
         return this;
     }
 
-    /** Returns the query for the key and all columns, and adds its last parameter. */
+    /** Returns the query for the key and all columns. With the limit as a parameter, the server would plan it every time. */
     String select(int limit) {
         var direction = selection.isDescending() ? " DESC" : "";
-        parameters.add(limit);
+
         return "SELECT key" + table.each(ViewTable.Column::name) + " FROM " + table.placeholder() + " WHERE "
                 + conditions + " ORDER BY "
                 + (selection.sortColumn() < 0
                         ? ""
                         : table.columns().get(selection.sortColumn()).name() + direction + ", ")
-                + "key" + direction + " LIMIT ?";
+                + "key" + direction + " LIMIT " + limit;
     }
 
     String count() {
