@@ -15,4 +15,5 @@ jobs:
           fetch-depth: 0 # the API check builds the latest release from the history
           persist-credentials: false
       - uses: ./.github/actions/tools
+      - run: cargo install mdbook --locked --version 0.5.2 # for the site
       - run: .ci/nightly
