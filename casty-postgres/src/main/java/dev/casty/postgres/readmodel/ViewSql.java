@@ -78,7 +78,6 @@ final class ViewSql {
     /** Returns the query for the key and all columns. With the limit as a parameter, the server would plan it every time. */
     String select(int limit) {
         var direction = selection.isDescending() ? " DESC" : "";
-
         return "SELECT key" + table.each(ViewTable.Column::name) + " FROM " + table.placeholder() + " WHERE "
                 + conditions + " ORDER BY "
                 + (selection.sortColumn() < 0

@@ -1,6 +1,6 @@
 package dev.casty.tests.guarantees.program;
 
-/** What the application does in the shop, which has the actors with views, logged events, erasure and sagas. */
+/** An operation on the shop, whose actors use views, logged events, erasure and sagas. */
 public enum Trade {
     /** Records a sale with the buyer's name on an account. */
     SELL,

@@ -225,7 +225,7 @@ public sealed interface Observation {
 
     record StreamEnded(Moment at, int reader, Ending how) implements Observation {}
 
-    /** What an audit of the shop compares. */
+    /** A property that an audit of the shop checks. */
     enum Aspect {
         ACKNOWLEDGED_TRADE,
         VIEW,
