@@ -14,6 +14,7 @@ import dev.casty.inspect.Value.Text;
 import dev.casty.journal.FileJournal;
 import dev.casty.journal.Journal;
 import dev.casty.journal.MemoryJournal;
+import dev.casty.testkit.Simulation;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
@@ -49,20 +50,20 @@ class StateTest {
         });
     }
 
+    /** In virtual time, because the inspector waits only briefly for an actor, and a slow machine can exceed that. */
     @Test
     void aLargeCollectionIsTruncated() {
-        with(new MemoryJournal(), (system, till) -> {
+        Simulation.run(1, new MemoryJournal(), sim -> {
+            var till = sim.system().actor("till", TillRef.spec());
             for (int i = 0; i < 20_000; i++) {
                 till.send(new Till.Note("note " + i));
             }
             till.ask(new Till.Note("the last one"));
-            var notes = (Items) system.inspector()
-                    .actor("/till")
-                    .join()
-                    .orElseThrow()
-                    .state()
-                    .getLast()
-                    .value();
+            var report = sim.system().inspector().actor("/till");
+            sim.runUntilIdle();
+
+            var notes =
+                    (Items) report.resultNow().orElseThrow().state().getLast().value();
             assertThat(notes.values()).hasSize(100).startsWith(new Text("note 0", 0));
             assertThat(notes.omitted()).isEqualTo(19_901);
         });
