@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class SystemQueries implements QuerySource {
     private final @Nullable OpenJournal journal;
     private final @Nullable ViewStore views;
+    private final StorageSupport support;
     private final ScratchActors rows;
     private final EventDecoding decoding;
 
@@ -45,6 +46,7 @@ public final class SystemQueries implements QuerySource {
         this.journal = journal;
         var tables = ReadModels.viewsOf(journal);
         views = tables != null || journal == null ? tables : new ViewScan(journal, scope, reads);
+        support = new StorageSupport(views != null, ReadModels.logOf(journal) != null);
         Function<String, Surroundings> byName = name -> surroundings.apply(scope + name);
         rows = new ScratchActors(provisions, byName.compose(LogRecord::emitterOf));
         decoding = new EventDecoding(byName);
@@ -67,11 +69,9 @@ public final class SystemQueries implements QuerySource {
 
     /** Throws if the journal can't support the view or the event log of a class. */
     public void check(ActorType<?, ?> type) {
-        new StorageSupport(views != null, ReadModels.logOf(journal) != null)
-                .problem(type)
-                .ifPresent(problem -> {
-                    throw new IllegalStateException(problem);
-                });
+        support.problem(type).ifPresent(problem -> {
+            throw new IllegalStateException(problem);
+        });
     }
 
     private ViewStore views(ActorType<?, ?> type) {
