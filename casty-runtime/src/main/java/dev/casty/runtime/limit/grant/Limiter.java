@@ -17,8 +17,8 @@ import java.util.stream.LongStream;
  * across a crash or a failover of this actor.
  */
 final class Limiter {
-    /** How long a node's wish counts against the others. */
-    private static final long WISH_MILLIS = 1_000;
+    /** How long a node's unmet demand reserves a permit for it. */
+    private static final long DEMAND_MILLIS = 1_000;
 
     /** Starts are rounded up to this fraction of the period, which bounds the size of the state. */
     private static final int SLOTS_PER_PERIOD = 100;
@@ -60,7 +60,7 @@ final class Limiter {
                                         .sum());
         // One permit is left for each node that has waited longer.
         long ahead = contacts.values().stream()
-                .filter(each -> now - each.millis() < WISH_MILLIS && each.waitingSince() < waitingSince)
+                .filter(each -> now - each.millis() < DEMAND_MILLIS && each.waitingSince() < waitingSince)
                 .count();
         int granted = Math.clamp(available - ahead, 0, report.wanted());
 
