@@ -109,6 +109,20 @@ class ViewsTest {
                 sim -> assertThatThrownBy(() -> ItemRef.of(sim.node(0), "a")).hasMessageContaining("Item has a @View"));
     }
 
+    /** Each page size is a statement of its own, and there are more of them than a connection caches. */
+    @Test
+    void queriesStillWorkAfterTheirStatementsWereEvicted() {
+        try (var system = TestSchema.create().start()) {
+            put(system, "a", "first", 1);
+            put(system, "b", "second", 2);
+            for (int round = 0; round < 2; round++) {
+                for (int size = 1; size <= 300; size++) {
+                    assertThat(ItemRef.view(system).page(size).items()).hasSize(Math.min(size, 2));
+                }
+            }
+        }
+    }
+
     @Test
     void theRowsAreAnSqlViewWithTypedColumnsAndIndexes() {
         var schema = TestSchema.create();
