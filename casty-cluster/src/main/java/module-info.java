@@ -19,6 +19,6 @@ module dev.casty.cluster {
 
     uses dev.casty.cluster.FailureDescriber;
 
-    provides dev.casty.runtime.journal.StateForm with
+    provides dev.casty.runtime.storage.journal.StateForm with
             dev.casty.cluster.offline.ClusterStateForm;
 }

@@ -7,5 +7,5 @@ module dev.casty.journal.tool {
     requires java.net.http;
     requires static org.jspecify;
 
-    uses dev.casty.runtime.journal.StateForm;
+    uses dev.casty.runtime.storage.journal.StateForm;
 }

@@ -20,52 +20,56 @@ module dev.casty {
     exports dev.casty.spi;
     exports dev.casty.stream;
     exports dev.casty.telemetry;
-    exports dev.casty.runtime.delivery to
+    exports dev.casty.runtime.actor.delivery to
             dev.casty.cluster,
             dev.casty.postgres;
-    exports dev.casty.runtime.dispatch to
+    exports dev.casty.runtime.actor.dispatch to
             dev.casty.testkit;
-    exports dev.casty.runtime.host to
+    exports dev.casty.runtime.actor.host to
             dev.casty.cluster,
             dev.casty.postgres,
             dev.casty.testkit;
-    exports dev.casty.runtime.inspection to
+    exports dev.casty.runtime.actor.telemetry to
+            dev.casty.cluster;
+    exports dev.casty.runtime.actor.time to
+            dev.casty.cluster,
+            dev.casty.testkit;
+    exports dev.casty.runtime.durable.effects.stream to
+            dev.casty.cluster;
+    exports dev.casty.runtime.durable.effects.wakeup to
+            dev.casty.cluster;
+    exports dev.casty.runtime.durable.inspection to
             dev.casty.cluster,
             dev.casty.journal.tool,
             dev.casty.testkit;
-    exports dev.casty.runtime.journal to
+    exports dev.casty.runtime.durable.layout to
+            dev.casty.cluster;
+    exports dev.casty.runtime.durable.signature to
+            dev.casty.cluster,
+            dev.casty.journal.tool;
+    exports dev.casty.runtime.durable.spec to
+            dev.casty.cluster,
+            dev.casty.postgres,
+            dev.casty.testkit;
+    exports dev.casty.runtime.durable.tracked to
+            dev.casty.journal.tool;
+    exports dev.casty.runtime.readmodel.keys to
+            dev.casty.cluster;
+    exports dev.casty.runtime.storage to
+            dev.casty.cluster;
+    exports dev.casty.runtime.storage.file.offline to
+            dev.casty.journal.tool;
+    exports dev.casty.runtime.storage.journal to
             dev.casty.cluster,
             dev.casty.journal.tool,
             dev.casty.testkit;
-    exports dev.casty.runtime.journal.offline to
-            dev.casty.journal.tool;
-    exports dev.casty.runtime.keys to
-            dev.casty.cluster;
-    exports dev.casty.runtime.layout to
-            dev.casty.cluster;
-    exports dev.casty.runtime.readmodel to
+    exports dev.casty.runtime.storage.readmodel to
             dev.casty.cluster,
             dev.casty.postgres,
             dev.casty.testkit;
-    exports dev.casty.runtime.signature to
-            dev.casty.cluster,
-            dev.casty.journal.tool;
-    exports dev.casty.runtime.spec to
-            dev.casty.cluster,
-            dev.casty.postgres,
-            dev.casty.testkit;
-    exports dev.casty.runtime.stream to
-            dev.casty.cluster;
     exports dev.casty.runtime.system to
             dev.casty.testkit;
-    exports dev.casty.runtime.telemetry to
-            dev.casty.cluster;
-    exports dev.casty.runtime.time to
-            dev.casty.cluster,
-            dev.casty.testkit;
-    exports dev.casty.runtime.tracked to
-            dev.casty.journal.tool;
 
-    uses dev.casty.runtime.journal.StateForm;
+    uses dev.casty.runtime.storage.journal.StateForm;
     uses dev.casty.spi.ActorTypes;
 }

@@ -7,7 +7,7 @@
   </appender>
   <logger name="dev.casty.events" level="OFF"/>
   <!-- No test uses all actor classes of this module. -->
-  <logger name="dev.casty.runtime.spec.DependencyCheck" level="OFF"/>
+  <logger name="dev.casty.runtime.durable.spec.DependencyCheck" level="OFF"/>
   <root level="WARN">
     <appender-ref ref="console"/>
   </root>

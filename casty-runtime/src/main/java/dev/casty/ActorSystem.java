@@ -2,7 +2,7 @@ package dev.casty;
 
 import dev.casty.inspect.Inspector;
 import dev.casty.journal.Journal;
-import dev.casty.runtime.host.SystemConfig;
+import dev.casty.runtime.actor.host.SystemConfig;
 import dev.casty.runtime.system.LocalSystem;
 import dev.casty.stream.Projections;
 import dev.casty.telemetry.Figure;

@@ -1,6 +1,6 @@
 package dev.casty;
 
-import dev.casty.runtime.host.RequestStatus;
+import dev.casty.runtime.actor.delivery.RequestStatus;
 
 /**
  * Thrown when a handler returns without the reply that the ask requires. This happens if a {@code void} fallback

@@ -1,6 +1,7 @@
 package dev.casty;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
@@ -9,22 +10,29 @@ import static com.tngtech.archunit.lang.conditions.ArchConditions.implement;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import dev.casty.runtime.host.HostedSystem;
-import dev.casty.runtime.host.SystemConfig;
+import dev.casty.runtime.actor.host.HostedSystem;
+import dev.casty.runtime.actor.host.SystemConfig;
 import dev.casty.runtime.system.HostedLocalSystem;
 import java.io.Externalizable;
+import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.io.Serializable;
 import java.lang.reflect.Type;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -35,32 +43,47 @@ class ArchitectureTest {
     private static final Set<String> KINDS_OF_CLASSES =
             Set.of("util", "utils", "impl", "helper", "helpers", "common", "manager", "managers", "misc", "internal");
 
+    /** The groups of internal packages, each with the groups that it may use. */
+    private static final Map<String, Set<String>> GROUPS = Map.of(
+            "actor", Set.of(),
+            "storage", Set.of("actor"),
+            "durable", Set.of("actor", "storage"),
+            "cell", Set.of("actor", "storage", "durable"),
+            "readmodel", Set.of("actor", "storage", "durable"),
+            "operations", Set.of("actor", "storage", "durable", "cell"),
+            "system", Set.of("actor", "storage", "durable", "cell", "readmodel", "operations"));
+
+    /** A row of the architecture page's table of groups, whose last column has the subpackages. */
+    private static final Pattern GROUP_ROW = Pattern.compile("\\| `runtime\\.(\\w+)` \\|.*\\|(.*)\\|");
+
+    private static final Pattern QUOTED = Pattern.compile("`([\\w.]+)`");
+
     /** Packages and classes that are public for a user that this test can't see, usually another module. */
     private static final Set<String> FOR_OTHER_MODULES = Set.of(
-            "dev.casty.runtime.host",
-            "dev.casty.runtime.effects.outbox.ReplyReleases", // for a constant, which the compiler inlines
-            "dev.casty.runtime.layout",
-            "dev.casty.runtime.readmodel",
-            "dev.casty.runtime.spec",
-            "dev.casty.runtime.journal.ForwardingJournal",
-            "dev.casty.runtime.tracked.OrderMarks",
-            "dev.casty.runtime.tracked.edit.Edit",
-            "dev.casty.runtime.inspection.OfflineDeletion",
-            "dev.casty.runtime.inspection.ReservedFields",
-            "dev.casty.runtime.inspection.DeadLetterEdit",
-            "dev.casty.runtime.inspection.StoredParts",
-            "dev.casty.runtime.inspection.StoredState",
-            "dev.casty.runtime.stream.StreamProtocol",
-            "dev.casty.runtime.stream.EmitterLocator",
-            "dev.casty.runtime.journal.offline.StagedJournal",
-            "dev.casty.runtime.journal.offline.FileJournalStates",
-            "dev.casty.runtime.journal.TargetJournalKind",
-            "dev.casty.runtime.journal.offline.JournalInspection",
-            "dev.casty.runtime.journal.offline.JournalReport",
-            "dev.casty.runtime.journal.ConvertedState",
-            "dev.casty.runtime.journal.StateForm",
-            "dev.casty.runtime.journal.StateConverter",
-            "dev.casty.runtime.journal.StoredStates",
+            "dev.casty.runtime.actor.host",
+            "dev.casty.runtime.durable.effects.outbox.ReplyReleases", // for a constant, which the compiler inlines
+            "dev.casty.runtime.durable.layout",
+            "dev.casty.runtime.storage.readmodel",
+            "dev.casty.runtime.durable.spec",
+            "dev.casty.runtime.storage.journal.ForwardingJournal",
+            "dev.casty.runtime.durable.tracked.OrderMarks",
+            "dev.casty.runtime.durable.tracked.edit.Edit",
+            "dev.casty.runtime.durable.inspection.OfflineDeletion",
+            "dev.casty.runtime.durable.inspection.ReservedFields",
+            "dev.casty.runtime.durable.inspection.DeadLetterEdit",
+            "dev.casty.runtime.durable.inspection.StoredParts",
+            "dev.casty.runtime.durable.inspection.StoredState",
+            "dev.casty.runtime.durable.effects.stream.StreamProtocol",
+            "dev.casty.runtime.durable.effects.stream.EmitterLocator",
+            "dev.casty.runtime.storage.file.offline.StagedJournal",
+            "dev.casty.runtime.storage.file.offline.FileJournalStates",
+            "dev.casty.runtime.storage.journal.TargetJournalKind",
+            "dev.casty.runtime.storage.file.offline.JournalInspection",
+            "dev.casty.runtime.storage.file.offline.JournalReport",
+            "dev.casty.runtime.storage.journal.ConvertedState",
+            "dev.casty.runtime.storage.journal.StateForm",
+            "dev.casty.runtime.storage.journal.StateConverter",
+            "dev.casty.runtime.storage.journal.StoredStates",
             "dev.casty.runtime.durable.fields.StateTracker",
             "dev.casty.runtime.durable.format.ChangeEntry");
 
@@ -98,12 +121,12 @@ class ArchitectureTest {
     void supervisionIsAPureCore() {
         classes()
                 .that()
-                .resideInAPackage("dev.casty.runtime.supervision")
+                .resideInAPackage("dev.casty.runtime.actor.supervision")
                 .should()
                 .onlyDependOnClassesThat(resideInAnyPackage(
                                 "dev.casty",
                                 "dev.casty.annotation",
-                                "dev.casty.runtime.supervision",
+                                "dev.casty.runtime.actor.supervision",
                                 "java.lang",
                                 "java.util",
                                 "java.util.random",
@@ -121,35 +144,47 @@ class ArchitectureTest {
     }
 
     @Test
-    void theComponentsOfACellDoNotDependOnCells() {
-        noClasses()
+    void everyInternalClassBelongsToAGroup() {
+        classes()
                 .that()
-                .resideInAnyPackage(
-                        "dev.casty.runtime.mailbox",
-                        "dev.casty.runtime.time",
-                        "dev.casty.runtime.dispatch",
-                        "dev.casty.runtime.event",
-                        "dev.casty.runtime.ask",
-                        "dev.casty.runtime.behavior",
-                        "dev.casty.runtime.send",
-                        "dev.casty.runtime.spawn",
-                        "dev.casty.runtime.timer",
-                        "dev.casty.runtime.supervision")
+                .resideInAnyPackage(INTERNALS)
                 .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage("dev.casty.runtime.cell", "dev.casty.runtime.system")
+                .resideInAnyPackage(packagesOf(GROUPS.keySet()))
                 .check(CLASSES);
     }
 
     @Test
-    void cellsDoNotDependOnTheSystem() {
-        noClasses()
+    void aGroupUsesOnlyTheGroupsBelowIt() {
+        GROUPS.forEach((group, used) -> noClasses()
                 .that()
-                .resideInAPackage("dev.casty.runtime.cell")
+                .resideInAnyPackage(packagesOf(Set.of(group)))
+                // Has a static factory method, like List.of().
+                .and()
+                .doNotBelongToAnyOf(HostedSystem.class)
                 .should()
-                .dependOnClassesThat()
-                .resideInAPackage("dev.casty.runtime.system")
-                .check(CLASSES);
+                .dependOnClassesThat(resideInAnyPackage(INTERNALS)
+                        .and(not(resideInAnyPackage(packagesOf(Set.of(group)))))
+                        .and(not(resideInAnyPackage(packagesOf(used)))))
+                .check(CLASSES));
+    }
+
+    @Test
+    void theArchitecturePageListsEveryPackage() throws IOException {
+        var listed = Files.readAllLines(Path.of("../docs/architecture.md")).stream()
+                .map(GROUP_ROW::matcher)
+                .filter(Matcher::matches)
+                .flatMap(row -> Stream.concat(
+                        Stream.of(row.group(1)),
+                        QUOTED.matcher(row.group(2)).results().map(name -> row.group(1) + "." + name.group(1))));
+        var actual = CLASSES.getPackage("dev.casty.runtime").getSubpackagesInTree().stream()
+                .map(each -> each.getName().substring("dev.casty.runtime.".length()))
+                .toList();
+
+        assertThat(listed).containsExactlyInAnyOrderElementsOf(actual);
+    }
+
+    private static String[] packagesOf(Set<String> groups) {
+        return groups.stream().map(group -> "dev.casty.runtime." + group + "..").toArray(String[]::new);
     }
 
     @Test
@@ -157,11 +192,12 @@ class ArchitectureTest {
         for (var alone : Set.of("mailbox", "time", "dispatch")) {
             noClasses()
                     .that()
-                    .resideInAPackage("dev.casty.runtime." + alone)
+                    .resideInAPackage("dev.casty.runtime.actor." + alone)
                     .should()
                     .dependOnClassesThat(resideInAnyPackage(INTERNALS)
                             .and(describe(
-                                    "are others", type -> !type.getPackageName().equals("dev.casty.runtime." + alone))))
+                                    "are others",
+                                    type -> !type.getPackageName().equals("dev.casty.runtime.actor." + alone))))
                     .check(CLASSES);
         }
     }
@@ -203,13 +239,13 @@ class ArchitectureTest {
         noClasses()
                 .that()
                 .resideInAnyPackage(
-                        "dev.casty.runtime.ask",
-                        "dev.casty.runtime.behavior",
+                        "dev.casty.runtime.actor.ask",
+                        "dev.casty.runtime.actor.behavior",
                         "dev.casty.runtime.cell",
-                        "dev.casty.runtime.event",
-                        "dev.casty.runtime.send",
-                        "dev.casty.runtime.spawn",
-                        "dev.casty.runtime.timer")
+                        "dev.casty.runtime.actor.event",
+                        "dev.casty.runtime.actor.send",
+                        "dev.casty.runtime.cell.spawn",
+                        "dev.casty.runtime.actor.timer")
                 .should()
                 .callMethod(System.class, "nanoTime")
                 .orShould()

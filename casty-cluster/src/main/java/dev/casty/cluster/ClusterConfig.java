@@ -4,7 +4,7 @@ import dev.casty.Provider;
 import dev.casty.Provisions;
 import dev.casty.cluster.authority.Authority;
 import dev.casty.journal.Journal;
-import dev.casty.runtime.host.SystemConfig;
+import dev.casty.runtime.actor.host.SystemConfig;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package dev.casty.cluster;
 
 import dev.casty.Provisions;
-import dev.casty.runtime.host.SystemConfig;
+import dev.casty.runtime.actor.host.SystemConfig;
 import java.time.Duration;
 
 /**

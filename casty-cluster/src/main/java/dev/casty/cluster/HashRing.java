@@ -1,6 +1,6 @@
 package dev.casty.cluster;
 
-import dev.casty.runtime.host.StableHash;
+import dev.casty.runtime.storage.StableHash;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashSet;

@@ -19,7 +19,7 @@ import dev.casty.postgres.journal.PostgresLog;
 import dev.casty.postgres.journal.SharedLog;
 import dev.casty.postgres.journal.StateRefresh;
 import dev.casty.postgres.journal.TableUpgrade;
-import dev.casty.runtime.spec.TypeIndex;
+import dev.casty.runtime.durable.spec.TypeIndex;
 import java.net.InetAddress;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.casty.journal;
 
-import dev.casty.runtime.journal.FileLog;
-import dev.casty.runtime.storage.DiskStorage;
+import dev.casty.runtime.storage.file.FileLog;
+import dev.casty.runtime.storage.file.disk.DiskStorage;
 import java.nio.file.Path;
 import java.util.Objects;
 

@@ -1,9 +1,9 @@
 package dev.casty.journal;
 
-import dev.casty.runtime.journal.index.DueTimeHeap;
-import dev.casty.runtime.readmodel.LogStore;
-import dev.casty.runtime.readmodel.MemoryLog;
-import dev.casty.runtime.readmodel.ReadModels;
+import dev.casty.runtime.storage.file.index.DueTimeHeap;
+import dev.casty.runtime.storage.readmodel.LogStore;
+import dev.casty.runtime.storage.readmodel.MemoryLog;
+import dev.casty.runtime.storage.readmodel.ReadModels;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,6 +1,6 @@
 package dev.casty.journal;
 
-import dev.casty.runtime.layout.Layout;
+import dev.casty.runtime.durable.layout.Layout;
 import java.net.InetAddress;
 import java.util.Optional;
 

@@ -3,8 +3,8 @@ package dev.casty.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.casty.runtime.tracked.RawEdits;
-import dev.casty.runtime.tracked.TrackedCollection;
+import dev.casty.runtime.durable.tracked.RawEdits;
+import dev.casty.runtime.durable.tracked.TrackedCollection;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.math.BigDecimal;

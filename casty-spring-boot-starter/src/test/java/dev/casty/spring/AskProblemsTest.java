@@ -7,7 +7,7 @@ import dev.casty.InvalidKeyException;
 import dev.casty.NoReplyException;
 import dev.casty.RequestConflictException;
 import dev.casty.journal.JournalUnavailableException;
-import dev.casty.runtime.host.RequestStatus;
+import dev.casty.runtime.actor.delivery.RequestStatus;
 import dev.casty.saga.SagaFailedException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

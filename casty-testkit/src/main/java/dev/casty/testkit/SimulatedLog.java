@@ -1,8 +1,8 @@
 package dev.casty.testkit;
 
 import dev.casty.Cancellable;
-import dev.casty.runtime.readmodel.LogRecord;
-import dev.casty.runtime.readmodel.LogStore;
+import dev.casty.runtime.storage.readmodel.LogRecord;
+import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.spi.Projector;
 import dev.casty.stream.ProjectionTransactions;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.casty.testkit;
 import dev.casty.ActorRef;
 import dev.casty.ActorSpec;
 import dev.casty.cluster.ClusterScope;
-import dev.casty.runtime.host.ScopedSpecAdapter;
+import dev.casty.runtime.actor.host.ScopedSpecAdapter;
 
 /**
  * Lets a {@link Simulation} run cluster-scoped specs as local actors. It rejects the specs that every cluster would

@@ -1,6 +1,6 @@
 package dev.casty.cluster.directory;
 
-import dev.casty.runtime.host.StableHash;
+import dev.casty.runtime.storage.StableHash;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

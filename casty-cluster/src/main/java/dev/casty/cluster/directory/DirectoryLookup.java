@@ -21,7 +21,7 @@ import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.view.MembershipView;
 import dev.casty.cluster.wire.FailureCodec;
 import dev.casty.cluster.wire.Primitives;
-import dev.casty.runtime.host.MissingActor;
+import dev.casty.runtime.actor.host.MissingActor;
 import dev.casty.spi.Addresses;
 import io.netty.buffer.ByteBuf;
 import java.util.List;

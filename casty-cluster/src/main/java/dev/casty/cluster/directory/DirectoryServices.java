@@ -10,7 +10,7 @@ import dev.casty.cluster.routing.NamedTargets;
 import dev.casty.cluster.routing.ScopeCheck;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.view.MembershipView;
-import dev.casty.runtime.host.HostedSystem;
+import dev.casty.runtime.actor.host.HostedSystem;
 import dev.casty.spi.Addresses;
 import io.netty.buffer.ByteBuf;
 import java.util.random.RandomGenerator;

@@ -12,7 +12,7 @@ import dev.casty.cluster.link.ActorAddress;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.routing.EncodedSpec;
 import dev.casty.cluster.wire.MalformedException;
-import dev.casty.runtime.host.StableHash;
+import dev.casty.runtime.storage.StableHash;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
 

@@ -6,7 +6,7 @@ import dev.casty.codec.CodecException;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Surroundings;
 import dev.casty.codec.Unpacker;
-import dev.casty.runtime.spec.TypeIndex;
+import dev.casty.runtime.durable.spec.TypeIndex;
 import dev.casty.spi.ExceptionType;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;

@@ -1,6 +1,6 @@
 package dev.casty.cluster.failure;
 
-import dev.casty.runtime.spec.TypeIndex;
+import dev.casty.runtime.durable.spec.TypeIndex;
 import dev.casty.spi.ExceptionType;
 import java.util.HashMap;
 import java.util.Map;

@@ -2,9 +2,9 @@ package dev.casty.cluster.failure;
 
 import dev.casty.ActorFailedException;
 import dev.casty.AskException;
-import dev.casty.runtime.host.AskFailure;
-import dev.casty.runtime.host.AsyncFailure;
-import dev.casty.runtime.host.PermanentFailure;
+import dev.casty.runtime.actor.host.AskFailure;
+import dev.casty.runtime.actor.host.AsyncFailure;
+import dev.casty.runtime.actor.host.PermanentFailure;
 import io.netty.buffer.ByteBuf;
 import java.util.function.Function;
 

@@ -3,7 +3,7 @@ package dev.casty.cluster.hosting;
 import dev.casty.ActorSpec;
 import dev.casty.AskException;
 import dev.casty.cluster.routing.EncodedSpec;
-import dev.casty.runtime.host.HostedActor;
+import dev.casty.runtime.actor.host.HostedActor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

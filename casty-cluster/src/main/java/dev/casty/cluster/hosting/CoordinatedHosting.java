@@ -12,7 +12,7 @@ import dev.casty.cluster.shard.ShardedName;
 import dev.casty.journal.Entry;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
-import dev.casty.runtime.host.HostedSystem;
+import dev.casty.runtime.actor.host.HostedSystem;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;

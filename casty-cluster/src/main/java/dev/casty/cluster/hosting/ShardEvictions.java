@@ -2,7 +2,7 @@ package dev.casty.cluster.hosting;
 
 import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.transport.Loop;
-import dev.casty.runtime.host.HostedActor;
+import dev.casty.runtime.actor.host.HostedActor;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -22,7 +22,7 @@ import dev.casty.cluster.storage.PeerStorages;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.wire.FailureCodec;
 import dev.casty.cluster.wire.Primitives;
-import dev.casty.runtime.host.HostedActor;
+import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.spi.Addresses;
 import io.netty.buffer.ByteBuf;
 import java.util.function.Consumer;

@@ -19,7 +19,7 @@ import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.wire.Primitives;
 import dev.casty.codec.CodecException;
-import dev.casty.runtime.host.HostedActor;
+import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.spi.ActorType;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import dev.casty.cluster.routing.EncodedSpec;
 import dev.casty.cluster.wire.MalformedException;
 import dev.casty.journal.Entry;
 import dev.casty.journal.WakeTime;
-import dev.casty.runtime.inspection.ReservedFields;
+import dev.casty.runtime.durable.inspection.ReservedFields;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;

@@ -5,7 +5,7 @@ import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.session.ReliableSession;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.wire.MalformedException;
-import dev.casty.runtime.host.HostedSystem;
+import dev.casty.runtime.actor.host.HostedSystem;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.Unpooled;

@@ -4,7 +4,7 @@ import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.transport.Transport;
 import dev.casty.cluster.view.MembershipView;
-import dev.casty.runtime.host.HostedSystem;
+import dev.casty.runtime.actor.host.HostedSystem;
 import io.netty.buffer.ByteBuf;
 import java.lang.ref.WeakReference;
 import java.util.Collection;

@@ -2,10 +2,10 @@ package dev.casty.cluster.link;
 
 import dev.casty.MailboxFullException;
 import dev.casty.cluster.transport.Loop;
-import dev.casty.runtime.host.ActorEndpoint;
-import dev.casty.runtime.host.Descriptions;
-import dev.casty.runtime.host.HostedSystem;
-import dev.casty.runtime.host.PendingAsk;
+import dev.casty.runtime.actor.host.ActorEndpoint;
+import dev.casty.runtime.actor.host.HostedSystem;
+import dev.casty.runtime.actor.host.PendingAsk;
+import dev.casty.runtime.actor.telemetry.Descriptions;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;

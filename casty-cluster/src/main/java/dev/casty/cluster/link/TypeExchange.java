@@ -4,7 +4,7 @@ import dev.casty.codec.CodecException;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.codec.ValueType;
-import dev.casty.runtime.signature.Signatures;
+import dev.casty.runtime.durable.signature.Signatures;
 import io.netty.buffer.ByteBuf;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.casty.cluster.messaging;
 
-import dev.casty.runtime.host.HostedActor;
-import dev.casty.runtime.host.HostedPath;
-import dev.casty.runtime.host.PendingAsk;
+import dev.casty.runtime.actor.host.HostedActor;
+import dev.casty.runtime.actor.host.HostedPath;
+import dev.casty.runtime.actor.host.PendingAsk;
 import dev.casty.spi.Protocol;
 import dev.casty.spi.Target;
 import java.util.Map;

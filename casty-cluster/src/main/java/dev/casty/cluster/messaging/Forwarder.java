@@ -1,6 +1,6 @@
 package dev.casty.cluster.messaging;
 
-import dev.casty.runtime.host.ActorEndpoint;
+import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.spi.ActorType;
 
 /** Forwards incoming messages for an actor that has moved or must first receive older ones. Event loop only. */

@@ -3,7 +3,7 @@ package dev.casty.cluster.messaging;
 import dev.casty.AskException;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.shard.Shard;
-import dev.casty.runtime.host.HostedActor;
+import dev.casty.runtime.actor.host.HostedActor;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -2,10 +2,10 @@ package dev.casty.cluster.messaging;
 
 import dev.casty.cluster.UnknownTypeException;
 import dev.casty.codec.Unpacker;
-import dev.casty.runtime.host.ActorEndpoint;
-import dev.casty.runtime.host.Descriptions;
-import dev.casty.runtime.host.HostedSystem;
-import dev.casty.runtime.telemetry.EffectCounters;
+import dev.casty.runtime.actor.host.ActorEndpoint;
+import dev.casty.runtime.actor.host.HostedSystem;
+import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.actor.telemetry.EffectCounters;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

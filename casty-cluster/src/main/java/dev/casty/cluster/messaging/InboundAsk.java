@@ -4,10 +4,10 @@ import dev.casty.ActorFailedException;
 import dev.casty.AskException;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.codec.CodecException;
-import dev.casty.runtime.host.AskFailure;
-import dev.casty.runtime.host.Descriptions;
-import dev.casty.runtime.host.PendingAsk;
-import dev.casty.runtime.host.RemoteCaller;
+import dev.casty.runtime.actor.host.AskFailure;
+import dev.casty.runtime.actor.host.PendingAsk;
+import dev.casty.runtime.actor.host.RemoteCaller;
+import dev.casty.runtime.actor.telemetry.Descriptions;
 import org.jspecify.annotations.Nullable;
 
 /**

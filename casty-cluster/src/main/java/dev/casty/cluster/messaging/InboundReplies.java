@@ -10,7 +10,7 @@ import dev.casty.cluster.failure.FailureTrailer;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Unpacker;
-import dev.casty.runtime.host.HostedSystem;
+import dev.casty.runtime.actor.host.HostedSystem;
 import dev.casty.spi.Addresses;
 import io.netty.buffer.ByteBuf;
 

@@ -8,7 +8,7 @@ import dev.casty.cluster.link.ActorAddress;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.codec.Unpacker;
-import dev.casty.runtime.host.HostedSystem;
+import dev.casty.runtime.actor.host.HostedSystem;
 import dev.casty.spi.Addresses;
 import io.netty.buffer.ByteBuf;
 import java.util.Objects;

@@ -9,8 +9,8 @@ import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.wire.Primitives;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Packer;
-import dev.casty.runtime.host.AskFailure;
-import dev.casty.runtime.host.HostedSystem;
+import dev.casty.runtime.actor.host.AskFailure;
+import dev.casty.runtime.actor.host.HostedSystem;
 import dev.casty.spi.Addresses;
 import org.jspecify.annotations.Nullable;
 

@@ -5,7 +5,7 @@ import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.wire.Primitives;
-import dev.casty.runtime.host.Barrier;
+import dev.casty.runtime.actor.host.Barrier;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
 import java.util.Map;

@@ -4,9 +4,9 @@ import dev.casty.codec.Codec;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
-import dev.casty.runtime.delivery.RequestTag;
-import dev.casty.runtime.host.RequestStatus;
-import dev.casty.runtime.host.StableHash;
+import dev.casty.runtime.actor.delivery.RequestStatus;
+import dev.casty.runtime.actor.delivery.RequestTag;
+import dev.casty.runtime.storage.StableHash;
 
 /**
  * The wire format of the asks that have a {@link RequestTag}: {@code once} requests and calls.

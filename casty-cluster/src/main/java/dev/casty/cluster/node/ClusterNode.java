@@ -10,7 +10,7 @@ import dev.casty.cluster.replicated.coordination.FounderStatus;
 import dev.casty.cluster.routing.ClusteredTarget;
 import dev.casty.cluster.routing.RemoteTarget;
 import dev.casty.cluster.transport.Loop;
-import dev.casty.runtime.host.HostedSystem;
+import dev.casty.runtime.actor.host.HostedSystem;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.telemetry.Figure;
 import java.util.List;

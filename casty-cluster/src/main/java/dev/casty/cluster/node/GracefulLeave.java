@@ -3,7 +3,7 @@ package dev.casty.cluster.node;
 import dev.casty.cluster.IncompleteHandoverException;
 import dev.casty.cluster.sharding.Handover;
 import dev.casty.cluster.transport.Loop;
-import dev.casty.runtime.host.HostedSystem;
+import dev.casty.runtime.actor.host.HostedSystem;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

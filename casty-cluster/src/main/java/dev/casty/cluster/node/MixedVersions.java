@@ -6,7 +6,7 @@ import dev.casty.cluster.link.Capability;
 import dev.casty.cluster.link.Negotiation;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.view.MembershipView;
-import dev.casty.runtime.host.MarkedFeature;
+import dev.casty.runtime.actor.host.MarkedFeature;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;

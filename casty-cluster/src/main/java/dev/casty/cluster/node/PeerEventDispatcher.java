@@ -13,7 +13,7 @@ import dev.casty.cluster.transport.Lane;
 import dev.casty.cluster.transport.Transport;
 import dev.casty.cluster.view.MembershipView;
 import dev.casty.cluster.wire.MalformedException;
-import dev.casty.runtime.host.Descriptions;
+import dev.casty.runtime.actor.telemetry.Descriptions;
 import io.netty.buffer.ByteBuf;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

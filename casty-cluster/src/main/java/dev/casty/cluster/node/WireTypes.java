@@ -1,7 +1,7 @@
 package dev.casty.cluster.node;
 
-import dev.casty.runtime.host.StableHash;
-import dev.casty.runtime.spec.TypeIndex;
+import dev.casty.runtime.durable.spec.TypeIndex;
+import dev.casty.runtime.storage.StableHash;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Protocol;
 import java.util.Collection;

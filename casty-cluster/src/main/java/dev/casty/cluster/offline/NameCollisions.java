@@ -1,8 +1,8 @@
 package dev.casty.cluster.offline;
 
 import dev.casty.journal.JournalException;
-import dev.casty.runtime.journal.ConvertedState;
-import dev.casty.runtime.journal.StoredStates;
+import dev.casty.runtime.storage.journal.ConvertedState;
+import dev.casty.runtime.storage.journal.StoredStates;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

@@ -11,7 +11,7 @@ import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.shard.ShardedName;
 import dev.casty.journal.Entry;
 import dev.casty.journal.Stored;
-import dev.casty.runtime.journal.StoredStates;
+import dev.casty.runtime.storage.journal.StoredStates;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -3,9 +3,9 @@ package dev.casty.cluster.routing;
 import dev.casty.cluster.link.ActorAddress;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
-import dev.casty.runtime.host.HostedActor;
-import dev.casty.runtime.host.Watchable;
-import dev.casty.runtime.host.Watcher;
+import dev.casty.runtime.actor.host.HostedActor;
+import dev.casty.runtime.actor.host.Watchable;
+import dev.casty.runtime.actor.host.Watcher;
 
 /** A control operation, such as stop or watch, that is routed to a clustered actor in order with its messages. */
 sealed interface ActorCommand {

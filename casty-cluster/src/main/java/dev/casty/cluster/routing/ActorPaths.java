@@ -2,7 +2,7 @@ package dev.casty.cluster.routing;
 
 import dev.casty.cluster.messaging.NamedPaths;
 import dev.casty.cluster.shard.ShardedName;
-import dev.casty.runtime.host.HostedActor;
+import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.KeyType;
 import java.util.List;

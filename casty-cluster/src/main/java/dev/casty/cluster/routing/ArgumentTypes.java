@@ -3,7 +3,7 @@ package dev.casty.cluster.routing;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
-import dev.casty.runtime.signature.Signatures;
+import dev.casty.runtime.durable.signature.Signatures;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Arguments;
 import io.netty.buffer.ByteBuf;

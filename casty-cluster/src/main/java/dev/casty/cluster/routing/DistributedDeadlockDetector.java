@@ -16,11 +16,11 @@ import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.messaging.LocalActorLookup;
 import dev.casty.cluster.messaging.PendingAsks;
 import dev.casty.cluster.transport.Loop;
-import dev.casty.runtime.host.ActorEndpoint;
-import dev.casty.runtime.host.Descriptions;
-import dev.casty.runtime.host.HostedActor;
-import dev.casty.runtime.host.PendingAsk;
-import dev.casty.runtime.host.StableHash;
+import dev.casty.runtime.actor.host.ActorEndpoint;
+import dev.casty.runtime.actor.host.HostedActor;
+import dev.casty.runtime.actor.host.PendingAsk;
+import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.storage.StableHash;
 import io.netty.buffer.ByteBuf;
 
 /**

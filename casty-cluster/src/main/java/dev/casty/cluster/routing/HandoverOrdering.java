@@ -1,6 +1,6 @@
 package dev.casty.cluster.routing;
 
-import dev.casty.runtime.host.HostedActor;
+import dev.casty.runtime.actor.host.HostedActor;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

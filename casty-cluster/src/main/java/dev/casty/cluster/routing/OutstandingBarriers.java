@@ -1,6 +1,6 @@
 package dev.casty.cluster.routing;
 
-import dev.casty.runtime.host.HostedActor;
+import dev.casty.runtime.actor.host.HostedActor;
 
 /** Counts the barriers of one {@link Route} that have not been reached. Guarded by the route's lock. */
 final class OutstandingBarriers {

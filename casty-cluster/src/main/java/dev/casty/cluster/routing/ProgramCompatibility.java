@@ -2,9 +2,9 @@ package dev.casty.cluster.routing;
 
 import dev.casty.cluster.membership.Peer;
 import dev.casty.codec.CodecException;
-import dev.casty.runtime.spec.ConstructorSignature;
-import dev.casty.runtime.spec.EncodedArguments;
-import dev.casty.runtime.spec.TypeIndex;
+import dev.casty.runtime.durable.spec.ConstructorSignature;
+import dev.casty.runtime.durable.spec.EncodedArguments;
+import dev.casty.runtime.durable.spec.TypeIndex;
 import dev.casty.spi.ActorType;
 import io.netty.buffer.ByteBuf;
 import java.util.Collection;

@@ -1,8 +1,8 @@
 package dev.casty.cluster.routing;
 
 import dev.casty.cluster.messaging.Forwarder;
-import dev.casty.runtime.host.Barrier;
-import dev.casty.runtime.host.PendingAsk;
+import dev.casty.runtime.actor.host.Barrier;
+import dev.casty.runtime.actor.host.PendingAsk;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -4,7 +4,7 @@ import dev.casty.cluster.Consistency;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.shard.Shard;
-import dev.casty.runtime.host.Barrier;
+import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.spi.ActorType;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -4,7 +4,7 @@ import dev.casty.ActorSpec;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Packer;
-import dev.casty.runtime.spec.PlanCodec;
+import dev.casty.runtime.durable.spec.PlanCodec;
 import dev.casty.spi.ActorPlan;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Addresses;

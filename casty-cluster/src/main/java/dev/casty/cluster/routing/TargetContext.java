@@ -7,7 +7,7 @@ import dev.casty.cluster.messaging.OutboundMessages;
 import dev.casty.cluster.messaging.OutboundReplies;
 import dev.casty.cluster.messaging.RemoteBarriers;
 import dev.casty.cluster.transport.Loop;
-import dev.casty.runtime.host.HostedSystem;
+import dev.casty.runtime.actor.host.HostedSystem;
 
 /**
  * The node's services that all actor proxies share.

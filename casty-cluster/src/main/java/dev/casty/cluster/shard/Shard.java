@@ -3,7 +3,7 @@ package dev.casty.cluster.shard;
 import dev.casty.cluster.Consistency;
 import dev.casty.cluster.wire.MalformedException;
 import dev.casty.cluster.wire.Primitives;
-import dev.casty.runtime.host.StableHash;
+import dev.casty.runtime.storage.StableHash;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
 import java.util.Locale;

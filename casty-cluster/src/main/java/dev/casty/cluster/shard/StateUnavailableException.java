@@ -2,7 +2,7 @@ package dev.casty.cluster.shard;
 
 import dev.casty.AskException;
 import dev.casty.cluster.QuorumUnavailableException;
-import dev.casty.runtime.host.StateLostException;
+import dev.casty.runtime.actor.host.StateLostException;
 
 /**
  * Signals that a read or write has failed or has an unknown outcome, because this node doesn't own the shard or the

@@ -15,7 +15,7 @@ import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
 import dev.casty.journal.SupersededException;
 import dev.casty.journal.WakeTime;
-import dev.casty.runtime.readmodel.Attachments;
+import dev.casty.runtime.storage.readmodel.Attachments;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;

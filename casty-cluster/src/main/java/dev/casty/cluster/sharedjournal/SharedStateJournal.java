@@ -13,7 +13,7 @@ import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalUnavailableException;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
-import dev.casty.runtime.layout.AmbiguousStateException;
+import dev.casty.runtime.durable.layout.AmbiguousStateException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

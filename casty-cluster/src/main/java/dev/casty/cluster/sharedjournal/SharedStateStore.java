@@ -8,7 +8,7 @@ import dev.casty.journal.OpenSharedJournal;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
 import dev.casty.journal.WakeTime;
-import dev.casty.runtime.layout.AmbiguousStateException;
+import dev.casty.runtime.durable.layout.AmbiguousStateException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;

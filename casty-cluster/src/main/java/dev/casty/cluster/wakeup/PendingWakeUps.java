@@ -6,7 +6,7 @@ import dev.casty.cluster.hosting.ActivationRequest.Outcome;
 import dev.casty.cluster.hosting.HostingStrategy;
 import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.transport.Loop;
-import dev.casty.runtime.host.WakeUpPoller;
+import dev.casty.runtime.durable.effects.wakeup.WakeUpPoller;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -16,8 +16,8 @@ import dev.casty.cluster.OwnerUnavailableException;
 import dev.casty.cluster.QuorumUnavailableException;
 import dev.casty.cluster.RemoteFailure;
 import dev.casty.cluster.UnknownTypeException;
-import dev.casty.runtime.host.AskFailure;
-import dev.casty.runtime.host.Descriptions;
+import dev.casty.runtime.actor.host.AskFailure;
+import dev.casty.runtime.actor.telemetry.Descriptions;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 

@@ -6,7 +6,7 @@ import dev.casty.ActorFailedException;
 import dev.casty.cluster.FailureDescriber;
 import dev.casty.cluster.RemoteFailure;
 import dev.casty.codec.Surroundings;
-import dev.casty.runtime.spec.TypeIndex;
+import dev.casty.runtime.durable.spec.TypeIndex;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.List;

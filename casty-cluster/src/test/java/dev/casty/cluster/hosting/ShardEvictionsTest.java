@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.simulated.SimulatedLoop;
 import dev.casty.cluster.simulated.VirtualScheduler;
-import dev.casty.runtime.host.HostedActor;
+import dev.casty.runtime.actor.host.HostedActor;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Packer;
-import dev.casty.runtime.delivery.DeliveryPosition;
-import dev.casty.runtime.delivery.DeliveryTerms;
-import dev.casty.runtime.delivery.DeliveryTerms.Kind;
+import dev.casty.runtime.actor.delivery.DeliveryPosition;
+import dev.casty.runtime.actor.delivery.DeliveryTerms;
+import dev.casty.runtime.actor.delivery.DeliveryTerms.Kind;
 import dev.casty.spi.RetrySettings;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;

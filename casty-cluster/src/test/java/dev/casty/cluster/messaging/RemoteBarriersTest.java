@@ -7,7 +7,7 @@ import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.simulated.LinkedNode;
 import dev.casty.cluster.simulated.VirtualScheduler;
 import dev.casty.cluster.wire.Primitives;
-import dev.casty.runtime.host.Barrier;
+import dev.casty.runtime.actor.host.Barrier;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.List;

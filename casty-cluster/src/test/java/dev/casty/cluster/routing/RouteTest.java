@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.simulated.LinkedNode;
 import dev.casty.cluster.simulated.VirtualScheduler;
-import dev.casty.runtime.host.Barrier;
-import dev.casty.runtime.host.HostedActor;
+import dev.casty.runtime.actor.host.Barrier;
+import dev.casty.runtime.actor.host.HostedActor;
 import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.Proxy;

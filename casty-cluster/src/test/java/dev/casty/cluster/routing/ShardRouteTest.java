@@ -6,7 +6,7 @@ import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.simulated.LinkedNode;
 import dev.casty.cluster.simulated.VirtualScheduler;
-import dev.casty.runtime.host.HostedActor;
+import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.spi.ActorType;
 import java.lang.ref.ReferenceQueue;
 import java.lang.reflect.Proxy;

@@ -1,6 +1,6 @@
 package dev.casty.cluster.simulated;
 
-import dev.casty.runtime.host.HostedSystem;
+import dev.casty.runtime.actor.host.HostedSystem;
 import java.lang.reflect.Proxy;
 
 /** Creates a stub of a node's actor system that provides only its threading operations. */

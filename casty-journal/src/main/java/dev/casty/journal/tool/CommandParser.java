@@ -27,7 +27,7 @@ import dev.casty.journal.tool.location.DatabaseLocation;
 import dev.casty.journal.tool.location.DirectoryLocation;
 import dev.casty.journal.tool.location.JournalLocation;
 import dev.casty.postgres.journal.StateTables;
-import dev.casty.runtime.journal.StateForm;
+import dev.casty.runtime.storage.journal.StateForm;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.casty.journal.tool;
 
 import dev.casty.journal.tool.console.ExitStatus;
-import dev.casty.runtime.inspection.CastyVersion;
+import dev.casty.runtime.durable.inspection.CastyVersion;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

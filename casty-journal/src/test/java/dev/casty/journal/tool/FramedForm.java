@@ -2,7 +2,7 @@ package dev.casty.journal.tool;
 
 import dev.casty.codec.CodecException;
 import dev.casty.journal.Entry;
-import dev.casty.runtime.journal.StateForm;
+import dev.casty.runtime.storage.journal.StateForm;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

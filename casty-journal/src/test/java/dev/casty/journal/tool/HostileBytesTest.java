@@ -14,7 +14,7 @@ import dev.casty.journal.tool.console.ExitStatus;
 import dev.casty.journal.tool.state.ActorState;
 import dev.casty.journal.tool.value.MessagePackFormatter;
 import dev.casty.journal.tool.value.PrintLimits;
-import dev.casty.runtime.tracked.TrackedCollection;
+import dev.casty.runtime.durable.tracked.TrackedCollection;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

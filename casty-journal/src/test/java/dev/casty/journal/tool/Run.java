@@ -1,6 +1,6 @@
 package dev.casty.journal.tool;
 
-import dev.casty.runtime.journal.StateForm;
+import dev.casty.runtime.storage.journal.StateForm;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -20,7 +20,7 @@ import dev.casty.postgres.journal.lease.WriterSession;
 import dev.casty.postgres.journal.query.Query;
 import dev.casty.postgres.readmodel.PostgresReadModels;
 import dev.casty.postgres.readmodel.ViewRegistry;
-import dev.casty.runtime.spec.TypeIndex;
+import dev.casty.runtime.durable.spec.TypeIndex;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.casty.postgres.outbox;
 
-import dev.casty.runtime.delivery.DeliveryBacklog;
+import dev.casty.runtime.actor.delivery.DeliveryBacklog;
 
 /**
  * Decides how much the relay takes for a receiver. Everything else waits in the table. Immutable.

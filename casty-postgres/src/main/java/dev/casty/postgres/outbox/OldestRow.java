@@ -1,7 +1,7 @@
 package dev.casty.postgres.outbox;
 
 import dev.casty.annotation.StableName;
-import dev.casty.runtime.delivery.DeliveryBacklog;
+import dev.casty.runtime.actor.delivery.DeliveryBacklog;
 
 /**
  * Describes the next row of a receiver, without its message.

@@ -8,7 +8,7 @@ import dev.casty.postgres.database.Purpose;
 import dev.casty.postgres.database.Purpose.Privilege;
 import dev.casty.postgres.database.Reconnecting;
 import dev.casty.postgres.database.SqlErrorKind;
-import dev.casty.runtime.host.HealthChecks;
+import dev.casty.runtime.actor.host.HealthChecks;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.UUID;

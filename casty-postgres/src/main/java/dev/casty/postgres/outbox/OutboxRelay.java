@@ -6,7 +6,7 @@ import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
 import dev.casty.annotation.StableName;
 import dev.casty.journal.KeyedMessages;
-import dev.casty.runtime.delivery.DeliveryBacklog;
+import dev.casty.runtime.actor.delivery.DeliveryBacklog;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

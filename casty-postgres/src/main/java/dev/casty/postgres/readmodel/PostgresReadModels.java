@@ -6,9 +6,9 @@ import dev.casty.postgres.database.Database;
 import dev.casty.postgres.database.DatabaseCheck;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.ReadModelTables;
-import dev.casty.runtime.readmodel.LogStore;
-import dev.casty.runtime.readmodel.ReadModels;
-import dev.casty.runtime.readmodel.ViewStore;
+import dev.casty.runtime.storage.readmodel.LogStore;
+import dev.casty.runtime.storage.readmodel.ReadModels;
+import dev.casty.runtime.storage.readmodel.ViewStore;
 import org.jspecify.annotations.Nullable;
 
 /** The views and the event log of an open journal, which share a pool of connections. Thread-safe. */

@@ -7,7 +7,7 @@ import dev.casty.postgres.database.Piggyback;
 import dev.casty.postgres.database.ViewTable;
 import dev.casty.postgres.journal.query.BatchStateRead;
 import dev.casty.query.ViewNotReadyException;
-import dev.casty.runtime.readmodel.ViewStore;
+import dev.casty.runtime.storage.readmodel.ViewStore;
 import dev.casty.spi.KeyType;
 import dev.casty.spi.ViewSelection;
 import java.sql.ResultSet;

@@ -5,7 +5,7 @@ import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.database.ViewTable;
 import dev.casty.postgres.journal.query.BatchStateRead;
-import dev.casty.runtime.readmodel.ViewStore;
+import dev.casty.runtime.storage.readmodel.ViewStore;
 import dev.casty.spi.KeyType;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.casty.postgres.readmodel;
 
 import dev.casty.postgres.database.ViewTable;
-import dev.casty.runtime.readmodel.ViewStore;
+import dev.casty.runtime.storage.readmodel.ViewStore;
 import dev.casty.spi.ViewSelection;
 import java.util.ArrayList;
 import java.util.List;

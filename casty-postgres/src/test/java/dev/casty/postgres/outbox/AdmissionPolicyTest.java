@@ -2,7 +2,7 @@ package dev.casty.postgres.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.casty.runtime.delivery.DeliveryBacklog;
+import dev.casty.runtime.actor.delivery.DeliveryBacklog;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SplittableRandom;

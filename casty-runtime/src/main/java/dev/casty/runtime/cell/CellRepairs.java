@@ -1,12 +1,12 @@
 package dev.casty.runtime.cell;
 
 import dev.casty.inspect.EffectReport;
+import dev.casty.runtime.actor.host.DeferredEffect;
+import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.durable.Persistence;
+import dev.casty.runtime.durable.effects.repair.ActorRepair;
+import dev.casty.runtime.durable.effects.repair.EffectListing;
 import dev.casty.runtime.durable.parts.PendingErasure;
-import dev.casty.runtime.host.DeferredEffect;
-import dev.casty.runtime.host.Descriptions;
-import dev.casty.runtime.repair.ActorRepair;
-import dev.casty.runtime.repair.EffectListing;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -2,7 +2,7 @@ package dev.casty.runtime.cell;
 
 import dev.casty.ActorSpec;
 import dev.casty.annotation.MultiChildStrategy;
-import dev.casty.runtime.host.HostedActor;
+import dev.casty.runtime.actor.host.HostedActor;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,15 +1,15 @@
 package dev.casty.runtime.cell;
 
-import dev.casty.runtime.ask.BlockingAsk;
-import dev.casty.runtime.ask.TransientReceiver;
-import dev.casty.runtime.behavior.Stash;
+import dev.casty.runtime.actor.ask.BlockingAsk;
+import dev.casty.runtime.actor.ask.TransientReceiver;
+import dev.casty.runtime.actor.behavior.Stash;
+import dev.casty.runtime.actor.host.ForwardingAddress;
+import dev.casty.runtime.actor.mailbox.BoundedQueue;
+import dev.casty.runtime.actor.timer.ReceiveTimeout;
+import dev.casty.runtime.actor.timer.Timers;
+import dev.casty.runtime.cell.spawn.Reactivation;
 import dev.casty.runtime.durable.Persistence;
-import dev.casty.runtime.effects.ActorEffects;
-import dev.casty.runtime.host.ForwardingAddress;
-import dev.casty.runtime.mailbox.BoundedQueue;
-import dev.casty.runtime.spawn.Reactivation;
-import dev.casty.runtime.timer.ReceiveTimeout;
-import dev.casty.runtime.timer.Timers;
+import dev.casty.runtime.durable.effects.ActorEffects;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,11 +1,11 @@
 package dev.casty.runtime.cell;
 
 import dev.casty.SystemEvent;
-import dev.casty.runtime.ask.FutureAsk;
-import dev.casty.runtime.behavior.BehaviorStack;
+import dev.casty.runtime.actor.ask.FutureAsk;
+import dev.casty.runtime.actor.behavior.BehaviorStack;
+import dev.casty.runtime.actor.mailbox.Envelope;
+import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.durable.ActorInstance;
-import dev.casty.runtime.mailbox.Envelope;
-import dev.casty.runtime.telemetry.ObservedMessage;
 import dev.casty.telemetry.MessageInfo;
 import java.util.Objects;
 import java.util.function.BiConsumer;

@@ -1,9 +1,9 @@
 package dev.casty.runtime.cell;
 
 import dev.casty.ActorRef;
-import dev.casty.runtime.host.Watchable;
-import dev.casty.runtime.host.Watcher;
-import dev.casty.runtime.mailbox.Envelope;
+import dev.casty.runtime.actor.host.Watchable;
+import dev.casty.runtime.actor.host.Watcher;
+import dev.casty.runtime.actor.mailbox.Envelope;
 import dev.casty.spi.GeneratedRef;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -1,7 +1,7 @@
 package dev.casty.runtime.cell;
 
-import dev.casty.runtime.host.Barrier;
-import dev.casty.runtime.host.DeferredEffect;
+import dev.casty.runtime.actor.host.Barrier;
+import dev.casty.runtime.actor.host.DeferredEffect;
 import java.util.Collection;
 import java.util.concurrent.atomic.AtomicInteger;
 

@@ -3,12 +3,12 @@ package dev.casty.runtime.cell;
 import dev.casty.ActorSystem;
 import dev.casty.codec.Surroundings;
 import dev.casty.journal.OpenJournal;
-import dev.casty.runtime.effects.context.SystemEffects;
-import dev.casty.runtime.host.MarkedFeature;
-import dev.casty.runtime.limit.Limits;
-import dev.casty.runtime.readmodel.LogStore;
-import dev.casty.runtime.send.SenderSystem;
-import dev.casty.runtime.spawn.SpawnRules;
+import dev.casty.runtime.actor.host.MarkedFeature;
+import dev.casty.runtime.actor.send.SenderSystem;
+import dev.casty.runtime.cell.spawn.SpawnRules;
+import dev.casty.runtime.durable.effects.context.SystemEffects;
+import dev.casty.runtime.durable.effects.limit.Limits;
+import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Target;
 import java.util.List;
@@ -80,12 +80,12 @@ public interface Environment extends SenderSystem, SpawnRules.Resources {
     /** Returns the context for encoding and decoding the state at this path, which resolves the refs in it. */
     Surroundings surroundings(String path);
 
-    /** See {@link dev.casty.runtime.layout.StoredPaths}. */
+    /** See {@link dev.casty.runtime.durable.layout.StoredPaths}. */
     default String storedPath(String path) {
         return path;
     }
 
-    /** See {@link dev.casty.runtime.host.SystemHost#spawnStored}. Does nothing without a cluster. */
+    /** See {@link dev.casty.runtime.actor.host.SystemHost#spawnStored}. Does nothing without a cluster. */
     default void spawnClustered(String path, byte[] storedSpec) {}
 
     /** Returns a number for a generated name that is unique within the system. */

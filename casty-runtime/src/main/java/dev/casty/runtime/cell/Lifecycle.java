@@ -2,12 +2,14 @@ package dev.casty.runtime.cell;
 
 import dev.casty.SystemEvent;
 import dev.casty.journal.Entry;
-import dev.casty.runtime.behavior.BehaviorStack;
+import dev.casty.runtime.actor.behavior.BehaviorStack;
+import dev.casty.runtime.actor.host.ForwardingAddress;
+import dev.casty.runtime.actor.host.StateMergeRequest;
+import dev.casty.runtime.actor.jfr.JfrEvents;
+import dev.casty.runtime.actor.timer.StashedTimerMessage;
 import dev.casty.runtime.durable.EmptyStateType;
 import dev.casty.runtime.durable.Persistence;
-import dev.casty.runtime.host.ForwardingAddress;
-import dev.casty.runtime.host.StateMergeRequest;
-import dev.casty.runtime.jfr.JfrEvents;
+import dev.casty.runtime.durable.effects.context.EffectMessage;
 import dev.casty.spi.StateType;
 import java.util.List;
 import java.util.Objects;
@@ -326,7 +328,8 @@ final class Lifecycle {
             return;
         }
         if (cold.stash != null) {
-            cold.stash.dropInstanceMessages();
+            // Timers end with their instance, and the next instance gets its effects from the state.
+            cold.stash.removeIf(each -> each instanceof StashedTimerMessage || each instanceof EffectMessage);
             cold.stash.unstashAll();
         }
         if (cold.effects != null) {

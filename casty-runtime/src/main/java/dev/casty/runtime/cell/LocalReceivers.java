@@ -1,8 +1,8 @@
 package dev.casty.runtime.cell;
 
-import dev.casty.runtime.effects.context.ReceiverLocator;
-import dev.casty.runtime.host.ActorEndpoint;
-import dev.casty.runtime.send.Sending;
+import dev.casty.runtime.actor.host.ActorEndpoint;
+import dev.casty.runtime.actor.send.Sending;
+import dev.casty.runtime.durable.effects.context.ReceiverLocator;
 import dev.casty.spi.ActorPlan;
 import dev.casty.spi.ActorType;
 import java.util.function.Consumer;

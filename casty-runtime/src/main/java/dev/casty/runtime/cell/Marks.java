@@ -1,6 +1,6 @@
 package dev.casty.runtime.cell;
 
-import dev.casty.runtime.effects.context.EffectMessage;
+import dev.casty.runtime.durable.effects.context.EffectMessage;
 
 /** Bit flags that describe the message that an actor is currently handling. Most messages have none. */
 final class Marks {

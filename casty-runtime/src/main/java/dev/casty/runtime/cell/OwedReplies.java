@@ -1,6 +1,6 @@
 package dev.casty.runtime.cell;
 
-import dev.casty.runtime.ask.Ask;
+import dev.casty.runtime.actor.ask.Ask;
 import java.util.ArrayList;
 import java.util.List;
 

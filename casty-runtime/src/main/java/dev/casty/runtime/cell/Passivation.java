@@ -1,11 +1,11 @@
 package dev.casty.runtime.cell;
 
 import dev.casty.ActorSpec;
+import dev.casty.runtime.actor.host.ForwardingAddress;
+import dev.casty.runtime.actor.timer.ReceiveTimeout;
+import dev.casty.runtime.cell.spawn.Reactivation;
 import dev.casty.runtime.durable.Persistence;
-import dev.casty.runtime.effects.ActorEffects;
-import dev.casty.runtime.host.ForwardingAddress;
-import dev.casty.runtime.spawn.Reactivation;
-import dev.casty.runtime.timer.ReceiveTimeout;
+import dev.casty.runtime.durable.effects.ActorEffects;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

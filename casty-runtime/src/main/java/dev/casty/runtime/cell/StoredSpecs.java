@@ -1,10 +1,10 @@
 package dev.casty.runtime.cell;
 
 import dev.casty.codec.CodecException;
+import dev.casty.runtime.cell.spawn.WritableFactory;
 import dev.casty.runtime.durable.Persistence;
-import dev.casty.runtime.layout.AdaptingJournal;
-import dev.casty.runtime.spawn.WritableFactory;
-import dev.casty.runtime.spec.StoredSpec;
+import dev.casty.runtime.durable.layout.AdaptingJournal;
+import dev.casty.runtime.durable.spec.StoredSpec;
 import org.jspecify.annotations.Nullable;
 
 /**

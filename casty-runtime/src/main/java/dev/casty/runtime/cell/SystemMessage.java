@@ -1,9 +1,9 @@
 package dev.casty.runtime.cell;
 
-import dev.casty.runtime.host.ForwardingAddress;
-import dev.casty.runtime.host.Watchable;
-import dev.casty.runtime.host.Watcher;
-import dev.casty.runtime.supervision.SupervisionDecision;
+import dev.casty.runtime.actor.host.ForwardingAddress;
+import dev.casty.runtime.actor.host.Watchable;
+import dev.casty.runtime.actor.host.Watcher;
+import dev.casty.runtime.actor.supervision.SupervisionDecision;
 import org.jspecify.annotations.Nullable;
 
 /** A lifecycle signal to an actor. It overtakes ordinary messages and is handled in every {@link CellState}. */

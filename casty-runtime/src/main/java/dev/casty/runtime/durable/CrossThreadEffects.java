@@ -2,7 +2,7 @@ package dev.casty.runtime.durable;
 
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
-import dev.casty.runtime.host.DeferredEffect;
+import dev.casty.runtime.actor.host.DeferredEffect;
 import java.lang.invoke.VarHandle;
 import java.util.Objects;
 import java.util.Queue;

@@ -1,6 +1,6 @@
 package dev.casty.runtime.durable;
 
-import dev.casty.runtime.host.DeferredEffect;
+import dev.casty.runtime.actor.host.DeferredEffect;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.casty.Behavior;
 import dev.casty.codec.Surroundings;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
-import dev.casty.runtime.host.MarkedFeature;
+import dev.casty.runtime.actor.host.MarkedFeature;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -4,8 +4,8 @@ import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalUnavailableException;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Stored;
-import dev.casty.runtime.host.StateLostException;
-import dev.casty.runtime.layout.AmbiguousStateException;
+import dev.casty.runtime.actor.host.StateLostException;
+import dev.casty.runtime.durable.layout.AmbiguousStateException;
 import java.util.concurrent.CompletableFuture;
 
 /** An asynchronous read of an actor's journal entries, which may start long before its result is needed. */

@@ -1,7 +1,7 @@
 package dev.casty.runtime.operations;
 
 import dev.casty.Cancellable;
-import dev.casty.runtime.host.Platform;
+import dev.casty.runtime.actor.host.Platform;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

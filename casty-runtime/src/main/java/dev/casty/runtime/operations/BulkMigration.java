@@ -1,7 +1,7 @@
 package dev.casty.runtime.operations;
 
 import dev.casty.inspect.MigrationResult;
-import dev.casty.runtime.spec.TypeIndex;
+import dev.casty.runtime.durable.spec.TypeIndex;
 import dev.casty.spi.ActorType;
 import java.util.ArrayList;
 import java.util.List;

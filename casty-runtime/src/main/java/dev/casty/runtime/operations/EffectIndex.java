@@ -4,7 +4,7 @@ import dev.casty.codec.CodecException;
 import dev.casty.inspect.EffectReport;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.cell.CellRepairs;
-import dev.casty.runtime.inspection.ReadWindow;
+import dev.casty.runtime.durable.inspection.ReadWindow;
 import dev.casty.runtime.operations.NodeStates.Ownership;
 import java.util.Collection;
 import java.util.List;

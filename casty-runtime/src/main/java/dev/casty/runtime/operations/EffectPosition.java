@@ -3,7 +3,7 @@ package dev.casty.runtime.operations;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.inspect.EffectReport;
-import dev.casty.runtime.repair.EffectIds;
+import dev.casty.runtime.durable.effects.repair.EffectIds;
 import java.util.Comparator;
 import java.util.List;
 

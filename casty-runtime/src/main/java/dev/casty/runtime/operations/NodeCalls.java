@@ -2,7 +2,7 @@ package dev.casty.runtime.operations;
 
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
-import dev.casty.runtime.host.SystemHost;
+import dev.casty.runtime.actor.host.SystemHost;
 import dev.casty.runtime.operations.AdminWire.Call;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -11,7 +11,7 @@ import dev.casty.inspect.StateField;
 import dev.casty.inspect.StateHistory;
 import dev.casty.inspect.StoredActorPage;
 import dev.casty.inspect.Value;
-import dev.casty.runtime.repair.ActorRepair;
+import dev.casty.runtime.durable.effects.repair.ActorRepair;
 import java.time.Duration;
 
 /** Serializes the reports that nodes exchange, component by component. */

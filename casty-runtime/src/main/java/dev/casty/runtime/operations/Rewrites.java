@@ -1,8 +1,8 @@
 package dev.casty.runtime.operations;
 
+import dev.casty.runtime.durable.spec.TypeIndex;
 import dev.casty.runtime.operations.AdminWire.Call;
-import dev.casty.runtime.readmodel.LogRecord;
-import dev.casty.runtime.spec.TypeIndex;
+import dev.casty.runtime.storage.readmodel.LogRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,7 +1,7 @@
 package dev.casty.runtime.operations;
 
 import dev.casty.runtime.cell.CellRepairs;
-import dev.casty.runtime.inspection.ReadWindow;
+import dev.casty.runtime.durable.inspection.ReadWindow;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,6 +1,6 @@
 package dev.casty.runtime.operations;
 
-import dev.casty.runtime.inspection.ReadWindow;
+import dev.casty.runtime.durable.inspection.ReadWindow;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;

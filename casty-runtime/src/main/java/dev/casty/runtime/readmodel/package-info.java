@@ -1,6 +1,6 @@
 /**
- * The contract between the runtime and the journals that store view rows and logged events. Both are written in the same
- * commit as the entry that causes them, as its {@link dev.casty.runtime.readmodel.Attachments}.
+ * Reads about actors without activating them: key listings, queries on views and on the event log, and projections.
+ * What a journal stores for them is in {@code dev.casty.runtime.storage.readmodel}.
  */
 @NullMarked
 package dev.casty.runtime.readmodel;

@@ -1,6 +1,6 @@
 /**
- * The file system operations that the file journal needs, behind interfaces so that a simulation can crash them at any
- * point. The implementation for real disks is here too.
+ * Journals, which store opaque entries by key and know nothing about the actors that write them. {@code file} is the
+ * write-ahead log, and {@code journal} and {@code readmodel} have the interfaces that every kind of journal shares.
  */
 @NullMarked
 package dev.casty.runtime.storage;

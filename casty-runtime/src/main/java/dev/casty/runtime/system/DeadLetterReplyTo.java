@@ -2,7 +2,7 @@ package dev.casty.runtime.system;
 
 import dev.casty.ReplyTo;
 import dev.casty.SystemEvent;
-import dev.casty.runtime.event.EventBus;
+import dev.casty.runtime.actor.event.EventBus;
 import org.jspecify.annotations.Nullable;
 
 /** A stand-in for a caller that is no longer waiting, which turns every reply into a dead letter. */

@@ -1,8 +1,8 @@
 package dev.casty.runtime.system;
 
+import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.TopLevelActors;
-import dev.casty.runtime.host.Platform;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 

@@ -2,12 +2,12 @@ package dev.casty.runtime.system;
 
 import dev.casty.inspect.RunningHandler;
 import dev.casty.inspect.RunningHandler.Wait;
-import dev.casty.runtime.ask.Ask;
-import dev.casty.runtime.ask.FutureAsk;
+import dev.casty.runtime.actor.ask.Ask;
+import dev.casty.runtime.actor.ask.FutureAsk;
+import dev.casty.runtime.actor.dispatch.Dispatcher;
+import dev.casty.runtime.actor.dispatch.RunningTask;
+import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.cell.Cell;
-import dev.casty.runtime.dispatch.Dispatcher;
-import dev.casty.runtime.dispatch.RunningTask;
-import dev.casty.runtime.host.Descriptions;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -2,10 +2,10 @@ package dev.casty.runtime.system;
 
 import dev.casty.runtime.cell.Environment;
 import dev.casty.runtime.cell.PathTarget;
-import dev.casty.runtime.keys.BlockingReads;
-import dev.casty.runtime.keys.JournalKeys;
-import dev.casty.runtime.keys.StoredKeys;
-import dev.casty.runtime.spawn.SpawnRules;
+import dev.casty.runtime.cell.spawn.SpawnRules;
+import dev.casty.runtime.readmodel.keys.BlockingReads;
+import dev.casty.runtime.readmodel.keys.JournalKeys;
+import dev.casty.runtime.readmodel.keys.StoredKeys;
 import dev.casty.spi.KeyType;
 import dev.casty.spi.KeyedSystem;
 import dev.casty.spi.Target;

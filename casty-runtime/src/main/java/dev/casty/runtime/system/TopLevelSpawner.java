@@ -4,8 +4,8 @@ import dev.casty.ActorSpec;
 import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.Environment;
 import dev.casty.runtime.cell.TopLevelActors;
-import dev.casty.runtime.spawn.Reactivation;
-import dev.casty.runtime.spawn.SpawnRules;
+import dev.casty.runtime.cell.spawn.Reactivation;
+import dev.casty.runtime.cell.spawn.SpawnRules;
 import org.jspecify.annotations.Nullable;
 
 /** Spawns top-level actors, or returns the existing actor with the requested name. Thread-safe. */

@@ -2,8 +2,8 @@ package dev.casty.runtime.cell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.casty.runtime.host.Platform;
-import dev.casty.runtime.host.SystemConfig;
+import dev.casty.runtime.actor.host.Platform;
+import dev.casty.runtime.actor.host.SystemConfig;
 import dev.casty.runtime.manual.ManualDispatcher;
 import dev.casty.runtime.manual.ManualTime;
 import dev.casty.runtime.system.LocalSystem;

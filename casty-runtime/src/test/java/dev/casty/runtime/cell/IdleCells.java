@@ -1,8 +1,8 @@
 package dev.casty.runtime.cell;
 
 import dev.casty.ActorSpec;
-import dev.casty.runtime.host.Platform;
-import dev.casty.runtime.host.SystemConfig;
+import dev.casty.runtime.actor.host.Platform;
+import dev.casty.runtime.actor.host.SystemConfig;
 import dev.casty.runtime.manual.ManualDispatcher;
 import dev.casty.runtime.manual.ManualTime;
 import dev.casty.runtime.system.LocalSystem;

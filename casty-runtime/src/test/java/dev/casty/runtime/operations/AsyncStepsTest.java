@@ -2,7 +2,7 @@ package dev.casty.runtime.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.casty.runtime.host.Platform;
+import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.manual.ManualTime;
 import java.time.Duration;
 import java.util.ArrayList;

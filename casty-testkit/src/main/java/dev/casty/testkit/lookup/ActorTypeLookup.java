@@ -2,7 +2,7 @@ package dev.casty.testkit.lookup;
 
 import dev.casty.ActorRef;
 import dev.casty.ActorSystem;
-import dev.casty.runtime.spec.TypeIndex;
+import dev.casty.runtime.durable.spec.TypeIndex;
 import dev.casty.spi.ActorCell;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.GeneratedContext;

@@ -3,8 +3,8 @@ package dev.casty.testkit.trace;
 import static java.util.stream.Collectors.joining;
 
 import dev.casty.inspect.Value;
-import dev.casty.runtime.host.HostedActor;
-import dev.casty.runtime.inspection.StateDisplay;
+import dev.casty.runtime.actor.host.HostedActor;
+import dev.casty.runtime.durable.inspection.StateDisplay;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.MessageCodecs;
 import dev.casty.telemetry.ActorInfo;

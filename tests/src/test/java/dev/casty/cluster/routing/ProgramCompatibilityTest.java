@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.membership.Peer;
-import dev.casty.runtime.spec.TypeIndex;
+import dev.casty.runtime.durable.spec.TypeIndex;
 import io.netty.buffer.Unpooled;
 import java.util.List;
 import java.util.Optional;

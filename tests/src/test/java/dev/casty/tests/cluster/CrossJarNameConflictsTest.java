@@ -7,7 +7,7 @@ import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.DevelopmentCluster;
 import dev.casty.codec.CodecException;
-import dev.casty.runtime.spec.TypeIndex;
+import dev.casty.runtime.durable.spec.TypeIndex;
 import dev.casty.tests.docs.Compiled;
 import java.io.IOException;
 import java.net.URL;

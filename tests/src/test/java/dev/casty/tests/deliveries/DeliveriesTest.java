@@ -11,7 +11,7 @@ import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.journal.FileJournal;
 import dev.casty.journal.Stored;
-import dev.casty.runtime.inspection.StoredState;
+import dev.casty.runtime.durable.inspection.StoredState;
 import dev.casty.testkit.Simulation;
 import dev.casty.tests.deliveries.Buyer.Books;
 import io.netty.buffer.Unpooled;

@@ -8,7 +8,7 @@ import dev.casty.journal.MemoryJournal;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
-import dev.casty.runtime.journal.ForwardingJournal;
+import dev.casty.runtime.storage.journal.ForwardingJournal;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;

@@ -56,7 +56,10 @@ class SeededEffectsBugsTest {
     void missingDeduplicationIsDetected() throws Exception {
         find(
                 SeededBug.inRuntime()
-                        .change("effects/DurableReceiver.java", "delivered.number() <= last", "delivered.number() < 0"),
+                        .change(
+                                "durable/effects/DurableReceiver.java",
+                                "delivered.number() <= last",
+                                "delivered.number() < 0"),
                 Crashes.class);
     }
 
@@ -73,7 +76,7 @@ class SeededEffectsBugsTest {
         find(
                 SeededBug.inRuntime()
                         .change(
-                                "effects/DurableReceiver.java",
+                                "durable/effects/DurableReceiver.java",
                                 "activation.host.persistence().effects().whenDurable(delivered.replyEffect(null));",
                                 "delivered.fail(() -> new ActorFailedException(\"it came before\", null));"),
                 Crashes.class);

@@ -6,7 +6,7 @@ import dev.casty.codec.Packer;
 import dev.casty.codec.Surroundings;
 import dev.casty.codec.Unpacker;
 import dev.casty.depth.Slow;
-import dev.casty.runtime.signature.Signatures;
+import dev.casty.runtime.durable.signature.Signatures;
 import dev.casty.spi.StateType;
 import dev.casty.tests.docs.Compiled;
 import io.netty.buffer.Unpooled;

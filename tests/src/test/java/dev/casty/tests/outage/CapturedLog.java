@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 public final class CapturedLog implements AutoCloseable {
     private final Logger casty = (Logger) LoggerFactory.getLogger("dev.casty");
     private final List<Logger> loggers = Stream.of(
-                    "dev.casty", "dev.casty.events", "dev.casty.runtime.spec.DependencyCheck")
+                    "dev.casty", "dev.casty.events", "dev.casty.runtime.durable.spec.DependencyCheck")
             .map(name -> (Logger) LoggerFactory.getLogger(name))
             .toList();
     private final List<Level> levels = loggers.stream().map(Logger::getLevel).toList();

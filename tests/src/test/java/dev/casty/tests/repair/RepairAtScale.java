@@ -8,7 +8,7 @@ import dev.casty.journal.Entry;
 import dev.casty.journal.FileJournal;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.WakeTime;
-import dev.casty.runtime.host.ShardedStates;
+import dev.casty.runtime.actor.host.ShardedStates;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

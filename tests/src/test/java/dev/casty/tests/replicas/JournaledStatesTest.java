@@ -14,7 +14,7 @@ import dev.casty.journal.JournalException;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Receipt;
-import dev.casty.runtime.journal.StateForm;
+import dev.casty.runtime.storage.journal.StateForm;
 import dev.casty.tests.patience.PatientCluster;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;

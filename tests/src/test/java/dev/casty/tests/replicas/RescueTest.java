@@ -12,7 +12,7 @@ import dev.casty.depth.FreePorts;
 import dev.casty.depth.Slow;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.journal.OpenJournal;
-import dev.casty.runtime.journal.StateForm;
+import dev.casty.runtime.storage.journal.StateForm;
 import dev.casty.tests.patience.PatientCluster;
 import java.time.Duration;
 import java.util.ArrayList;

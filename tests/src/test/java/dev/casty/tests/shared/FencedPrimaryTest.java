@@ -11,7 +11,7 @@ import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.WakeTime;
-import dev.casty.runtime.host.StateLostException;
+import dev.casty.runtime.actor.host.StateLostException;
 import dev.casty.testkit.SharedMemoryJournal;
 import java.util.ArrayList;
 import java.util.List;

@@ -9,7 +9,7 @@ import dev.casty.journal.Journal;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.journal.Obstacle;
 import dev.casty.micrometer.CastyMetrics;
-import dev.casty.runtime.journal.ForwardingJournal;
+import dev.casty.runtime.storage.journal.ForwardingJournal;
 import dev.casty.stream.EventPosition;
 import dev.casty.telemetry.Figure;
 import dev.casty.testkit.Simulation;

@@ -27,7 +27,7 @@ import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
-import dev.casty.runtime.host.HostedSystem;
+import dev.casty.runtime.actor.host.HostedSystem;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
 import java.util.List;

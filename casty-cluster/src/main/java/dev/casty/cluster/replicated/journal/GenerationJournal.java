@@ -6,7 +6,7 @@ import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Receipt;
-import dev.casty.runtime.journal.ForwardingJournal;
+import dev.casty.runtime.storage.journal.ForwardingJournal;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.function.LongConsumer;

@@ -1,11 +1,11 @@
 package dev.casty.journal.tool.command;
 
 import dev.casty.journal.tool.console.Text;
-import dev.casty.runtime.journal.offline.JournalReport.Damage;
-import dev.casty.runtime.journal.offline.JournalReport.EntryReport;
-import dev.casty.runtime.journal.offline.JournalReport.Header;
-import dev.casty.runtime.journal.offline.JournalReport.Rule;
-import dev.casty.runtime.journal.offline.JournalReport.SegmentReport;
+import dev.casty.runtime.storage.file.offline.JournalReport.Damage;
+import dev.casty.runtime.storage.file.offline.JournalReport.EntryReport;
+import dev.casty.runtime.storage.file.offline.JournalReport.Header;
+import dev.casty.runtime.storage.file.offline.JournalReport.Rule;
+import dev.casty.runtime.storage.file.offline.JournalReport.SegmentReport;
 import java.io.PrintStream;
 import java.util.List;
 

@@ -10,7 +10,7 @@ import dev.casty.journal.tool.state.ActorState;
 import dev.casty.journal.tool.state.ReplayResult;
 import dev.casty.journal.tool.state.StoredActor;
 import dev.casty.journal.tool.state.StoredActors;
-import dev.casty.runtime.inspection.OfflineDeletion;
+import dev.casty.runtime.durable.inspection.OfflineDeletion;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.casty.codec.ValueType;
 import dev.casty.journal.tool.console.Suggestions;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.state.ActorState;
-import dev.casty.runtime.inspection.ReservedFields;
+import dev.casty.runtime.durable.inspection.ReservedFields;
 import java.util.Map;
 
 /**

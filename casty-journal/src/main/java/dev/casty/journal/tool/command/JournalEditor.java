@@ -11,7 +11,7 @@ import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.console.UsageException;
 import dev.casty.journal.tool.location.JournalView;
 import dev.casty.journal.tool.state.StoredActor;
-import dev.casty.runtime.inspection.ReservedFields;
+import dev.casty.runtime.durable.inspection.ReservedFields;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;

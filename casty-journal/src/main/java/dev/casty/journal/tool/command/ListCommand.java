@@ -10,7 +10,7 @@ import dev.casty.journal.tool.location.JournalView;
 import dev.casty.journal.tool.state.ActorState;
 import dev.casty.journal.tool.state.StoredActor;
 import dev.casty.journal.tool.state.StoredActors;
-import dev.casty.runtime.inspection.ReservedFields;
+import dev.casty.runtime.durable.inspection.ReservedFields;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Instant;

@@ -7,7 +7,7 @@ import dev.casty.journal.tool.console.ExitStatus;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.console.UsageException;
 import dev.casty.journal.tool.location.DirectoryLocation;
-import dev.casty.runtime.journal.StateForm;
+import dev.casty.runtime.storage.journal.StateForm;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.ConnectException;

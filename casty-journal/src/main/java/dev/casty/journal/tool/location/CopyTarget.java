@@ -1,7 +1,7 @@
 package dev.casty.journal.tool.location;
 
-import dev.casty.runtime.journal.ConvertedState;
-import dev.casty.runtime.journal.StoredStates;
+import dev.casty.runtime.storage.journal.ConvertedState;
+import dev.casty.runtime.storage.journal.StoredStates;
 import java.io.Closeable;
 import java.io.IOException;
 

@@ -4,8 +4,8 @@ import dev.casty.journal.Journal;
 import dev.casty.journal.tool.console.Progress;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.postgres.journal.StateTables;
-import dev.casty.runtime.journal.StateForm;
-import dev.casty.runtime.journal.StoredStates;
+import dev.casty.runtime.storage.journal.StateForm;
+import dev.casty.runtime.storage.journal.StoredStates;
 import java.util.List;
 import java.util.Objects;
 

@@ -2,7 +2,7 @@ package dev.casty.journal.tool.location;
 
 import dev.casty.journal.Stored;
 import dev.casty.postgres.journal.TableSnapshot;
-import dev.casty.runtime.journal.StoredStates;
+import dev.casty.runtime.storage.journal.StoredStates;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 

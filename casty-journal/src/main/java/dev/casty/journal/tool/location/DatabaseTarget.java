@@ -2,8 +2,8 @@ package dev.casty.journal.tool.location;
 
 import dev.casty.journal.JournalException;
 import dev.casty.postgres.journal.TableImport;
-import dev.casty.runtime.journal.ConvertedState;
-import dev.casty.runtime.journal.StoredStates;
+import dev.casty.runtime.storage.journal.ConvertedState;
+import dev.casty.runtime.storage.journal.StoredStates;
 
 /** Writes copied states into a journal in PostgreSQL. */
 record DatabaseTarget(TableImport filling, DatabaseLocation location) implements CopyTarget {

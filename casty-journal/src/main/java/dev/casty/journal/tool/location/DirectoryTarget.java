@@ -2,9 +2,9 @@ package dev.casty.journal.tool.location;
 
 import dev.casty.journal.JournalException;
 import dev.casty.journal.Receipt;
-import dev.casty.runtime.journal.ConvertedState;
-import dev.casty.runtime.journal.StoredStates;
-import dev.casty.runtime.journal.offline.StagedJournal;
+import dev.casty.runtime.storage.file.offline.StagedJournal;
+import dev.casty.runtime.storage.journal.ConvertedState;
+import dev.casty.runtime.storage.journal.StoredStates;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 

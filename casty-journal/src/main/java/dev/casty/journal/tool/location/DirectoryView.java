@@ -2,11 +2,11 @@ package dev.casty.journal.tool.location;
 
 import dev.casty.journal.tool.console.ExitStatus;
 import dev.casty.journal.tool.console.Text;
-import dev.casty.runtime.journal.offline.JournalInspection;
-import dev.casty.runtime.journal.offline.JournalReport;
-import dev.casty.runtime.journal.offline.JournalReport.End;
-import dev.casty.runtime.journal.offline.JournalReport.EntryReport;
-import dev.casty.runtime.journal.offline.JournalReport.KeyReport;
+import dev.casty.runtime.storage.file.offline.JournalInspection;
+import dev.casty.runtime.storage.file.offline.JournalReport;
+import dev.casty.runtime.storage.file.offline.JournalReport.End;
+import dev.casty.runtime.storage.file.offline.JournalReport.EntryReport;
+import dev.casty.runtime.storage.file.offline.JournalReport.KeyReport;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.Collection;

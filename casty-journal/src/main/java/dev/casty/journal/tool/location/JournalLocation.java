@@ -3,8 +3,8 @@ package dev.casty.journal.tool.location;
 import dev.casty.journal.Journal;
 import dev.casty.journal.tool.console.Progress;
 import dev.casty.journal.tool.console.Text;
-import dev.casty.runtime.journal.StateForm;
-import dev.casty.runtime.journal.StoredStates;
+import dev.casty.runtime.storage.journal.StateForm;
+import dev.casty.runtime.storage.journal.StoredStates;
 import java.io.IOException;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package dev.casty.journal.tool.location;
 
-import dev.casty.runtime.journal.offline.JournalReport.EntryReport;
-import dev.casty.runtime.journal.offline.JournalReport.KeyReport;
+import dev.casty.runtime.storage.file.offline.JournalReport.EntryReport;
+import dev.casty.runtime.storage.file.offline.JournalReport.KeyReport;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintStream;

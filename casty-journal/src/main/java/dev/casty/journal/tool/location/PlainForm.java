@@ -1,7 +1,7 @@
 package dev.casty.journal.tool.location;
 
 import dev.casty.journal.Entry;
-import dev.casty.runtime.journal.StateForm;
+import dev.casty.runtime.storage.journal.StateForm;
 import java.util.List;
 
 /** The default state format: entries are stored as the actor wrote them, under its path. */

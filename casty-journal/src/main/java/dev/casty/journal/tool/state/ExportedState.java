@@ -13,7 +13,7 @@ import dev.casty.journal.tool.value.TextTree.Group;
 import dev.casty.journal.tool.value.TextTree.Item;
 import dev.casty.journal.tool.value.TextTree.Leaf;
 import dev.casty.journal.tool.value.ValueParser;
-import dev.casty.runtime.inspection.ReservedFields;
+import dev.casty.runtime.durable.inspection.ReservedFields;
 import io.netty.buffer.Unpooled;
 import java.util.Arrays;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.casty.journal.tool.state;
 
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Packer;
-import dev.casty.runtime.tracked.RawEdits;
+import dev.casty.runtime.durable.tracked.RawEdits;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;

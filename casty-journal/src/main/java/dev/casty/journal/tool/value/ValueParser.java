@@ -2,7 +2,7 @@ package dev.casty.journal.tool.value;
 
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
-import dev.casty.runtime.tracked.OrderMarks;
+import dev.casty.runtime.durable.tracked.OrderMarks;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;

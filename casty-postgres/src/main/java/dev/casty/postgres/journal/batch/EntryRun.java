@@ -7,7 +7,7 @@ import dev.casty.journal.QueryableState;
 import dev.casty.journal.SharedJournal;
 import dev.casty.journal.SupersededException;
 import dev.casty.journal.WakeTime;
-import dev.casty.runtime.readmodel.Attachments;
+import dev.casty.runtime.storage.readmodel.Attachments;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -7,7 +7,7 @@ import dev.casty.journal.JournalException;
 import dev.casty.journal.QueryableState;
 import dev.casty.journal.Receipt;
 import dev.casty.postgres.journal.queue.QueuedTask;
-import dev.casty.runtime.readmodel.Attachments;
+import dev.casty.runtime.storage.readmodel.Attachments;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

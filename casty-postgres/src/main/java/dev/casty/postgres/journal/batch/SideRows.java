@@ -1,8 +1,8 @@
 package dev.casty.postgres.journal.batch;
 
 import dev.casty.postgres.database.ViewTable;
-import dev.casty.runtime.readmodel.Attachments;
-import dev.casty.runtime.readmodel.LogRecord;
+import dev.casty.runtime.storage.readmodel.Attachments;
+import dev.casty.runtime.storage.readmodel.LogRecord;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.casty.runtime.durable.fields;
 
 import dev.casty.runtime.durable.format.FieldChange;
 import dev.casty.runtime.durable.format.StateEncoder;
-import dev.casty.runtime.tracked.EditRecorder;
-import dev.casty.runtime.tracked.TrackedCollection;
+import dev.casty.runtime.durable.tracked.EditRecorder;
+import dev.casty.runtime.durable.tracked.TrackedCollection;
 import dev.casty.spi.StateType;
 import org.jspecify.annotations.Nullable;
 

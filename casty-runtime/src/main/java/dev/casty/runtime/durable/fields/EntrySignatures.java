@@ -1,6 +1,6 @@
 package dev.casty.runtime.durable.fields;
 
-import dev.casty.runtime.signature.Signatures;
+import dev.casty.runtime.durable.signature.Signatures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -2,12 +2,12 @@ package dev.casty.runtime.durable.fields;
 
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
+import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.durable.format.EntryWriter;
 import dev.casty.runtime.durable.format.FieldChange;
 import dev.casty.runtime.durable.format.PartChanges;
 import dev.casty.runtime.durable.format.StateDelta;
 import dev.casty.runtime.durable.format.StateEncoder;
-import dev.casty.runtime.host.Descriptions;
 import dev.casty.spi.Detection;
 import dev.casty.spi.StateType;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.casty.runtime.durable.format;
 
 import dev.casty.codec.Key;
 import dev.casty.codec.Packer;
-import dev.casty.runtime.signature.Signatures;
+import dev.casty.runtime.durable.signature.Signatures;
 import dev.casty.spi.StateType;
 import java.util.List;
 import java.util.stream.Stream;

@@ -2,7 +2,7 @@ package dev.casty.runtime.durable.format;
 
 import dev.casty.codec.Packer;
 import dev.casty.journal.WakeTime;
-import dev.casty.runtime.host.MarkedFeature;
+import dev.casty.runtime.actor.host.MarkedFeature;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;

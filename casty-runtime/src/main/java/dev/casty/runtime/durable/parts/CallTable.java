@@ -3,7 +3,7 @@ package dev.casty.runtime.durable.parts;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.journal.WakeTime;
-import dev.casty.runtime.delivery.DeliveryPosition;
+import dev.casty.runtime.actor.delivery.DeliveryPosition;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,7 +4,7 @@ import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.durable.format.StateEncoder;
-import dev.casty.runtime.readmodel.LogRecord;
+import dev.casty.runtime.storage.readmodel.LogRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;

@@ -1,7 +1,7 @@
 package dev.casty.runtime.durable.parts;
 
 import dev.casty.codec.Packer;
-import dev.casty.runtime.delivery.DeliveryPosition;
+import dev.casty.runtime.actor.delivery.DeliveryPosition;
 import io.netty.buffer.ByteBufUtil;
 import org.jspecify.annotations.Nullable;
 

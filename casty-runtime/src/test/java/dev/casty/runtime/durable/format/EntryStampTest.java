@@ -2,7 +2,7 @@ package dev.casty.runtime.durable.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.casty.runtime.inspection.StoredState;
+import dev.casty.runtime.durable.inspection.StoredState;
 import org.junit.jupiter.api.Test;
 
 class EntryStampTest {

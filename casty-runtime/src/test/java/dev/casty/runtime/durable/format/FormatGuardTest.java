@@ -3,7 +3,7 @@ package dev.casty.runtime.durable.format;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.journal.WakeTime;
-import dev.casty.runtime.inspection.StoredState;
+import dev.casty.runtime.durable.inspection.StoredState;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

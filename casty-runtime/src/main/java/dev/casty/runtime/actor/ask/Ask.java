@@ -1,0 +1,337 @@
+package dev.casty.runtime.actor.ask;
+
+import dev.casty.ActorFailedException;
+import dev.casty.ActorStoppedException;
+import dev.casty.AskException;
+import dev.casty.ReplyTo;
+import dev.casty.SystemEvent;
+import dev.casty.UnhandledMessageException;
+import dev.casty.runtime.actor.delivery.RequestStatus;
+import dev.casty.runtime.actor.event.EventBus;
+import dev.casty.runtime.actor.host.ActorEndpoint;
+import dev.casty.runtime.actor.host.AskFailure;
+import dev.casty.runtime.actor.host.AsyncFailure;
+import dev.casty.runtime.actor.host.DeferredEffect;
+import dev.casty.runtime.actor.host.PendingAsk;
+import dev.casty.runtime.actor.host.PermanentFailure;
+import dev.casty.runtime.actor.host.StateLostException;
+import dev.casty.runtime.actor.mailbox.Envelope;
+import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.actor.telemetry.ObservedMessage;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A mailbox element that carries a request and holds its outcome. The first outcome wins, whether it comes from the
+ * handler, a holder of the {@link ReplyTo}, the actor's termination or the timeout.
+ *
+ * <p>The ask also serves as the effect that releases the handler's own {@linkplain #replyEffect reply}.
+ */
+public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect {
+    private static final int DEFERRED = 1;
+    private static final int STASHED = 2;
+    private static final VarHandle OUTCOME;
+
+    static {
+        try {
+            OUTCOME = MethodHandles.lookup().findVarHandle(Ask.class, "outcome", Object.class);
+        } catch (ReflectiveOperationException e) {
+            throw new ExceptionInInitializerError(e);
+        }
+    }
+
+    /** Represents a null reply, because null means that there is no outcome yet. */
+    private static final Object NULL = new Object();
+
+    /** Marks an outcome with which the caller stopped waiting, such as a timeout. */
+    interface CallerGaveUp extends AskFailure {}
+
+    /** The outcome of an ask that its caller has given up. */
+    private enum Abandoned implements CallerGaveUp {
+        INSTANCE;
+
+        @Override
+        public AskException toException() {
+            throw new IllegalStateException("an abandoned ask has no result");
+        }
+    }
+
+    /** A party that waits for the outcome. It is stored in the outcome field until there is an outcome. */
+    protected interface Listener {}
+
+    /** The message, or an {@link ObservedMessage} that wraps it. A separate field would make every ask larger. */
+    private final Object content;
+
+    private final ActorEndpoint asked;
+    private volatile @Nullable Object outcome;
+    /** Written only by the asked actor. One byte, because a second would make every ask 8 bytes larger. */
+    private volatile byte flags;
+    /**
+     * The handler's reply while it waits for the journal. Storing it in a {@link SuccessReply}, like other replies, would
+     * cost the journal's thread one more cache miss per ask.
+     */
+    private @Nullable Object answer;
+
+    protected Ask(Object content, ActorEndpoint asked) {
+        this.content = content;
+        this.asked = asked;
+    }
+
+    @Override
+    public final Object message() {
+        return ObservedMessage.unwrap(content);
+    }
+
+    @Override
+    public final Map<String, String> headers() {
+        return ObservedMessage.headersOf(content);
+    }
+
+    /** Returns the message's telemetry wrapper, or null if no listener observes it. */
+    public final @Nullable ObservedMessage observed() {
+        return content instanceof ObservedMessage observed ? observed : null;
+    }
+
+    @Override
+    public final ActorEndpoint asked() {
+        return asked;
+    }
+
+    @Override
+    public boolean isBlocking() {
+        return false;
+    }
+
+    /** Records that the reply may follow after the handler returns, so the caller no longer waits for that handler. */
+    public final void defer() {
+        setFlag(DEFERRED);
+    }
+
+    @Override
+    public final boolean isDeferred() {
+        return (flags & DEFERRED) != 0;
+    }
+
+    private void setFlag(int flag) {
+        int before = flags;
+        flags = (byte) (before | flag);
+    }
+
+    @Override
+    public final boolean isDone() {
+        var now = outcome;
+        return now != null && !(now instanceof Listener);
+    }
+
+    final @Nullable Listener listener() {
+        return outcome instanceof Listener listener ? listener : null;
+    }
+
+    /** Replaces the listener {@code before}. Returns false if there is another listener, or already an outcome. */
+    final boolean listen(@Nullable Listener before, Listener listener) {
+        return OUTCOME.compareAndSet(this, before, listener);
+    }
+
+    @Override
+    public final void answer(@Nullable Object reply) {
+        if (!complete(reply)) {
+            reportLateReply(reply);
+        }
+    }
+
+    /** Like {@link #answer}, but returns false if there already was an outcome. */
+    public final boolean complete(@Nullable Object reply) {
+        return setOutcome(reply == null ? NULL : reply);
+    }
+
+    /** Returns the effect that releases the handler's reply. Call it on the asked actor's thread. */
+    public final DeferredEffect replyEffect(@Nullable Object reply) {
+        if (answer != null) {
+            // The handler stashed the message after replying, and is now replying again.
+            return new SuccessReply(this, reply);
+        }
+        answer = reply == null ? NULL : reply;
+        return this;
+    }
+
+    @Override
+    public final void release() {
+        answer(answer == NULL ? null : answer);
+    }
+
+    @Override
+    public final boolean isReply() {
+        return true;
+    }
+
+    @Override
+    public final boolean fail(AskFailure failure) {
+        return setOutcome(failure);
+    }
+
+    private boolean setOutcome(Object result) {
+        while (true) {
+            var before = outcome;
+            if (before != null && !(before instanceof Listener)) {
+                return false;
+            }
+            if (OUTCOME.compareAndSet(this, before, result)) {
+                onOutcome((Listener) before);
+                return true;
+            }
+        }
+    }
+
+    /** Gives up the ask on the caller's behalf. Returns false if there already was an outcome. */
+    final boolean abandon() {
+        while (true) {
+            var before = outcome;
+            if (before != null && !(before instanceof Listener)) {
+                return false;
+            }
+            if (OUTCOME.compareAndSet(this, before, Abandoned.INSTANCE)) {
+                return true;
+            }
+        }
+    }
+
+    /** Whether the caller has given up, so that there is neither a reply nor a failure. */
+    final boolean isAbandoned() {
+        return outcome == Abandoned.INSTANCE;
+    }
+
+    /** Returns the bus on which late replies are published as dead letters. */
+    protected abstract EventBus events();
+
+    /** Notifies the caller. Runs on the thread that set the outcome, which may be a worker. */
+    protected abstract void onOutcome(@Nullable Listener listener);
+
+    /** Converts a failure to the form in which the caller gets it. */
+    protected AskException normalize(AskException failure) {
+        return failure;
+    }
+
+    /** Returns the reply or throws the failure. The ask must be done. */
+    protected final @Nullable Object result() {
+        var result = Objects.requireNonNull(outcome, "outcome");
+        if (result instanceof AskFailure failure) {
+            throw normalize(exceptionOf(failure));
+        }
+        return result == NULL ? null : result;
+    }
+
+    @Override
+    public final void send(Object reply) {
+        asked.whenDurable(new SuccessReply(this, reply));
+    }
+
+    @Override
+    public final void acknowledge() {
+        asked.whenDurable(new SuccessReply(this, null));
+    }
+
+    @Override
+    public final void failWhenDurable(AskFailure failure) {
+        asked.whenDurable(new FailureReply(this, failure));
+    }
+
+    /** Fails the ask, because a change that preceded it, in the caller or in the asked actor, was rolled back. */
+    @Override
+    public final void refuse(String reason, Throwable cause) {
+        if (cause instanceof StateLostException lost) {
+            var text = asked.path() + " did not answer " + Descriptions.name(message()) + ": " + cause.getMessage();
+            fail(() -> lost.toAskException(text));
+        } else {
+            fail(() -> new ActorFailedException(
+                    asked.path() + " did not answer " + Descriptions.name(message()) + ": " + reason + ": "
+                            + Descriptions.describe(cause),
+                    cause));
+        }
+    }
+
+    @Override
+    public final void fail(Throwable cause) {
+        Objects.requireNonNull(cause, "cause");
+        var text = asked.path() + " answered " + Descriptions.name(message()) + " with a failure: "
+                + Descriptions.describe(cause);
+        reportRefusal(cause);
+        asked.whenDurable(new RefusalReply(this, text, cause));
+    }
+
+    /** Reports that the actor is about to answer this attempt with a failure. */
+    public void reportRefusal(Throwable cause) {
+        notifyListenersOfRefusal(cause);
+    }
+
+    /** Notifies the message listeners that the actor is about to answer with a failure. */
+    public final void notifyListenersOfRefusal(Throwable cause) {
+        if (content instanceof ObservedMessage observed) {
+            observed.refused(cause);
+        }
+    }
+
+    /** Returns the failure, or null if there is a reply. The ask must be done. */
+    final @Nullable Throwable failure() {
+        return outcome instanceof AskFailure failure ? exceptionOf(failure) : null;
+    }
+
+    /** Records that a handler has run and stashed this ask, so that no failure may claim it to be unprocessed. */
+    public final void markStashed() {
+        setFlag(STASHED);
+    }
+
+    private AskException exceptionOf(AskFailure failure) {
+        var exception = failure.toException();
+        if ((flags & STASHED) == 0 || exception.mayHaveBeenProcessed()) {
+            return exception;
+        }
+        var text = String.valueOf(exception.getMessage());
+        return switch (exception) {
+            case ActorStoppedException stopped -> new ActorStoppedException(text, stopped.getCause(), true);
+            case UnhandledMessageException unhandled -> new UnhandledMessageException(text, true);
+            // The ask was rejected while following its actor to another node. The other types mean "unprocessed" on
+            // every node, so they must be wrapped, except for a delivery, whose sender retries depending on the type.
+            default ->
+                delivery() != null
+                        ? exception
+                        : new ActorFailedException(
+                                asked.path() + " stashed " + Descriptions.name(message()) + ", which was then rejected",
+                                exception);
+        };
+    }
+
+    /** Whether the ask failed after its handler had returned. */
+    public final boolean hasFailedAsync() {
+        return outcome instanceof AsyncFailure;
+    }
+
+    /** Whether another node has reported its failure as not worth retrying. */
+    final boolean hasFailedPermanently() {
+        return outcome instanceof PermanentFailure;
+    }
+
+    /** Whether the caller stopped waiting before there was a result. */
+    final boolean hasCallerGivenUp() {
+        return outcome instanceof CallerGaveUp;
+    }
+
+    /** Publishes a reply that can no longer reach the caller as a dead letter. */
+    public final void reportLateReply(@Nullable Object reply) {
+        if (reply != null && !(reply instanceof RequestStatus)) {
+            var reason = hasCallerGivenUp()
+                    ? "a reply to " + Descriptions.name(message()) + " of " + asked.path()
+                            + ", but the asker has stopped waiting"
+                    : "a reply to " + Descriptions.name(message()) + " of " + asked.path()
+                            + ", which was answered before";
+            events().publish(new SystemEvent.DeadLetter("/asker", reply, reason));
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "ask " + Descriptions.name(message()) + " of " + asked.path();
+    }
+}

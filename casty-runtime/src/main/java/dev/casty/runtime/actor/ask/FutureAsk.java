@@ -1,0 +1,307 @@
+package dev.casty.runtime.actor.ask;
+
+import dev.casty.AskException;
+import dev.casty.AskTimeoutException;
+import dev.casty.runtime.actor.dispatch.Dispatcher;
+import dev.casty.runtime.actor.dispatch.Runner;
+import dev.casty.runtime.actor.dispatch.WakeUpBatch;
+import dev.casty.runtime.actor.host.ActorEndpoint;
+import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.actor.telemetry.ObservedMessage;
+import dev.casty.runtime.actor.time.Scheduler;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An ask whose reply completes a {@code CompletableFuture}.
+ *
+ * <p>User callbacks on the future may do anything, so they must not run on the thread that delivers the reply. If there
+ * are any, the future is completed on an executor, which costs more than the rest of the ask. Otherwise it is completed
+ * inline. That is the common case: a thread waits in {@code join}, or an actor uses {@code pipeToSelf}, which listens
+ * to the ask directly.
+ *
+ * <p>To make this decision atomic, it shares one field with the outcome. Before a callback is attached,
+ * {@link #OBSERVED} is stored in that field. If the outcome is already there, the future is completed first, and the
+ * callback runs on the thread that attaches it. One gap remains: if {@code CompletableFuture.allOf} or {@code anyOf}
+ * races with the reply, a worker may complete the combined future.
+ */
+public final class FutureAsk extends TimedAsk implements BooleanSupplier, Runnable {
+    /** Marks a future that has, or may have, callbacks. */
+    private static final Listener OBSERVED = new Listener() {};
+
+    private final Reply future = new Reply();
+    private Duration timeout = Duration.ZERO;
+    /** Whether the calling durable actor is still holding the request back. */
+    private volatile boolean held;
+
+    /** Creates an ask whose timeout has not started yet. */
+    public FutureAsk(Object message, ActorEndpoint asked, AskEnvironment system) {
+        super(message, asked, system);
+    }
+
+    /** A listener that runs on the thread that sets the outcome. It must be short, and must not run user code. */
+    public interface InlineListener extends Listener {
+        void onOutcome(@Nullable Object reply, @Nullable Throwable failure);
+    }
+
+    /** Unparks a thread that is blocked on the future. */
+    private record Waiter(Thread thread, Dispatcher dispatcher) implements InlineListener, Runnable {
+        @Override
+        public void onOutcome(@Nullable Object reply, @Nullable Throwable failure) {
+            WakeUpBatch.wake(this);
+        }
+
+        @Override
+        public void run() {
+            dispatcher.unpark(thread);
+        }
+    }
+
+    /** Records whether the calling durable actor is holding the request back. */
+    public void hold(boolean on) {
+        held = on;
+    }
+
+    /** Starts the timeout. Call it before sending the message. */
+    public void timeOutAfter(Duration limit, Scheduler scheduler) {
+        timeout = limit;
+        scheduler.expire(this);
+    }
+
+    @Override
+    public long timeoutNanos() {
+        return BlockingAsk.saturatedNanos(timeout);
+    }
+
+    @Override
+    public void expire() {
+        var exception = new AskTimeoutException(held ? neverSentMessage() : BlockingAsk.timeoutMessage(this, timeout));
+        CallerGaveUp late = () -> exception;
+        if (fail(late)) {
+            system().askTimedOut(this);
+        }
+    }
+
+    private String neverSentMessage() {
+        return asked().path() + " was not sent " + Descriptions.name(message()) + " within " + timeout.toMillis()
+                + " ms: a durable actor sends its asks only when its handler returns, or blocks in ask(...) or in"
+                + " join() or get() of the ask's future. Instead of waiting in another way, such as with"
+                + " CompletableFuture.allOf(...), join the futures one by one, or use ctx.pipeToSelf(...)";
+    }
+
+    /** Returns the future, which completes with the reply or an {@link AskException}. */
+    public CompletableFuture<@Nullable Object> future() {
+        return future;
+    }
+
+    /** Whether the future is done. */
+    @Override
+    public boolean getAsBoolean() {
+        return future.isDone();
+    }
+
+    @Override
+    public long nanosLeft() {
+        return isDone() ? 0 : Long.MAX_VALUE;
+    }
+
+    @Override
+    protected void onOutcome(@Nullable Listener listener) {
+        cancelTimeout();
+        var observed = observed();
+        if (observed != null) {
+            notifyListeners(observed);
+        }
+        // A timeout also uses the executor, to keep the scheduler's thread free.
+        if (listener == OBSERVED || hasCallerGivenUp() || future.getNumberOfDependents() > 0) {
+            runOnExecutor(listener instanceof InlineListener ? () -> completeFuture(listener, false) : this);
+        } else {
+            completeFuture(listener, true);
+        }
+    }
+
+    /** Notifies telemetry listeners. They may be slow, so any thread other than a worker hands this to the executor. */
+    private void notifyListeners(ObservedMessage observed) {
+        var failure = failure();
+        var reply = failure == null ? result() : null;
+        if (Runner.current() == null) {
+            runOnExecutor(() -> observed.answered(reply, failure));
+        } else {
+            observed.answered(reply, failure);
+        }
+    }
+
+    /** Completes the future on the executor, for the case in which only callbacks are waiting. */
+    @Override
+    public void run() {
+        completeFuture(null, false);
+    }
+
+    private void runOnExecutor(Runnable completion) {
+        try {
+            system().callbacks().execute(completion);
+        } catch (RejectedExecutionException closed) {
+            completion.run();
+        }
+    }
+
+    /** Passes the outcome to the future and the listener; {@code inline} means on the thread that delivered it. */
+    private void completeFuture(@Nullable Listener listener, boolean inline) {
+        Object reply = null;
+        Throwable failure = null;
+        try {
+            reply = result();
+        } catch (RuntimeException | Error e) {
+            // Normally an AskException. Anything else is passed on too, so that the caller doesn't wait forever.
+            failure = e;
+        }
+        boolean accepted = inline ? completeInline(reply, failure) : future.completeWith(reply, failure);
+        if (failure == null && !accepted && !future.has(reply)) {
+            reportLateReply(reply);
+        }
+        if (listener instanceof InlineListener inlineListener) {
+            inlineListener.onOutcome(reply, failure);
+        }
+    }
+
+    /**
+     * Completes the future without running a callback that another thread is chaining right now. {@code complete} runs
+     * every callback that it finds after setting the result, even if the result was already set, so the chaining thread
+     * waits in {@link #awaitInlineCompletion} before it adds one.
+     */
+    private synchronized boolean completeInline(@Nullable Object reply, @Nullable Throwable failure) {
+        return !future.isDone() && future.completeWith(reply, failure);
+    }
+
+    private synchronized void awaitInlineCompletion() {
+        // Acquiring the monitor is the wait.
+    }
+
+    /** The future that the caller holds. Cancelling it ends the wait, but does not recall the message. */
+    public final class Reply extends FlushingFuture<@Nullable Object> {
+        private Reply() {}
+
+        public Ask ask() {
+            return FutureAsk.this;
+        }
+
+        /** Registers a listener in place of a callback. If this returns false, the caller must attach a callback. */
+        public boolean continueWith(InlineListener inlineListener) {
+            return !isDone() && listen(null, inlineListener);
+        }
+
+        /** Blocks until completion or an interrupt, without attaching a callback to the future. */
+        @Override
+        void beforeWait() {
+            if (isDone()) {
+                return;
+            }
+            var dispatcher = system().dispatcher();
+            if (asked().awaitBriefly(FutureAsk.this) || !listen(null, new Waiter(Thread.currentThread(), dispatcher))) {
+                return;
+            }
+            while (!isDone() && !Thread.currentThread().isInterrupted()) {
+                dispatcher.parkInFuture(this);
+            }
+        }
+
+        private boolean completeWith(@Nullable Object reply, @Nullable Throwable failure) {
+            return failure == null ? super.complete(reply) : super.completeExceptionally(failure);
+        }
+
+        /** Whether the future already holds this reply. Two threads may race to complete it with the same value. */
+        private boolean has(@Nullable Object reply) {
+            return state() == State.SUCCESS && resultNow() == reply;
+        }
+
+        /** Called before a callback is attached to the future, or user code completes it. */
+        private void observe() {
+            while (!isDone()) {
+                var before = listener();
+                if (before == OBSERVED) {
+                    return;
+                }
+                if (FutureAsk.this.isDone()) {
+                    // Another thread may be about to complete the future. Do it here, before attaching the callback.
+                    if (isAbandoned()) {
+                        super.cancel(false);
+                    } else {
+                        completeFuture(null, false);
+                    }
+                    break;
+                }
+                if (listen(before, OBSERVED)) {
+                    if (before instanceof InlineListener inlineListener) {
+                        var unused = whenComplete(inlineListener::onOutcome);
+                    }
+                    return;
+                }
+            }
+            awaitInlineCompletion();
+        }
+
+        @Override
+        public <U extends @Nullable Object> CompletableFuture<U> newIncompleteFuture() {
+            observe();
+            return super.newIncompleteFuture();
+        }
+
+        @Override
+        public CompletableFuture<@Nullable Object> toCompletableFuture() {
+            observe();
+            return this;
+        }
+
+        @Override
+        public CompletionStage<@Nullable Object> minimalCompletionStage() {
+            observe();
+            return super.minimalCompletionStage();
+        }
+
+        @Override
+        public boolean cancel(boolean mayInterruptIfRunning) {
+            observe();
+            if (abandon()) {
+                cancelTimeout();
+            }
+            return super.cancel(mayInterruptIfRunning);
+        }
+
+        @Override
+        public boolean complete(@Nullable Object value) {
+            observe();
+            return super.complete(value);
+        }
+
+        @Override
+        public boolean completeExceptionally(Throwable failure) {
+            observe();
+            return super.completeExceptionally(failure);
+        }
+
+        @Override
+        public CompletableFuture<@Nullable Object> completeAsync(
+                Supplier<? extends @Nullable Object> supplier, Executor on) {
+            observe();
+            return super.completeAsync(supplier, on);
+        }
+
+        @Override
+        public void obtrudeValue(@Nullable Object value) {
+            observe();
+            super.obtrudeValue(value);
+        }
+
+        @Override
+        public void obtrudeException(Throwable failure) {
+            observe();
+            super.obtrudeException(failure);
+        }
+    }
+}

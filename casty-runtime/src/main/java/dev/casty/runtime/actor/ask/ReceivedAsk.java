@@ -1,0 +1,57 @@
+package dev.casty.runtime.actor.ask;
+
+import dev.casty.AskException;
+import dev.casty.runtime.actor.dispatch.Runner;
+import dev.casty.runtime.actor.event.EventBus;
+import dev.casty.runtime.actor.host.ActorEndpoint;
+import dev.casty.runtime.actor.host.HostedActor;
+import dev.casty.runtime.actor.host.RemoteCaller;
+import org.jspecify.annotations.Nullable;
+
+/** The mailbox element for an ask that came from another node. It passes the outcome to a {@link RemoteCaller}. */
+public final class ReceivedAsk extends Ask {
+    private final AskEnvironment system;
+    private final RemoteCaller asker;
+
+    public ReceivedAsk(Object message, ActorEndpoint asked, AskEnvironment system, RemoteCaller asker) {
+        super(message, asked);
+        this.system = system;
+        this.asker = asker;
+    }
+
+    @Override
+    protected EventBus events() {
+        return system.eventBus();
+    }
+
+    @Override
+    public long nanosLeft() {
+        return isDone() ? 0 : asker.nanosLeft();
+    }
+
+    /**
+     * Serializing a reply runs user code, and sending it may block. A thread that completes journal writes must do
+     * neither, so a durable actor's reply is handed to the asker's executor unless the current thread is a worker.
+     */
+    @Override
+    protected void onOutcome(@Nullable Listener listener) {
+        if (Runner.current() != null || isNonDurable()) {
+            sendOutcome();
+        } else {
+            asker.execute(this::sendOutcome);
+        }
+    }
+
+    private boolean isNonDurable() {
+        return asked() instanceof HostedActor actor && !actor.actorType().durable();
+    }
+
+    private void sendOutcome() {
+        try {
+            var reply = result();
+            asker.sendReply(this, reply);
+        } catch (AskException e) {
+            asker.sendFailure(e);
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package dev.casty.runtime.actor.ask;
+
+import dev.casty.AskException;
+import dev.casty.runtime.actor.delivery.RequestTag;
+import dev.casty.runtime.actor.event.EventBus;
+import dev.casty.runtime.actor.host.ActorEndpoint;
+import dev.casty.runtime.actor.host.RemoteCaller;
+import org.jspecify.annotations.Nullable;
+
+/** The mailbox element for one attempt of a {@code once} request, from this node or another. */
+public final class RequestAttempt extends Ask {
+    private final RequestTag tag;
+    private final EventBus events;
+    private final Caller caller;
+
+    /** Receives the outcome. */
+    public interface Caller {
+        /** Returns the time left until the caller's timeout. */
+        long nanosLeft();
+
+        /** Called once, on any thread; must be short. */
+        void onOutcome(RequestAttempt attempt, @Nullable Object reply, @Nullable Throwable failure);
+    }
+
+    public RequestAttempt(Object content, ActorEndpoint asked, RequestTag tag, EventBus events, Caller caller) {
+        super(content, asked);
+        this.tag = tag;
+        this.events = events;
+        this.caller = caller;
+    }
+
+    /** Creates an attempt that has arrived from another node. */
+    public static RequestAttempt received(
+            Object content, ActorEndpoint asked, RequestTag tag, EventBus events, RemoteCaller remote) {
+        return new RequestAttempt(content, asked, tag, events, new Caller() {
+            @Override
+            public long nanosLeft() {
+                return remote.nanosLeft();
+            }
+
+            @Override
+            public void onOutcome(RequestAttempt attempt, @Nullable Object reply, @Nullable Throwable failure) {
+                // Switch threads, because this may be a journal's thread.
+                remote.execute(() -> {
+                    if (failure instanceof AskException why) {
+                        remote.sendFailure(why);
+                    } else {
+                        remote.sendReply(attempt, reply);
+                    }
+                });
+            }
+        });
+    }
+
+    @Override
+    public RequestTag tag() {
+        return tag;
+    }
+
+    @Override
+    public long nanosLeft() {
+        return isDone() ? 0 : caller.nanosLeft();
+    }
+
+    @Override
+    protected EventBus events() {
+        return events;
+    }
+
+    @Override
+    protected void onOutcome(@Nullable Listener listener) {
+        var failure = failure();
+        caller.onOutcome(this, failure == null ? result() : null, failure);
+    }
+}

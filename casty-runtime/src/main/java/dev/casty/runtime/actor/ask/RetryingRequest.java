@@ -1,0 +1,185 @@
+package dev.casty.runtime.actor.ask;
+
+import dev.casty.ActorFailedException;
+import dev.casty.ActorStoppedException;
+import dev.casty.AskException;
+import dev.casty.MailboxFullException;
+import dev.casty.NoReplyException;
+import dev.casty.RequestConflictException;
+import dev.casty.UnhandledMessageException;
+import dev.casty.codec.CodecException;
+import dev.casty.journal.JournalException;
+import dev.casty.runtime.actor.delivery.RequestStatus;
+import dev.casty.runtime.actor.delivery.RequestTag;
+import dev.casty.runtime.actor.host.ActorEndpoint;
+import dev.casty.runtime.actor.host.PendingAsk;
+import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.actor.telemetry.ObservedMessage;
+import dev.casty.spi.OnceKey;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The caller's side of one {@code once} request. It stands in for the receiver of an ordinary ask, and sends attempts
+ * until one has a final outcome or the ask times out. Only one attempt is in flight at a time.
+ */
+public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Caller {
+    private static final long MIN_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long MAX_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /** The longest remaining time that an ask carries to another node, which derives the request's age from it. */
+    private static final long MAX_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(Integer.MAX_VALUE);
+
+    private final AskEnvironment system;
+    private final ActorEndpoint receiver;
+    private final RequestTag tag;
+    private final long timeoutMillis;
+    private final long deadline;
+
+    // Each attempt happens-before the next, so these need no lock.
+    private @Nullable Ask ask;
+    private long backoffNanos = MIN_BACKOFF_NANOS;
+    private boolean mayHaveBeenProcessed;
+
+    public RetryingRequest(AskEnvironment system, ActorEndpoint receiver, OnceKey.Request request, Duration timeout) {
+        this.system = system;
+        this.receiver = receiver;
+        var kind = request.number() < 0 ? RequestTag.Kind.ID : RequestTag.Kind.SOURCE;
+        tag = new RequestTag(kind, request.name(), Math.max(0, request.number()));
+        long nanos = Math.min(BlockingAsk.saturatedNanos(timeout), MAX_RETRY_NANOS);
+        timeoutMillis = TimeUnit.NANOSECONDS.toMillis(nanos) + 1;
+        deadline = system.clock().nanoTime() + nanos;
+    }
+
+    @Override
+    public void deliver(Object element) {
+        ask = (Ask) element;
+        attempt();
+    }
+
+    private Ask ask() {
+        return Objects.requireNonNull(ask, "ask");
+    }
+
+    private void attempt() {
+        if (ask().isDone()) {
+            return;
+        }
+        var content = ObservedMessage.followUp(ask().observed(), receiver, ask().message());
+        // The timeout bounds the age of the earlier attempts, so the receiver can tell whether it would remember them.
+        var sent = mayHaveBeenProcessed && tag.kind() == RequestTag.Kind.ID
+                ? new RequestTag(tag.kind(), tag.name(), timeoutMillis)
+                : tag;
+        var attempt = new RequestAttempt(content, receiver, sent, system.eventBus(), this);
+        try {
+            receiver.deliver(attempt);
+        } catch (AskException rejected) {
+            attempt.fail(() -> rejected);
+        }
+    }
+
+    @Override
+    public long nanosLeft() {
+        return ask().isDone() ? 0 : deadline - system.clock().nanoTime();
+    }
+
+    @Override
+    public void onOutcome(RequestAttempt attempt, @Nullable Object reply, @Nullable Throwable failure) {
+        if (failure instanceof AskException why) {
+            failed(why);
+        } else if (!(reply instanceof RequestStatus status)) {
+            ask().complete(reply); // a late reply is not lost, because the receiver has stored it
+        } else if (status.kind() == RequestStatus.Kind.PENDING) {
+            mayHaveBeenProcessed = true;
+            retry();
+        } else if (status.kind() == RequestStatus.Kind.CONFLICT) {
+            ask().fail(() -> new RequestConflictException(status.text()));
+        } else {
+            ask().fail(() -> new NoReplyException(status.text()));
+        }
+    }
+
+    private void failed(AskException failure) {
+        if (isTemporary(failure) && nanosLeft() > backoffNanos) {
+            mayHaveBeenProcessed |= failure.mayHaveBeenProcessed();
+            retry();
+        } else if (mayHaveBeenProcessed && !failure.mayHaveBeenProcessed()) {
+            var text = path() + " may have handled " + Descriptions.name(ask().message()) + ", and its retry failed: "
+                    + failure.getMessage();
+            ask().fail(() -> new ActorFailedException(text, failure));
+        } else {
+            // Normalizing runs the application's codecs, so it is left to the caller's thread.
+            ask().fail(() -> system.normalizeFailure(receiver, failure));
+        }
+    }
+
+    /** Whether the failure comes from the storage or the cluster, rather than from the actor or the message. */
+    private static boolean isTemporary(AskException failure) {
+        if (failure instanceof ActorFailedException || failure instanceof ActorStoppedException) {
+            return failure.getCause() instanceof JournalException;
+        }
+        return !(failure instanceof UnhandledMessageException
+                || failure instanceof NoReplyException
+                || failure instanceof MailboxFullException
+                || failure.getCause() instanceof CodecException);
+    }
+
+    private void retry() {
+        long wait = backoffNanos;
+        backoffNanos = Math.min(2 * wait, MAX_BACKOFF_NANOS);
+        try {
+            // Sending may block, which the scheduler's thread must not.
+            system.scheduler().schedule(wait, this::attemptOnExecutor);
+        } catch (RejectedExecutionException closed) {
+            systemClosed();
+        }
+    }
+
+    private void attemptOnExecutor() {
+        try {
+            system.callbacks().execute(this::attempt);
+        } catch (RejectedExecutionException closed) {
+            systemClosed();
+        }
+    }
+
+    private void systemClosed() {
+        ask().fail(() ->
+                new ActorStoppedException(path() + " was not asked again, because the system is closed", null));
+    }
+
+    @Override
+    public String path() {
+        return receiver.path();
+    }
+
+    @Override
+    public Class<?> actorClass() {
+        return receiver.actorClass();
+    }
+
+    @Override
+    public String node() {
+        return receiver.node();
+    }
+
+    @Override
+    public void deadLetter(Object message, String reason) {
+        receiver.deadLetter(message, reason);
+    }
+
+    /** Returns null, because a stored reply may come from any later handler, so waiting for it proves no deadlock. */
+    @Override
+    public @Nullable PendingAsk blockingAsk() {
+        return null;
+    }
+
+    @Override
+    public boolean awaitBriefly(BooleanSupplier done) {
+        return receiver.awaitBriefly(done);
+    }
+}

@@ -1,0 +1,50 @@
+package dev.casty.runtime.actor.ask;
+
+import dev.casty.AskException;
+import dev.casty.runtime.actor.event.EventBus;
+import dev.casty.runtime.actor.host.ActorEndpoint;
+import dev.casty.runtime.actor.time.Expiring;
+import org.jspecify.annotations.Nullable;
+
+/** An ask from a local caller, whose timeout is registered with the scheduler until there is an outcome. */
+abstract class TimedAsk extends Ask implements Expiring {
+    private final AskEnvironment system;
+    private @Nullable Slots slots;
+    /** Unsigned. A byte fits next to the flags of {@link Ask}, in a cache line that is fetched for every ask anyway. */
+    private byte index;
+
+    TimedAsk(Object message, ActorEndpoint asked, AskEnvironment system) {
+        super(message, asked);
+        this.system = system;
+    }
+
+    final AskEnvironment system() {
+        return system;
+    }
+
+    @Override
+    protected final EventBus events() {
+        return system.eventBus();
+    }
+
+    @Override
+    protected final AskException normalize(AskException why) {
+        return system.normalizeFailure(asked(), why);
+    }
+
+    @Override
+    public final void registeredAt(Slots assigned, int at) {
+        slots = assigned;
+        index = (byte) at;
+    }
+
+    /** Cancels the timeout. */
+    final void cancelTimeout() {
+        var assigned = slots;
+        if (assigned != null) {
+            assigned.clear(Byte.toUnsignedInt(index));
+            // Otherwise a retained ask would keep the other asks in its block reachable.
+            slots = null;
+        }
+    }
+}

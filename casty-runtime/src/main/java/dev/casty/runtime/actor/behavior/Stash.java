@@ -1,0 +1,145 @@
+package dev.casty.runtime.actor.behavior;
+
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds an actor's stashed messages, and the unstashed messages that are handled before its mailbox. Not thread-safe.
+ *
+ * <p>Messages keep their order, even if they are stashed again after being unstashed, because such messages are older
+ * than all others. The one exception arises when several messages have been unstashed one at a time: a message that is
+ * stashed and unstashed again while the others still wait goes behind them.
+ *
+ * <p>Most actors unstash and handle one message at a time. That message stays in place until it is handled, so these
+ * actors need one queue instead of three. This matters when a thousand actors' stashes compete for a core's cache.
+ */
+public final class Stash {
+    private final int capacity;
+    /** Whether the first element of {@link #stashed} is the only unstashed message. */
+    private boolean firstIsUnstashed;
+
+    private final ArrayDeque<Object> stashed = new ArrayDeque<>();
+    /** Messages that were unstashed and stashed again. They are older than those in the other two queues. */
+    private @Nullable ArrayDeque<Object> restashed;
+
+    private @Nullable ArrayDeque<Object> unstashed;
+
+    public Stash(int capacity) {
+        this.capacity = capacity;
+    }
+
+    public boolean isFull() {
+        return stashed.size() + sizeOf(restashed) - (firstIsUnstashed ? 1 : 0) >= capacity;
+    }
+
+    public void add(Object element, boolean wasUnstashed) {
+        (wasUnstashed ? restashed() : stashed).addLast(element);
+    }
+
+    /** Undoes the last {@link #add} of this element, even if it has been unstashed since. */
+    public void remove(Object element) {
+        moveFirst();
+        if (!removeLast(stashed, element) && !removeLast(restashed(), element)) {
+            removeLast(unstashed(), element);
+        }
+    }
+
+    private static boolean removeLast(ArrayDeque<Object> elements, Object element) {
+        for (var iterator = elements.descendingIterator(); iterator.hasNext(); ) {
+            if (iterator.next() == element) {
+                iterator.remove();
+                return true;
+            }
+        }
+        return false;
+    }
+
+    public void unstashAll() {
+        moveFirst();
+        prepend(restashed, unstashed());
+        unstashed().addAll(stashed);
+        stashed.clear();
+    }
+
+    /** Unstashes the oldest message, behind any that are already unstashed. */
+    public void unstashOne() {
+        if (!hasUnstashed()) {
+            prepend(restashed, stashed);
+            firstIsUnstashed = !stashed.isEmpty();
+            return;
+        }
+        moveFirst();
+        var oldest = sizeOf(restashed) == 0 ? stashed.pollFirst() : restashed().pollFirst();
+        if (oldest != null) {
+            unstashed().addLast(oldest);
+        }
+    }
+
+    /** Adds an element that was never stashed behind the unstashed ones, so that it overtakes the mailbox. */
+    public void addUnstashed(Object element) {
+        moveFirst();
+        unstashed().addLast(element);
+    }
+
+    /** Moves a message that was unstashed in place to the queue of unstashed messages. */
+    private void moveFirst() {
+        if (firstIsUnstashed) {
+            firstIsUnstashed = false;
+            unstashed().addLast(stashed.removeFirst());
+        }
+    }
+
+    private static void prepend(@Nullable ArrayDeque<Object> older, ArrayDeque<Object> newer) {
+        while (older != null && !older.isEmpty()) {
+            newer.addFirst(older.removeLast());
+        }
+    }
+
+    /** Drops the matching messages, whether they are stashed or unstashed. */
+    public void removeIf(Predicate<Object> filter) {
+        moveFirst();
+        for (var queue : List.of(stashed, restashed(), unstashed())) {
+            queue.removeIf(filter);
+        }
+    }
+
+    public boolean isEmpty() {
+        return size() == 0;
+    }
+
+    public int size() {
+        return stashed.size() + sizeOf(restashed) + sizeOf(unstashed);
+    }
+
+    public boolean hasUnstashed() {
+        return firstIsUnstashed || sizeOf(unstashed) > 0;
+    }
+
+    public @Nullable Object pollUnstashed() {
+        if (firstIsUnstashed) {
+            firstIsUnstashed = false;
+            return stashed.pollFirst();
+        }
+        return unstashed().pollFirst();
+    }
+
+    private static int sizeOf(@Nullable ArrayDeque<Object> elements) {
+        return elements == null ? 0 : elements.size();
+    }
+
+    private ArrayDeque<Object> restashed() {
+        if (restashed == null) {
+            restashed = new ArrayDeque<>();
+        }
+        return restashed;
+    }
+
+    private ArrayDeque<Object> unstashed() {
+        if (unstashed == null) {
+            unstashed = new ArrayDeque<>();
+        }
+        return unstashed;
+    }
+}

@@ -1,0 +1,57 @@
+package dev.casty.runtime.actor.delivery;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The position of a delivery, by which its receiver recognizes duplicates and gaps.
+ *
+ * @param sequence the id of the sender's sequence
+ * @param number the delivery's number in it; 0 in the request to close the sequence
+ * @param previous the number that must have been handled first, or 0 if there is none. For a resent dead letter it is
+ *     the negated number that the delivery had at first
+ * @param generation the journal generation in which the sender read its state; negative if it has none
+ * @param terms null if an older version has sent the delivery, or if it never reaches a handler
+ * @param isGivenUp whether the sender is about to dead-letter the delivery. The receiver then doesn't handle it, and
+ *     rejects every attempt that is still in transit
+ */
+public record DeliveryPosition(
+        long sequence,
+        long number,
+        long previous,
+        long generation,
+        @Nullable DeliveryTerms terms,
+        boolean isGivenUp) {
+    public DeliveryPosition(long sequence, long number, long previous, long generation) {
+        this(sequence, number, previous, generation, null);
+    }
+
+    public DeliveryPosition(long sequence, long number, long previous, long generation, @Nullable DeliveryTerms terms) {
+        this(sequence, number, previous, generation, terms, false);
+    }
+
+    /** Whether the receiver must not be created for this delivery. */
+    public boolean isToExisting() {
+        return terms != null && terms.kind() == DeliveryTerms.Kind.TO_EXISTING;
+    }
+    /** Returns the position of the request to close a sequence. */
+    public static DeliveryPosition closing(long sequence, long generation) {
+        return new DeliveryPosition(sequence, 0, 0, generation);
+    }
+
+    /**
+     * Whether the sender and a receiver of the given generation disagree about lost commits. The message may then come
+     * from a lost change, or the receiver's mark for it may be lost, so it must be neither handled nor confirmed.
+     */
+    public boolean crossesGenerations(long receiverGeneration) {
+        return generation >= 0 && receiverGeneration >= 0 && generation != receiverGeneration;
+    }
+
+    /** Returns the delivery id, which is the same in every attempt. */
+    public String id() {
+        return id(sequence, previous < 0 ? -previous : number);
+    }
+
+    public static String id(long sequence, long firstNumber) {
+        return Long.toHexString(sequence) + "-" + firstNumber;
+    }
+}

@@ -1,0 +1,16 @@
+package dev.casty.runtime.actor.host;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Sends an operator's requests to the other nodes, which pass them to {@link HostedSystem#answerAdmin}. Thread-safe. */
+public interface AdminChannel {
+    /** Returns the addresses of the other live nodes. */
+    List<String> others();
+
+    /** Returns the size limit of a request or response. */
+    int maxBytes();
+
+    /** Sends a request. It has no timeout: the caller completes the future itself when it stops waiting. */
+    CompletableFuture<byte[]> send(String node, byte[] request);
+}

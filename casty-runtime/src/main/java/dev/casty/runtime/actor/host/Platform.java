@@ -1,0 +1,52 @@
+package dev.casty.runtime.actor.host;
+
+import dev.casty.runtime.actor.dispatch.Dispatcher;
+import dev.casty.runtime.actor.dispatch.WorkerPool;
+import dev.casty.runtime.actor.time.Clock;
+import dev.casty.runtime.actor.time.Scheduler;
+import dev.casty.runtime.actor.time.ThreadScheduler;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.random.RandomGenerator;
+
+/**
+ * The runtime's sources of nondeterminism: time, threads and randomness. Production and simulation differ only in
+ * these.
+ *
+ * @param scheduler runs delayed tasks
+ * @param dispatcher runs actors
+ * @param callbacks runs user callbacks and event subscribers
+ */
+public record Platform(
+        Clock clock, Scheduler scheduler, Dispatcher dispatcher, Executor callbacks, RandomGenerator random) {
+    /** Returns the production platform, with one worker per processor. */
+    public static Platform production(String system) {
+        return production(system, SystemConfig.defaultWorkers());
+    }
+
+    /** Returns the production platform, with this many workers. */
+    public static Platform production(String system, int workers) {
+        var pool = new WorkerPool(system, workers);
+        return new Platform(
+                System::nanoTime, new ThreadScheduler(system), pool, pool::executeCallback, new SharedRandom());
+    }
+
+    /** Whether this is the production platform and not a simulation. */
+    public boolean isProduction() {
+        return dispatcher instanceof WorkerPool;
+    }
+
+    /** Stops the threads after a failed startup. A system that has started does this itself when it closes. */
+    public void shutdown() {
+        scheduler.shutdown();
+        dispatcher.shutdown();
+    }
+
+    /** Delegates to the current thread's generator, which makes it thread-safe. */
+    private static final class SharedRandom implements RandomGenerator {
+        @Override
+        public long nextLong() {
+            return ThreadLocalRandom.current().nextLong();
+        }
+    }
+}

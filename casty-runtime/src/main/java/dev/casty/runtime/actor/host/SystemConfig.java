@@ -1,0 +1,69 @@
+package dev.casty.runtime.actor.host;
+
+import dev.casty.Provisions;
+import dev.casty.journal.Journal;
+import dev.casty.telemetry.SystemListener;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings of an actor system, as collected by its builder or by a cluster node.
+ *
+ * @param askTimeout the timeout for asks that don't specify one
+ * @param journal stores the state of durable actors; null if there are none
+ * @param listeners the listeners to register before any actor starts
+ * @param provisions the dependencies to inject into constructors
+ * @param holdsBackgroundWork whether reminders and redelivery wait until the application starts them
+ * @param shutdownTimeout how long actors have to drain their mailboxes and stop before handlers are interrupted
+ */
+public record SystemConfig(
+        String name,
+        Duration askTimeout,
+        @Nullable Journal journal,
+        List<SystemListener> listeners,
+        Provisions provisions,
+        boolean holdsBackgroundWork,
+        Duration shutdownTimeout) {
+    public static final Duration DEFAULT_SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
+
+    /** The monitor visits every worker once per millisecond. */
+    private static final int MAX_WORKERS = 1024;
+
+    /** Creates settings that start background work immediately, and have the default shutdown timeout. */
+    public SystemConfig(
+            String name,
+            Duration askTimeout,
+            @Nullable Journal journal,
+            List<SystemListener> listeners,
+            Provisions provisions) {
+        this(name, askTimeout, journal, listeners, provisions, false, DEFAULT_SHUTDOWN_TIMEOUT);
+    }
+
+    /** Creates settings without listeners or dependencies. */
+    public SystemConfig(String name, Duration askTimeout, @Nullable Journal journal) {
+        this(name, askTimeout, journal, List.of(), Provisions.none());
+    }
+
+    /** Returns the default number of workers, which is one per available processor. */
+    public static int defaultWorkers() {
+        return Math.min(Runtime.getRuntime().availableProcessors(), MAX_WORKERS);
+    }
+
+    /** Returns the argument if it is a valid number of workers, and otherwise throws. */
+    public static int checkWorkers(int workers) {
+        if (workers < 1 || workers > MAX_WORKERS) {
+            throw new IllegalArgumentException("workers must be between 1 and " + MAX_WORKERS + ", but was " + workers);
+        }
+        return workers;
+    }
+
+    /** Returns the argument if it is a valid shutdown timeout, and otherwise throws. */
+    public static Duration checkShutdownTimeout(Duration shutdownTimeout) {
+        if (!Objects.requireNonNull(shutdownTimeout, "shutdownTimeout").isPositive()) {
+            throw new IllegalArgumentException("shutdownTimeout must be positive, but was " + shutdownTimeout);
+        }
+        return shutdownTimeout;
+    }
+}

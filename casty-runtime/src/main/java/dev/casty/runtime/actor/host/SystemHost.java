@@ -1,0 +1,81 @@
+package dev.casty.runtime.actor.host;
+
+import dev.casty.ActorSystem;
+import dev.casty.AskException;
+import dev.casty.journal.OpenJournal;
+import dev.casty.journal.Stored;
+import dev.casty.spi.Addresses;
+import dev.casty.spi.Target;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** The callbacks through which a {@link HostedSystem} consults the cluster node that contains it. */
+public interface SystemHost {
+    /** Returns the system that actors see through their context. */
+    ActorSystem system();
+
+    /** Returns the encoding of local and remote refs in the state of the durable actor at this path. Thread-safe. */
+    Addresses addressesInState(String path);
+
+    /** Returns the target that all refs share for an actor whose path the host assigned. Thread-safe. */
+    Target targetOf(HostedActor actor);
+
+    /** Called on any thread when a top-level actor has stopped. */
+    void stopped(HostedActor actor);
+
+    /**
+     * Returns the journal that stores the state of the durable actor at this path.
+     *
+     * @param ownJournal this node's own journal, if it has one
+     */
+    @Nullable
+    OpenJournal journal(String path, @Nullable OpenJournal ownJournal);
+
+    /**
+     * Reads this node's copy of the state that {@link #journal} stores for a path, for inspection only. Thread-safe;
+     * the future completes on any thread.
+     */
+    default CompletableFuture<Stored> readForInspection(String path) {
+        return CompletableFuture.completedFuture(new Stored(0, List.of()));
+    }
+
+    /** Whether this actor, even if stateless, may act only while its journal confirms this node's ownership. */
+    boolean isOwned(String path);
+
+    /** Converts an exception to the form that a remote caller would get, for a local caller. Thread-safe. */
+    AskException normalizeFailure(ActorEndpoint asked, AskException failure);
+
+    /** Called on any thread for a due key in this node's journal that is the host's and not a local actor's. */
+    void wake(String key);
+
+    /** Called on an actor's thread when another node has taken over its state. The actor idles until retired. */
+    void ownershipLost(HostedActor actor);
+
+    /** Called on the thread of a reactivated actor without an instance, when it is done and can be retired. */
+    void release(HostedActor actor);
+
+    /** Called on an actor's thread before it replaces its state with a tombstone and releases its reply. */
+    void leavesTombstone(HostedActor actor);
+
+    /**
+     * Returns a token that stays the same object while this node owns the actor at this path without interruption, even if
+     * the actor is passivated. Returns null if the node doesn't own it now. Thread-safe.
+     */
+    default @Nullable Object ownership(String path) {
+        return this;
+    }
+
+    /** Called on an actor's thread for each entry that uses such a feature, so it must be cheap. */
+    default void uses(MarkedFeature feature) {}
+
+    ShardedStates shardedStates();
+
+    /**
+     * Spawns the clustered actor with this path, or its top-level ancestor, unless its own state records its spec. A
+     * single process may have stored the spec only with a delivery to the actor. Returns immediately.
+     */
+    void spawnStored(String path, byte[] storedSpec);
+
+    AdminChannel adminChannel();
+}

@@ -1,0 +1,7 @@
+package dev.casty.runtime.actor.host;
+
+/** A local or remote actor that is notified when an actor that it watches stops. */
+public interface Watcher {
+    /** Called on any thread. */
+    void watchedStopped(Watchable watched);
+}

@@ -1,0 +1,8 @@
+/**
+ * The parts of an in-memory actor: mailboxes, asks, behaviors, timers and supervision, and the threads that run them.
+ * Nothing in this group knows about journals. {@code dev.casty.runtime.cell} assembles the parts.
+ */
+@NullMarked
+package dev.casty.runtime.actor;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,79 @@
+package dev.casty.runtime.actor.timer;
+
+import dev.casty.inspect.ActorReport;
+import dev.casty.runtime.actor.send.ReceivingCell;
+import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.actor.telemetry.ObservedMessage;
+import dev.casty.telemetry.MessageInfo;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** A one-shot or fixed-rate timer that sends a message to its actor. At most one tick is in the mailbox at a time. */
+public final class Timer extends ScheduledMessage {
+    private final Timers owner;
+    private final @Nullable ObservedMessage observed;
+    /** Zero for a one-shot timer. */
+    private final long intervalNanos;
+
+    private volatile boolean isEnqueued;
+    private long dueNanos;
+
+    Timer(Timers owner, ReceivingCell receiver, Object message, long intervalNanos) {
+        super(receiver, message);
+        this.owner = owner;
+        this.intervalNanos = intervalNanos;
+        observed = receiver.observe(MessageInfo.Kind.TIMER, message);
+    }
+
+    void start(long delayNanos) {
+        dueNanos = now() + delayNanos;
+        schedule(delayNanos);
+    }
+
+    @Override
+    void fire() {
+        if (!isEnqueued) {
+            isEnqueued = true;
+            if (observed != null) {
+                observed.markEnqueued();
+            }
+            enqueue();
+        }
+        if (intervalNanos > 0) {
+            // Keeps the rate fixed, and skips missed ticks.
+            long now = now();
+            dueNanos += ((now - dueNanos) / intervalNanos + 1) * intervalNanos;
+            schedule(dueNanos - now);
+        }
+    }
+
+    /** Called when the actor takes the timer from its mailbox. Returns whether the message must be handled. */
+    public boolean consume() {
+        isEnqueued = false;
+        if (isCancelled()) {
+            return false;
+        }
+        if (intervalNanos == 0) {
+            owner.remove(this);
+        }
+        return true;
+    }
+
+    public @Nullable ObservedMessage observed() {
+        return observed;
+    }
+
+    /** Describes the timer for inspection. The due time may be one tick out of date. */
+    ActorReport.Timer report() {
+        return new ActorReport.Timer(
+                Descriptions.name(message()),
+                Duration.ofNanos(dueNanos - now()),
+                intervalNanos > 0 ? Duration.ofNanos(intervalNanos) : null);
+    }
+
+    @Override
+    public void cancel() {
+        super.cancel();
+        owner.remove(this);
+    }
+}

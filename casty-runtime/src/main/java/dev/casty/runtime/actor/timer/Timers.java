@@ -1,0 +1,56 @@
+package dev.casty.runtime.actor.timer;
+
+import dev.casty.Cancellable;
+import dev.casty.inspect.ActorReport;
+import dev.casty.runtime.actor.send.ReceivingCell;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The pending timers of one actor. Thread-safe, because any thread may cancel a timer. */
+public final class Timers {
+    private final Set<Timer> pending = ConcurrentHashMap.newKeySet();
+
+    /** Converts a duration, capped at half the range of a long so that adding it to a clock reading can't overflow. */
+    public static long nanos(Duration duration) {
+        try {
+            return Math.min(duration.toNanos(), Long.MAX_VALUE / 2);
+        } catch (ArithmeticException tooLong) {
+            return Long.MAX_VALUE / 2;
+        }
+    }
+
+    /** Starts a timer. An interval of zero makes it a one-shot timer. */
+    public Cancellable start(ReceivingCell receiver, Object message, long delayNanos, long intervalNanos) {
+        var timer = new Timer(this, receiver, message, intervalNanos);
+        pending.add(timer);
+        timer.start(delayNanos);
+        return timer;
+    }
+
+    void remove(Timer timer) {
+        pending.remove(timer);
+    }
+
+    public int size() {
+        return pending.size();
+    }
+
+    public boolean isEmpty() {
+        return pending.isEmpty();
+    }
+
+    /** Describes the timers, earliest first. */
+    public List<ActorReport.Timer> report() {
+        return pending.stream()
+                .map(Timer::report)
+                .sorted(Comparator.comparing(ActorReport.Timer::due))
+                .toList();
+    }
+
+    public void cancelAll() {
+        pending.forEach(Timer::cancel);
+    }
+}

@@ -1,0 +1,376 @@
+package dev.casty.runtime.durable.effects;
+
+import dev.casty.SystemEvent;
+import dev.casty.inspect.EffectReport;
+import dev.casty.runtime.actor.ask.DeliveredMessage;
+import dev.casty.runtime.actor.ask.RequestAttempt;
+import dev.casty.runtime.actor.delivery.CallSignal;
+import dev.casty.runtime.actor.delivery.DeliveryBacklog;
+import dev.casty.runtime.actor.delivery.DeliveryTerms;
+import dev.casty.runtime.actor.delivery.StoredReplyTo;
+import dev.casty.runtime.actor.host.DeferredEffect;
+import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.durable.effects.context.EffectContext;
+import dev.casty.runtime.durable.effects.context.EffectHost;
+import dev.casty.runtime.durable.effects.context.EffectMessage;
+import dev.casty.runtime.durable.effects.context.StashedEffects;
+import dev.casty.runtime.durable.effects.context.SystemEffects;
+import dev.casty.runtime.durable.effects.outbox.CallSender;
+import dev.casty.runtime.durable.effects.outbox.OutboxSender;
+import dev.casty.runtime.durable.effects.outbox.RunningRepairs;
+import dev.casty.runtime.durable.effects.repair.ActorRepair;
+import dev.casty.runtime.durable.effects.repair.EffectListing;
+import dev.casty.runtime.durable.effects.wakeup.WakeUpPoller;
+import dev.casty.runtime.durable.parts.StateParts;
+import dev.casty.spi.GeneratedRef;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The entry point for the deliveries and reminders of one activation of a durable actor. Each component is created on
+ * first use. Confined to the actor's thread.
+ */
+public final class ActorEffects {
+    private final EffectContext activation;
+    private final StashedEffects stashed;
+    private @Nullable OutboxSender sender;
+    private @Nullable DurableReceiver receiver;
+    private @Nullable ReminderRunner reminders;
+    private @Nullable RequestReceiver requests;
+    private @Nullable EventEmitter emitter;
+    private @Nullable RunningRepairs repairs;
+    private boolean isClosed;
+
+    /** Whether this child has reminders, as last reported to its top-level ancestor; null if never reported. */
+    private @Nullable Boolean reportedReminders;
+
+    public ActorEffects(EffectHost host, SystemEffects system, StateParts parts) {
+        activation = new EffectContext(host, system, parts);
+        stashed = new StashedEffects(activation);
+    }
+
+    /** Whether these effects belong to the state that the actor has now. */
+    public boolean isCurrent() {
+        return activation.isCurrent();
+    }
+
+    /** Returns the number of pending deliveries. Other threads get an estimate. */
+    public int pendingDeliveries() {
+        return sender == null ? 0 : sender.pending();
+    }
+
+    /** Whether nothing is in progress, so that the actor may be passivated. */
+    public boolean isIdle() {
+        return (sender == null || sender.isIdle())
+                && (reminders == null || reminders.isIdle())
+                && (requests == null || requests.isIdle())
+                && !activation.failures.hasFailing();
+    }
+
+    /** Whether no call needs this activation, as its caller or as its receiver. */
+    public boolean hasIdleCalls() {
+        return (sender == null || sender.hasIdleCalls()) && !activation.parts.hasUnannouncedReplies();
+    }
+
+    /**
+     * Returns when the journal should next be polled, given the wake time of an entry. A running actor needs no wake-up
+     * for work that is merely pending, which would cause a poll for each of its entries.
+     */
+    public long nextWakeMillis(long storedMillis) {
+        if (storedMillis != 0) {
+            return storedMillis;
+        }
+        long soon = activation.wallMillis() + WakeUpPoller.REPEAT_MILLIS;
+        return activation.parts.hasReminders()
+                ? Math.min(soon, activation.parts.reminders().wakeMillis())
+                : soon;
+    }
+
+    // ---- for handlers
+
+    public void deliver(GeneratedRef to, Object message, DeliveryTerms.Kind kind) {
+        sender().deliver(to, message, kind, 0);
+    }
+
+    public DeliveryBacklog backlog() {
+        return sender().backlog();
+    }
+
+    /** Makes a call, which has no deadline if the timeout is null. */
+    public void call(GeneratedRef to, Object message, @Nullable Duration timeout) {
+        long millis = timeout == null ? CallSender.NO_TIMEOUT : CallSender.millisOf(timeout);
+        sender().calls().requireCapacity();
+        sender().deliver(to, message, DeliveryTerms.Kind.ORDINARY, millis);
+    }
+
+    /** Stores the deferred reply to a {@code once} request or a call. */
+    public void answer(StoredReplyTo request, @Nullable Object reply, @Nullable Throwable failure) {
+        requests().answer(request, new Answer(reply, failure));
+    }
+
+    public EventEmitter emitter() {
+        if (emitter == null) {
+            emitter = new EventEmitter(activation);
+        }
+        return emitter;
+    }
+
+    /** Makes the running handler end with an erasure. */
+    public void eraseAtEnd() {
+        activation.host.persistence().eraseAtEnd(new Erasure(activation));
+    }
+
+    public ReminderSchedule reminderSchedule() {
+        return new ReminderSchedule(activation);
+    }
+
+    /** Returns the scheduled time if the message comes from a reminder. */
+    public static Optional<Instant> scheduledTime(@Nullable Object element) {
+        return element instanceof ReminderRunner.Firing firing ? Optional.of(firing.scheduledTime()) : Optional.empty();
+    }
+
+    /** Skips the missed ticks if the message comes from a repeating reminder, and returns their number. */
+    public static long skipMissedTicks(@Nullable Object element) {
+        return element instanceof ReminderRunner.Firing firing ? firing.skipMissedTicks() : 0;
+    }
+
+    /**
+     * Reports a message that the handler has refused. It counts as handled, so the report doesn't wait for the commit,
+     * whose outcome this activation may never learn.
+     */
+    public void reportRejected(Object message, Throwable cause) {
+        var reason = "its handler refused it: " + Descriptions.describe(cause);
+        activation
+                .system
+                .events()
+                .publishRefusedEffect(
+                        new SystemEvent.DeadLetter(activation.path, message, reason),
+                        activation.type().actorClass());
+    }
+
+    /** Returns the message to handle, or null if the delivery has been answered without a handler. */
+    public @Nullable EffectMessage receive(DeliveredMessage delivered) {
+        if (delivered.message() instanceof CallSignal signal) {
+            receive(delivered, signal);
+            return null;
+        }
+        return delivered.tag() == null || delivered.isClosing()
+                ? receiver().receive(delivered)
+                : requests().receive(delivered);
+    }
+
+    private void receive(DeliveredMessage delivered, CallSignal signal) {
+        boolean isAnnouncement = signal.kind() == CallSignal.Kind.READY;
+        if (delivered.delivery().crossesGenerations(activation.generation)) {
+            delivered.rejectAsOfOtherGeneration();
+        } else if (isAnnouncement && activation.parts.hasCalls()) {
+            sender().calls().announced(delivered, signal);
+        } else {
+            if (!isAnnouncement && activation.parts.hasRequests()) {
+                requests().release(signal);
+            }
+            activation.host.persistence().effects().whenDurable(delivered.replyEffect(true));
+        }
+    }
+
+    /** Returns the message to handle, or null if the attempt needs no handler. */
+    public @Nullable EffectMessage receive(RequestAttempt attempt) {
+        return requests().receive(attempt);
+    }
+
+    /** Notes what a child is about to report to its ancestor, and returns whether that differs from its last report. */
+    public boolean isNewReport(boolean hasReminders) {
+        var last = reportedReminders;
+        reportedReminders = hasReminders;
+        return last == null || last != hasReminders;
+    }
+
+    /** Records in a top-level actor's state whether a descendant has reminders, which would reactivate this actor. */
+    public void descendantHasReminders(String path, boolean hasReminders) {
+        if (activation.parts.marks().pin(path, hasReminders)) {
+            activation.commit();
+        }
+    }
+
+    // ---- for operators
+
+    /** Whether an effect is pending or failing, other than a scheduled reminder. Other threads get an estimate. */
+    public boolean hasUnfinished() {
+        return !activation.failures.isEmpty() || activation.parts.hasMessages();
+    }
+
+    public void commit(DeferredEffect then) {
+        activation.commit(then);
+    }
+
+    public List<EffectReport> list(EffectListing listing) {
+        return repairs().list(listing);
+    }
+
+    public void repair(ActorRepair repair, Consumer<ActorRepair.Outcome> done) {
+        repairs().apply(repair, done);
+    }
+
+    private RunningRepairs repairs() {
+        if (repairs == null) {
+            repairs = new RunningRepairs(activation, this::sender);
+        }
+        return repairs;
+    }
+
+    /** Notifies the index of effects that an activation with something to list begins or ends. */
+    private void notifyIndex() {
+        var changed = activation.system.changedActors();
+        if (changed.isEnabled()
+                && (hasUnfinished()
+                        || activation.parts.hasOutbox()
+                                && activation.parts.outbox().hasDeadLetters())) {
+            changed.add(activation.path);
+        }
+    }
+
+    // ---- lifecycle
+
+    /** Resumes the stored work after the actor has started or restarted. */
+    public void started() {
+        activation.system.changedActors().noLongerStranded(activation.path);
+        notifyIndex();
+        if (activation.parts.hasMarks()) {
+            receiver().removeExpiredMarks();
+        }
+        clockWasSetBack();
+        wake();
+    }
+
+    /** Runs all work that is due. */
+    public void wake() {
+        if (isCurrent() && activation.parts.hasRequests()) {
+            requests().expiry.removeExpired();
+        }
+        if (isCurrent() && activation.parts.hasRequests()) {
+            new Erasure(activation).finishEffects();
+        }
+        if (isCurrent()
+                && activation.parts.hasEvents()
+                && activation.parts.events().removeExpired(activation.wallMillis())) {
+            activation.commit();
+        }
+        if (isCurrent()) {
+            stashed.offer();
+        }
+        if (isCurrent() && (activation.parts.hasOutbox() || activation.parts.hasCalls())) {
+            sender().resume();
+        }
+        if (isCurrent() && activation.parts.hasUnannouncedReplies()) {
+            requests().announcer.resume();
+        }
+        if (isCurrent() && activation.parts.hasReminders()) {
+            reminders().fireNext();
+        }
+    }
+
+    public void clockWasSetBack() {
+        if (isCurrent() && activation.parts.hasReminders() && activation.canHandle()) {
+            reminders().correctForClock();
+        }
+    }
+
+    /** Called between two messages. */
+    public void afterMessage(boolean wasFromMailbox) {
+        if (reminders != null && isCurrent()) {
+            reminders.afterMessage(wasFromMailbox);
+        }
+    }
+
+    /** The instance has ended, and its queued and stashed {@link EffectMessage}s are gone. */
+    public void restarted() {
+        stashed.restarted();
+        if (requests != null) {
+            requests.releaseAll();
+        }
+        if (sender != null) {
+            sender.restarted();
+        }
+        if (reminders != null) {
+            reminders.restarted();
+        }
+    }
+
+    /** Called within the deleting handler's change. A dormant activation completes any remaining work. */
+    public void deleted() {
+        stashed.deleted();
+        if (activation.parts.hasRequests()) {
+            requests().deleted();
+        }
+        if (activation.type().events() != null) {
+            emitter().deleted();
+        }
+        activation.failures.clearAll();
+        end(false);
+    }
+
+    /** Called before an idle actor leaves memory, unlike one that stops or moves. */
+    public void beforePassivation() {
+        if (isCurrent() && activation.parts.hasOpenCalls()) {
+            sender().calls().beforePassivation();
+        }
+    }
+
+    /** Ends all retries. The outcomes so far go into the next journal entry. */
+    public void close(boolean isMoving) {
+        if (!isClosed && !isMoving && activation.parts.hasReminders()) {
+            reminders().onPassivation();
+        }
+        end(isMoving);
+    }
+
+    private void end(boolean isMoving) {
+        if (!isClosed) {
+            isClosed = true;
+            notifyIndex();
+            if (sender != null) {
+                sender.close(isMoving);
+            }
+            if (requests != null) {
+                requests.releaseAll();
+            }
+            activation.failures.close(isMoving);
+            activation.close();
+        }
+    }
+
+    private OutboxSender sender() {
+        if (sender == null) {
+            sender = new OutboxSender(
+                    activation,
+                    stashed,
+                    () -> close(activation.host.persistence().lost() != null));
+        }
+        return sender;
+    }
+
+    private DurableReceiver receiver() {
+        if (receiver == null) {
+            receiver = new DurableReceiver(activation, stashed);
+        }
+        return receiver;
+    }
+
+    private RequestReceiver requests() {
+        if (requests == null) {
+            requests = new RequestReceiver(activation, stashed);
+        }
+        return requests;
+    }
+
+    private ReminderRunner reminders() {
+        if (reminders == null) {
+            reminders = new ReminderRunner(activation);
+        }
+        return reminders;
+    }
+}

@@ -1,0 +1,69 @@
+package dev.casty.runtime.durable.effects;
+
+import dev.casty.runtime.actor.ask.Ask;
+import dev.casty.runtime.actor.ask.DeliveredMessage;
+import dev.casty.runtime.actor.ask.RefusalReply;
+import dev.casty.runtime.actor.delivery.RequestStatus;
+import dev.casty.runtime.actor.host.DeferredEffect;
+import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.durable.effects.context.EffectContext;
+import dev.casty.runtime.durable.parts.Fingerprint;
+import dev.casty.runtime.durable.parts.RequestTable.Request;
+import dev.casty.runtime.durable.parts.StoredReply;
+import dev.casty.spi.MessageCodecs;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The answer to a {@code once} request or a call, with the conversions to its stored and sent forms.
+ *
+ * @param reply the handler's reply, or a {@link RequestStatus}
+ * @param failure the cause of a refusal, or null
+ */
+record Answer(@Nullable Object reply, @Nullable Throwable failure) {
+    /** Decodes the stored answer to a request. */
+    static Answer of(Request known, EffectContext activation) {
+        var reply = known.reply();
+        var codecs = activation.type().codecs();
+        var surroundings = activation.host.surroundings();
+        int number =
+                MessageCodecs.numberOfStored(activation.type(), known.message().type());
+        return switch (reply.state()) {
+            case DONE -> new Answer(reply.reply(codecs, number, surroundings), null);
+            case REFUSED ->
+                known.isCall()
+                        ? new Answer(new RequestStatus(RequestStatus.Kind.REFUSED, reply.reason()), null)
+                        : new Answer(null, reply.exception(codecs, surroundings));
+            case PENDING, NO_REPLY -> new Answer(new RequestStatus(RequestStatus.Kind.NO_REPLY, reply.reason()), null);
+        };
+    }
+
+    StoredReply encode(boolean isCall, Fingerprint message, EffectContext activation) {
+        var codecs = activation.type().codecs();
+        StoredReply.Encoder encoder = activation.host.persistence().state()::encode;
+        if (failure != null) {
+            return isCall
+                    ? StoredReply.refused(RequestStatus.reasonOf(failure))
+                    : StoredReply.refused(failure, codecs, encoder);
+        } else if (reply instanceof RequestStatus status) {
+            return StoredReply.none(status.text());
+        }
+        int number = MessageCodecs.numberOfStored(activation.type(), message.type());
+        return number < 0
+                ? StoredReply.none(activation.path + " no longer accepts " + message.type())
+                : StoredReply.done(reply, codecs, number, encoder);
+    }
+
+    /** Returns the effect that sends this answer to an attempt, on behalf of the actor with the given path. */
+    DeferredEffect sendTo(Ask ask, String path) {
+        if (failure == null) {
+            return ask.replyEffect(reply);
+        }
+        ask.notifyListenersOfRefusal(failure); // a stored refusal is a result, and no failed attempt
+        if (ask instanceof DeliveredMessage) {
+            return ask.replyEffect(new RequestStatus(RequestStatus.Kind.REFUSED, RequestStatus.reasonOf(failure)));
+        }
+        var text = path + " answered " + Descriptions.name(ask.message()) + " with a failure: "
+                + Descriptions.describe(failure);
+        return new RefusalReply(ask, text, failure);
+    }
+}

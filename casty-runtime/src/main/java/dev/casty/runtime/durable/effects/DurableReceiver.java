@@ -1,0 +1,141 @@
+package dev.casty.runtime.durable.effects;
+
+import dev.casty.ActorFailedException;
+import dev.casty.UnhandledMessageException;
+import dev.casty.journal.WakeTime;
+import dev.casty.runtime.actor.ask.DeliveredMessage;
+import dev.casty.runtime.actor.ask.FailureReply;
+import dev.casty.runtime.actor.host.GivenUpDelivery;
+import dev.casty.runtime.actor.host.MissingActor;
+import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.durable.effects.context.ActivationTimer;
+import dev.casty.runtime.durable.effects.context.EffectContext;
+import dev.casty.runtime.durable.effects.context.EffectMessage;
+import dev.casty.runtime.durable.effects.context.StashedEffects;
+import dev.casty.runtime.durable.parts.DeduplicationTable;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Accepts each delivery to a durable actor exactly once and in order. Confined to the actor's thread. */
+final class DurableReceiver {
+    private final EffectContext activation;
+    private final DeduplicationTable marks;
+    private final StashedEffects stashed;
+    private final ActivationTimer expiry;
+
+    DurableReceiver(EffectContext activation, StashedEffects stashed) {
+        this.activation = activation;
+        this.stashed = stashed;
+        marks = activation.parts.marks();
+        expiry = new ActivationTimer(activation, this::removeExpiredMarks);
+    }
+
+    /** Returns the message to handle, or null if the delivery has been answered without a handler. */
+    @Nullable
+    EffectMessage receive(DeliveredMessage delivered) {
+        long last = marks.last(delivered.sequence());
+        if (delivered.delivery().crossesGenerations(activation.generation)) {
+            delivered.rejectAsOfOtherGeneration();
+        } else if (delivered.isClosing() && (last > 0 || marks.givenUp(delivered.sequence()) > 0)) {
+            marks.close(delivered.sequence(), activation.wallMillis());
+            if (activation.parts.hasRequests()) {
+                activation.parts.requests().releaseUpTo(delivered.sequence(), Long.MAX_VALUE);
+            }
+            activation.commit(delivered.replyEffect(null));
+            scheduleExpiry();
+        } else if (delivered.number() <= last) {
+            activation.host.persistence().effects().whenDurable(delivered.replyEffect(null));
+        } else if (delivered.number() <= marks.givenUp(delivered.sequence())) {
+            activation.host.persistence().effects().whenDurable(givenUp(delivered));
+        } else if (delivered.delivery().isGivenUp()) {
+            marks.giveUp(delivered.sequence(), delivered.number());
+            activation.commitRefusal(givenUp(delivered));
+        } else if (delivered.previous() > last || stashed.holdsBack(delivered.delivery())) {
+            delivered.rejectAsEarly();
+        } else if (delivered.delivery().isToExisting()
+                && !activation.host.persistence().exists()) {
+            // After earlier changes, because a deletion that isn't durable yet may still be undone.
+            activation
+                    .host
+                    .persistence()
+                    .effects()
+                    .whenDurable(new FailureReply(
+                            delivered,
+                            () -> MissingActor.failure(activation.path + ", and deliverToExisting doesn't create it")));
+        } else {
+            return new Incoming(delivered);
+        }
+        return null;
+    }
+
+    private static FailureReply givenUp(DeliveredMessage delivered) {
+        return new FailureReply(
+                delivered, () -> GivenUpDelivery.failure(delivered.delivery().id()));
+    }
+
+    void removeExpiredMarks() {
+        if (marks.removeExpired(activation.wallMillis())) {
+            activation.commit();
+        }
+        scheduleExpiry();
+    }
+
+    private void scheduleExpiry() {
+        long next = marks.nextExpiryMillis();
+        if (next != WakeTime.NEVER) {
+            long millis = Math.clamp(next - activation.wallMillis(), 1_000, TimeUnit.HOURS.toMillis(1));
+            expiry.setWithin(TimeUnit.MILLISECONDS.toNanos(millis));
+        }
+    }
+
+    private final class Incoming extends EffectMessage {
+        private final DeliveredMessage delivered;
+
+        Incoming(DeliveredMessage delivered) {
+            super(Objects.requireNonNullElse(delivered.observed(), delivered.message()));
+            this.delivered = delivered;
+        }
+
+        @Override
+        public boolean begin() {
+            return true;
+        }
+
+        @Override
+        public void complete(@Nullable Object result) {
+            marks.mark(delivered.sequence(), delivered.number());
+            activation.hold(delivered.replyEffect(null));
+            if (result != null) {
+                activation.system.discardedResult(activation.type(), message());
+            }
+        }
+
+        @Override
+        public EffectMessage stash() {
+            var terms = delivered.delivery().terms();
+            var kept = stashed.add(
+                    delivered.delivery().id(),
+                    false,
+                    content(),
+                    terms != null ? terms : stashed.assumedTerms(message()));
+            complete(null);
+            return kept;
+        }
+
+        @Override
+        public void failed(Throwable cause) {
+            var text = activation.path + " failed while handling " + Descriptions.name(message()) + ": "
+                    + Descriptions.describe(cause);
+            delivered.fail(() -> cause instanceof UnhandledMessageException unhandled
+                    ? unhandled
+                    : new ActorFailedException(text, cause));
+        }
+
+        @Override
+        public Optional<String> deliveryId() {
+            return Optional.of(delivered.delivery().id());
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package dev.casty.runtime.durable.effects;
+
+import dev.casty.runtime.actor.delivery.RequestStatus;
+import dev.casty.runtime.actor.delivery.RequestTag;
+import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.actor.telemetry.EffectCounters.Count;
+import dev.casty.runtime.durable.effects.context.EffectContext;
+import dev.casty.runtime.durable.parts.RequestTable;
+import dev.casty.runtime.durable.parts.RequestTable.Request;
+import dev.casty.runtime.durable.parts.SkippedNumbers;
+import dev.casty.runtime.durable.parts.StoredReply;
+import dev.casty.spi.MessageCodecs;
+import org.jspecify.annotations.Nullable;
+
+/** Decides whether a {@code once} request is new, a repetition or a conflict. Confined to the actor's thread. */
+final class OnceAdmission {
+    private final EffectContext activation;
+    private final RequestReceiver receiver;
+    private final RequestTable table;
+    private final RequestExpiry expiry;
+
+    OnceAdmission(EffectContext activation, RequestReceiver receiver) {
+        this.activation = activation;
+        this.receiver = receiver;
+        table = activation.parts.requests();
+        expiry = receiver.expiry;
+    }
+
+    /** Whether the request is new. If not, its attempt has been answered or is waiting. */
+    boolean admits(RequestMessage request) {
+        var known = table.get(request.key);
+        boolean isId = request.tag.kind() == RequestTag.Kind.ID;
+        if (known == null && isId && expiry.mayHaveEvicted(request.tag.number())) {
+            receiver.replyWithNone(
+                    request,
+                    "an earlier attempt may have been handled, and its id may have been evicted since;"
+                            + " increase the count of @RequestRetention");
+        } else if (known == null && isId && expiry.mayHaveExpired(request)) {
+            receiver.replyWithNone(
+                    request,
+                    "an earlier attempt may have been handled, and its id may have expired since;"
+                            + " make the time of @RequestRetention longer than the ask's timeout");
+        } else if (known == null) {
+            var prefix = isId ? RequestTable.ID : RequestTable.SOURCE;
+            if (table.hasCapacity(prefix, expiry.limitOf(prefix))) {
+                return true;
+            }
+            receiver.rejectAsFull(request.ask, expiry.limitOf(prefix) + (isId ? " unanswered requests" : " sources"));
+        } else if (request.tag.sourceNumber() > known.number()) {
+            return true;
+        } else if (request.tag.sourceNumber() < known.number()) {
+            skip(request);
+        } else if (MessageCodecs.numberOfStored(
+                                activation.type(), known.message().type())
+                        != receiver.numberOf(request.message())
+                || request.content.differsFrom(known.message())) {
+            activation.count(Count.REQUESTS_IN_CONFLICT);
+            // The id is left out, because it is the client's text and may be a secret.
+            var text = activation.path + " did not handle " + Descriptions.name(request.message()) + ": its "
+                    + (isId ? "id" : "source and number") + " must be new, but belonged to a different message";
+            receiver.whenDurable(request.ask.replyEffect(new RequestStatus(RequestStatus.Kind.CONFLICT, text)));
+        } else {
+            activation.count(Count.REQUESTS_REPEATED);
+            receiver.repeat(request, known);
+        }
+        return false;
+    }
+
+    /** Answers a number below the mark of its source. */
+    private void skip(RequestMessage request) {
+        activation.count(Count.REQUESTS_REPEATED);
+        if (new SkippedNumbers(table, request.tag.name()).contains(request.tag.number())) {
+            receiver.replyWithNone(
+                    request,
+                    "this number never succeeded, and a later number of its source has been handled since;"
+                            + " send the request with once(id) if it is still needed");
+        } else if (activation.type().messages().replyOf(receiver.numberOf(request.message())) == void.class) {
+            receiver.whenDurable(request.ask.replyEffect(null));
+        } else {
+            receiver.replyWithNone(
+                    request, "it has already handled a later number of this source, and keeps only the latest reply");
+        }
+    }
+
+    /** Records the numbers that a source leaves behind when its mark moves to a request. */
+    void advance(RequestMessage request, @Nullable Request mark) {
+        var skipped = new SkippedNumbers(table, request.tag.name());
+        skipped.advance(mark == null ? -1 : mark.number(), request.tag.number());
+        if (mark != null && mark.reply().state() == StoredReply.State.REFUSED) {
+            skipped.addFailure(mark.number());
+        }
+    }
+
+    /** Records a number of a source whose handler has thrown. */
+    void failed(RequestMessage request) {
+        if (request.tag.kind() == RequestTag.Kind.SOURCE
+                && activation.isCurrent()
+                && activation.host.persistence().exists()) {
+            new SkippedNumbers(table, request.tag.name()).addFailure(request.tag.number());
+            activation.commit();
+        }
+    }
+}

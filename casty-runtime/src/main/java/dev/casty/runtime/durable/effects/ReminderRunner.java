@@ -1,0 +1,266 @@
+package dev.casty.runtime.durable.effects;
+
+import dev.casty.SystemEvent;
+import dev.casty.journal.JournalException;
+import dev.casty.runtime.actor.host.DeferredEffect;
+import dev.casty.runtime.actor.retry.RetryPolicy;
+import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.durable.effects.context.ActivationTimer;
+import dev.casty.runtime.durable.effects.context.EffectContext;
+import dev.casty.runtime.durable.effects.context.EffectHost;
+import dev.casty.runtime.durable.effects.context.EffectMessage;
+import dev.casty.runtime.durable.effects.context.FailureTracker.Subject;
+import dev.casty.runtime.durable.effects.wakeup.WakeUpPoller;
+import dev.casty.runtime.durable.parts.Reminder;
+import dev.casty.runtime.durable.parts.Reminders;
+import dev.casty.telemetry.MessageInfo;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fires a durable actor's due reminders, earliest first. A reminder ends with its handler's change, so it fires again
+ * if the handler fails. Confined to the actor's thread.
+ *
+ * <p>Reminders and the mailbox take turns. In its turn each due reminder fires once, up to {@value #MAX_PER_TURN} of
+ * them; then one message from the mailbox is handled.
+ */
+final class ReminderRunner {
+    private static final int MAX_PER_TURN = 16;
+    /** Covers a time server's corrections and the skew between two nodes. */
+    private static final long CLOCK_TOLERANCE_MILLIS = 300_000;
+
+    private final EffectContext activation;
+    private final Reminders reminders;
+    private final ActivationTimer timer;
+    /** A stashed reminder stays due in the state, and fires again after a restart. */
+    private final Set<Reminder> stashed = new HashSet<>();
+
+    private final Set<String> firedInTurn = new HashSet<>();
+    private boolean isQueued;
+    private boolean hasJustFired;
+    private boolean waitsForMailbox;
+
+    ReminderRunner(EffectContext activation) {
+        this.activation = activation;
+        reminders = activation.parts.reminders();
+        timer = new ActivationTimer(activation, this::fireNext);
+    }
+
+    void restarted() {
+        isQueued = false;
+        stashed.clear();
+    }
+
+    /** Whether the journal's wake time is enough to fire the next reminder on time. */
+    boolean isIdle() {
+        return !timer.isSet();
+    }
+
+    /** Called between two messages. */
+    void afterMessage(boolean wasFromMailbox) {
+        if (waitsForMailbox && wasFromMailbox) {
+            waitsForMailbox = false;
+            firedInTurn.clear();
+            fireNext();
+        } else if (hasJustFired) {
+            hasJustFired = false;
+            fireNext();
+        }
+    }
+
+    /** Queues the next due reminder, if it is the reminders' turn. */
+    void fireNext() {
+        if (isQueued
+                || activation.isThrottled
+                || activation.host.status() != EffectHost.Status.RUNNING
+                || !activation.system.wakeControl().isOpen()) {
+            return;
+        }
+        long now = activation.wallMillis();
+        var due = reminders.due(now, this::mayFire);
+        if (due == null) {
+            firedInTurn.clear();
+            scheduleIfJournalMayBeLate(now);
+            return;
+        }
+        if (firedInTurn.size() >= MAX_PER_TURN || firedInTurn.contains(due.name())) {
+            waitsForMailbox = activation.host.hasMessages();
+            if (waitsForMailbox) {
+                return;
+            }
+            firedInTurn.clear();
+        }
+        queue(due);
+    }
+
+    private boolean mayFire(Reminder reminder) {
+        long wait = activation.failures.isEmpty() ? 0 : activation.failures.waitNanos(keyOf(reminder));
+        if (wait > 0) {
+            timer.setWithin(wait);
+        }
+        return wait <= 0 && !stashed.contains(reminder);
+    }
+
+    /**
+     * The journal stores one wake time. While an earlier one is overdue, it reports the actor only every few seconds.
+     */
+    private void scheduleIfJournalMayBeLate(long now) {
+        long next = reminders.nextAfter(now);
+        var parts = activation.parts;
+        boolean mayBeHidden =
+                parts.wakeMillis() < next || parts.hasOutbox() && parts.outbox().hasUnfinishedWork();
+        if (mayBeHidden && next - now <= 2 * WakeUpPoller.REPEAT_MILLIS) {
+            timer.setWithin(TimeUnit.MILLISECONDS.toNanos(next - now));
+        }
+    }
+
+    private void queue(Reminder due) {
+        Object message;
+        try {
+            message = due.message().decode(activation.type(), activation.host.surroundings());
+        } catch (RuntimeException e) { // from a codec, or from the constructor of the message
+            var event = new SystemEvent.HookFailed(activation.path, "the reminder '" + due.name() + "'", e);
+            activation.system.events().publish(event, activation.type().actorClass());
+            activation.failures.failed(subjectOf(due), RetryPolicy.REMINDER, false, e);
+            timer.setWithin(0);
+            return;
+        }
+
+        isQueued = true;
+        firedInTurn.add(due.name());
+        activation.host.enqueueFirst(new Firing(due, activation.host.observe(MessageInfo.Kind.TIMER, message), true));
+    }
+
+    /** Moves repeating reminders back, in phase, if they were advanced while the clock was ahead. */
+    void correctForClock() {
+        long now = activation.wallMillis();
+        var ahead = reminders
+                .ticking()
+                .filter(each -> earliestClockMillis(each) > now)
+                .toList();
+        if (!ahead.isEmpty()) {
+            ahead.forEach(each -> reminders.skipTo(each, now));
+            activation.commit();
+        }
+    }
+
+    /** Arranges to reactivate the actor if the clock turns out to have been ahead before it was passivated. */
+    void onPassivation() {
+        reminders
+                .ticking()
+                .mapToLong(ReminderRunner::earliestClockMillis)
+                .max()
+                .ifPresent(millis ->
+                        activation.system.clockWatch().add(activation.path, millis, activation.host.reactivation()));
+    }
+
+    /**
+     * Returns the time before which the clock counts as corrected. Moving a series back repeats scheduled times, so
+     * after a smaller step it simply waits for its next tick.
+     */
+    private static long earliestClockMillis(Reminder ticking) {
+        long lastTick = ticking.dueMillis() - ticking.intervalMillis();
+        return lastTick - Math.max(ticking.intervalMillis(), CLOCK_TOLERANCE_MILLIS);
+    }
+
+    private static String keyOf(Reminder reminder) {
+        return ReminderSchedule.keyOf(reminder.name());
+    }
+
+    private Subject subjectOf(Reminder reminder) {
+        return new Subject(keyOf(reminder), activation.path, reminder.message().simpleName());
+    }
+
+    /** One firing of a reminder. As an effect, it learns whether the handler's change became durable. */
+    final class Firing extends EffectMessage implements DeferredEffect {
+        private final Reminder reminder;
+        private final boolean isFirstOffer;
+
+        Firing(Reminder reminder, Object content, boolean isFirstOffer) {
+            super(content);
+            this.reminder = reminder;
+            this.isFirstOffer = isFirstOffer;
+        }
+
+        Instant scheduledTime() {
+            return Instant.ofEpochMilli(reminder.dueMillis());
+        }
+
+        long skipMissedTicks() {
+            var next = reminders.get(reminder.name());
+            long now = activation.wallMillis();
+            boolean isSameSeries = next != null && next.message() == reminder.message();
+            return next != null && isSameSeries && next.dueMillis() <= now ? reminders.skipTo(next, now) : 0;
+        }
+
+        @Override
+        public boolean begin() {
+            isQueued &= !isFirstOffer;
+            hasJustFired = true;
+            stashed.remove(reminder);
+            return activation.isCurrent() && reminders.take(reminder);
+        }
+
+        @Override
+        public void complete(@Nullable Object result) {
+            activation.hold(this);
+        }
+
+        @Override
+        public EffectMessage stash() {
+            reminders.putBack(reminder);
+            stashed.add(reminder);
+            activation.hold(this);
+            return new Firing(reminder, content(), false);
+        }
+
+        @Override
+        public void failed(Throwable cause) {
+            var terms = reminder.message().terms();
+            var policy = RetryPolicy.REMINDER.with(
+                    terms != null ? terms.retry() : RetryPolicy.settingsOf(message(), activation.type()));
+            boolean isLast = RetryPolicy.aborts(message(), activation.type(), cause);
+            var attempts = activation.failures.failed(subjectOf(reminder), policy, isLast, cause);
+            if (attempts.isExhausted()) {
+                deadLetter(Descriptions.withRootCause(cause), attempts.total());
+            }
+        }
+
+        /** A tick is reported but not kept, since a series that always fails would fill the state. */
+        private void deadLetter(String cause, int attempts) {
+            activation.failures.clear(keyOf(reminder));
+            reminders.take(reminder);
+            var outcome = reminder.intervalMillis() == 0
+                    ? "it is kept as the dead letter " + activation.keepDeadLetter(reminder.message(), cause, attempts)
+                    : "this tick is skipped";
+            activation.commit(activation.deadLetter(
+                    activation.path,
+                    message(),
+                    "the retry policy of the reminder '" + reminder.name() + "' allows no further attempt, and "
+                            + outcome + ". Last cause: " + cause));
+        }
+
+        @Override
+        public void release() {
+            if (!activation.failures.isEmpty()) {
+                activation.failures.clear(keyOf(reminder));
+            }
+        }
+
+        /** The handler may have called an external system, so it must not be repeated at the pace of restarts. */
+        @Override
+        public void refuse(String reason, Throwable cause) {
+            if (cause instanceof JournalException) {
+                activation.failures.missed(subjectOf(reminder), cause);
+            }
+        }
+
+        @Override
+        public boolean mayReleaseOnAnyThread() {
+            return true;
+        }
+    }
+}

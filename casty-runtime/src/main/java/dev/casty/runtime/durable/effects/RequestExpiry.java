@@ -1,0 +1,130 @@
+package dev.casty.runtime.durable.effects;
+
+import dev.casty.journal.WakeTime;
+import dev.casty.runtime.actor.delivery.RequestTag;
+import dev.casty.runtime.durable.effects.context.ActivationTimer;
+import dev.casty.runtime.durable.effects.context.EffectContext;
+import dev.casty.runtime.durable.effects.context.RetentionClock;
+import dev.casty.runtime.durable.effects.outbox.CallSender;
+import dev.casty.runtime.durable.parts.RequestTable;
+import dev.casty.runtime.durable.parts.RequestTable.Request;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Decides how long and how many requests an actor remembers, and removes the others. Confined to the actor's thread.
+ */
+final class RequestExpiry {
+    /** How long after its deadline the reply to a call waits for a caller that is down. */
+    private static final long UNRELEASED_MILLIS = TimeUnit.DAYS.toMillis(30);
+
+    /** The replies to {@code once} requests may have this size on average, and at least for the default count. */
+    private static final long BYTES_PER_REPLY = 2_048;
+
+    private static final int DEFAULT_COUNT = 10_000;
+
+    /** A steady stream of expiries shares journal entries. */
+    private static final long MIN_DELAY_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /** An idle actor is woken at most this often for its expired replies. */
+    private static final long MAX_GRACE_MILLIS = TimeUnit.HOURS.toMillis(6);
+
+    private final EffectContext activation;
+    private final RequestTable table;
+    private final RetentionClock clock;
+    private final ActivationTimer timer;
+
+    RequestExpiry(EffectContext activation) {
+        this.activation = activation;
+        table = activation.parts.requests();
+        clock = activation.system.retentionClock();
+        timer = new ActivationTimer(activation, this::removeExpired);
+        if (activation.type().key() != null) { // any other actor may have no spec from which to reactivate it
+            table.removeWithin(graceMillis());
+        }
+    }
+
+    /** Adds or replaces a request as part of the current change, and applies the limits. */
+    void put(Request request) {
+        table.put(request, limitOf(request.prefix()));
+        table.limitReplies(
+                BYTES_PER_REPLY * Math.max(DEFAULT_COUNT, activation.type().retainedRequests()));
+    }
+
+    int limitOf(String prefix) {
+        return switch (prefix) {
+            case RequestTable.ID -> activation.type().retainedRequests();
+            case RequestTable.SOURCE -> RequestTable.MAX_SOURCES;
+            default -> Integer.MAX_VALUE;
+        };
+    }
+
+    /** Whether an id that was answered within this many milliseconds may have been evicted by newer ones. */
+    boolean mayHaveEvicted(long millis) {
+        return millis > 0 && table.oldestIdExpiryIfFull(limitOf(RequestTable.ID)) >= retentionEndMillis() - millis;
+    }
+
+    /** Whether the ref has been retrying for about as long as an id is kept. */
+    boolean mayHaveExpired(RequestMessage retry) {
+        long retentionMillis = activation.type().requestRetention().toMillis();
+        long ageMillis = retry.tag.number() - TimeUnit.NANOSECONDS.toMillis(retry.ask.nanosLeft());
+        // The age of a remote attempt excludes its time in transit, hence the margin.
+        return retry.tag.number() >= retentionMillis && ageMillis >= retentionMillis / 2;
+    }
+
+    /** Returns the expiry time of a request that is being handled. */
+    long ofNew(RequestTag tag, boolean isAnswered) {
+        return switch (tag.kind()) {
+            case ID -> retentionEndMillis();
+            case SOURCE, CALL_WITHOUT_DEADLINE -> WakeTime.NEVER;
+            case CALL, WITHDRAWAL, INQUIRY -> {
+                long deadline = clock.latestMillis() + Math.clamp(tag.number(), 0, CallSender.MAX_TIMEOUT_MILLIS);
+                yield isAnswered ? ofAnsweredCall(deadline, tag.name()) : deadline;
+            }
+        };
+    }
+
+    /** Returns the expiry time of a pending request that is being answered. */
+    long ofAnswered(Request pending) {
+        return pending.prefix().equals(RequestTable.ID)
+                ? retentionEndMillis()
+                : ofAnsweredCall(pending.expiresMillis(), pending.caller());
+    }
+
+    /** An older caller, which has no name, never asks for a reply after the deadline. */
+    private static long ofAnsweredCall(long deadlineMillis, String caller) {
+        return caller.isEmpty() || deadlineMillis == WakeTime.NEVER
+                ? deadlineMillis
+                : deadlineMillis + UNRELEASED_MILLIS;
+    }
+
+    long retentionEndMillis() {
+        return clock.latestMillis() + activation.type().requestRetention().toMillis();
+    }
+
+    private long graceMillis() {
+        return Math.min(activation.type().requestRetention().toMillis(), MAX_GRACE_MILLIS);
+    }
+
+    void removeExpired() {
+        boolean hasExpired = table.removeExpired(clock.earliestMillis());
+        boolean isStale =
+                table.hasStaleReplies() && table.staleSinceMillis() + graceMillis() <= activation.wallMillis();
+        if (isStale) {
+            activation.host.persistence().snapshotAtEnd();
+        }
+        if (hasExpired || isStale) {
+            activation.commit();
+        }
+        schedule();
+    }
+
+    void schedule() {
+        long next = Math.min(
+                table.nextExpiryMillis(),
+                table.hasStaleReplies() ? table.staleSinceMillis() + graceMillis() : WakeTime.NEVER);
+        if (next != WakeTime.NEVER) {
+            long nanos = TimeUnit.MILLISECONDS.toNanos(next - activation.wallMillis());
+            timer.setWithin(Math.clamp(nanos, MIN_DELAY_NANOS, TimeUnit.HOURS.toNanos(1)));
+        }
+    }
+}

@@ -1,0 +1,425 @@
+package dev.casty.runtime.durable.effects;
+
+import dev.casty.ActorFailedException;
+import dev.casty.MailboxFullException;
+import dev.casty.runtime.actor.ask.Ask;
+import dev.casty.runtime.actor.ask.DeliveredMessage;
+import dev.casty.runtime.actor.delivery.CallSignal;
+import dev.casty.runtime.actor.delivery.RequestStatus;
+import dev.casty.runtime.actor.delivery.RequestTag;
+import dev.casty.runtime.actor.delivery.StoredReplyTo;
+import dev.casty.runtime.actor.host.DeferredEffect;
+import dev.casty.runtime.actor.host.EffectHolder;
+import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.actor.telemetry.EffectCounters.Count;
+import dev.casty.runtime.durable.effects.context.ActivationTimer;
+import dev.casty.runtime.durable.effects.context.EffectContext;
+import dev.casty.runtime.durable.effects.context.EffectHost;
+import dev.casty.runtime.durable.effects.context.StashedEffects;
+import dev.casty.runtime.durable.effects.outbox.ReplyReleases;
+import dev.casty.runtime.durable.parts.Fingerprint;
+import dev.casty.runtime.durable.parts.RequestTable;
+import dev.casty.runtime.durable.parts.RequestTable.Request;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Handles each {@code once} request and each call to a durable actor at most once, and repeats the stored reply to
+ * every later attempt. A request is recognized by its entry in the {@link RequestTable}. A call is recognized by its
+ * channel's mark, so forgetting its reply early only makes its result unknown. Confined to the actor's thread unless
+ * noted.
+ *
+ * <p>A caller that has sent its address is told of a deferred reply by the {@link ReplyAnnouncer}. Any other attempt
+ * whose reply is pending waits here, in memory. It is told to ask again after a while and whenever the instance ends,
+ * so no caller depends on this activation.
+ */
+final class RequestReceiver {
+    private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    final RequestExpiry expiry;
+    final ReplyAnnouncer announcer;
+
+    private final EffectContext activation;
+    private final StashedEffects stashedDeliveries;
+    private final RequestTable table;
+    private final OnceAdmission once;
+    private final ActivationTimer poll;
+    private final WaitingAttempts waiting = new WaitingAttempts();
+    private final Map<StashKey, RequestMessage> stashed = new LinkedHashMap<>();
+
+    /** The stamps of the requests whose handlers have returned a stage that is still running. */
+    private final Set<Long> runningStages = new HashSet<>();
+
+    private @Nullable RequestMessage current;
+
+    private record StashKey(String key, long number, Fingerprint message) {
+        static StashKey of(RequestMessage request) {
+            return new StashKey(request.key, request.tag.sourceNumber(), request.fingerprint());
+        }
+    }
+
+    RequestReceiver(EffectContext activation, StashedEffects stashedDeliveries) {
+        this.activation = activation;
+        this.stashedDeliveries = stashedDeliveries;
+        table = activation.parts.requests();
+        poll = new ActivationTimer(activation, this::poll);
+        expiry = new RequestExpiry(activation);
+        announcer = new ReplyAnnouncer(activation);
+        once = new OnceAdmission(activation, this);
+    }
+
+    /** Whether the actor may be passivated. */
+    boolean isIdle() {
+        return waiting.isEmpty() && runningStages.isEmpty() && !table.calls().hasUnannounced();
+    }
+
+    // ---- arrival
+
+    /** Returns the message to handle, or null if the attempt needs no handler. */
+    @Nullable
+    RequestMessage receive(Ask ask) {
+        RequestMessage request;
+        try {
+            request = describe(ask);
+        } catch (RuntimeException e) { // from a codec
+            fail(ask, "can't serialize", e);
+            return null;
+        }
+        if (!admits(request)) {
+            return null;
+        }
+        var earlier = stashed.isEmpty() ? null : stashed.get(StashKey.of(request));
+        if (earlier == null || earlier.isExpired()) {
+            return request;
+        }
+        askAgain(earlier.ask);
+        earlier.ask = ask;
+        return null;
+    }
+
+    private RequestMessage describe(Ask ask) {
+        var tag = Objects.requireNonNull(ask.tag(), "tag");
+        if (ask instanceof DeliveredMessage call) {
+            var type = Fingerprint.ofType(activation.type().codecs().stableName(numberOf(ask.message())));
+            return new RequestMessage(
+                    this,
+                    activation,
+                    ask,
+                    RequestTable.CALL + call.delivery().id(),
+                    new Fingerprint.OfMessage(type, type, 0));
+        }
+        var key = (tag.kind() == RequestTag.Kind.ID ? RequestTable.ID : RequestTable.SOURCE) + tag.name();
+        var fingerprint = Fingerprint.of(
+                ask.message(),
+                activation.type().codecs(),
+                numberOf(ask.message()),
+                activation.host.persistence().state()::encode);
+        return new RequestMessage(this, activation, ask, key, fingerprint);
+    }
+
+    /** Whether the request is new. If not, its attempt has been answered or is waiting. */
+    private boolean admits(RequestMessage request) {
+        return request.ask instanceof DeliveredMessage call ? admitsCall(request, call) : once.admits(request);
+    }
+
+    private boolean admitsCall(RequestMessage request, DeliveredMessage call) {
+        var kind = request.tag.kind();
+        long last = activation.parts.marks().last(call.sequence());
+        if (call.delivery().crossesGenerations(activation.generation)) {
+            call.rejectAsOfOtherGeneration();
+        } else if (kind == RequestTag.Kind.INQUIRY || call.number() <= last) {
+            repeat(request, table.get(request.key));
+        } else if (call.previous() > last || stashedDeliveries.holdsBack(call.delivery())) {
+            call.rejectAsEarly();
+        } else if (kind == RequestTag.Kind.WITHDRAWAL) {
+            return withdraw(call);
+        } else if (table.calls()
+                .hasCapacity(call.sequence(), !request.tag.name().isEmpty())) {
+            return true;
+        } else {
+            rejectAsFull(call, ReplyReleases.TOO_MANY);
+        }
+        return false;
+    }
+
+    /** Removes the replies that a caller has committed. */
+    void release(CallSignal signal) {
+        if (signal.kind() == CallSignal.Kind.RELEASE) {
+            announcer.release(RequestTable.CALL + signal.id());
+        } else {
+            table.releaseUpTo(signal.sequence(), signal.number());
+        }
+    }
+
+    private boolean withdraw(DeliveredMessage call) {
+        if (activation.host.status() == EffectHost.Status.DORMANT
+                && !activation.host.persistence().isStored()) {
+            call.rejectAsAbandoned(); // bookkeeping must not create a state
+        } else {
+            activation.parts.marks().mark(call.sequence(), call.number());
+            activation.commitRefusal(call.replyEffect(noReply(call.message(), "the call was withdrawn")));
+        }
+        return false;
+    }
+
+    void repeat(RequestMessage request, @Nullable Request known) {
+        if (known == null) {
+            replyWithNone(request, "no reply is stored");
+        } else if (RequestMessage.isOfStage(known.stamp()) && !runningStages.contains(known.stamp())) {
+            replyWithNone(request, "it was handled, but its CompletionStage was lost");
+        } else if (known.isDiscarded()) {
+            replyWithNone(request, "it was handled, but its reply was discarded to limit the size of the state");
+        } else if (known.reply().isPending()) {
+            awaitAgain(request, known);
+        } else {
+            try {
+                whenDurable(Answer.of(known, activation).sendTo(request.ask, activation.path));
+            } catch (RuntimeException e) { // from a codec, or from the constructor of the reply
+                fail(request.ask, "can't read its stored reply to", e);
+            }
+        }
+    }
+
+    /** A caller or receiver that was upgraded since the call registers its address now. */
+    private void awaitAgain(RequestMessage request, Request pending) {
+        var caller = request.callerFor(pending.stamp());
+        if (caller.isEmpty() || caller.equals(pending.caller()) || RequestTag.isAddress(pending.caller())) {
+            awaitReply(request, pending, this::whenDurable);
+        } else {
+            table.setCaller(pending, caller);
+            table.writeSoon();
+            awaitReply(request, pending.withCaller(caller), activation::commit);
+        }
+    }
+
+    /** The delivery of a call is confirmed at once, so that the messages behind it proceed. */
+    private void awaitReply(RequestMessage request, Request pending, Consumer<DeferredEffect> afterCommit) {
+        var ask = request.ask;
+        boolean polls = !request.isCall() || RequestTag.INQUIRY.equals(ask.tag());
+        if (polls && waiting.add(pending.stamp(), ask, request.bytes())) {
+            poll.setWithin(POLL_NANOS);
+        } else {
+            boolean promises = RequestTag.isAddress(request.callerFor(pending.stamp()));
+            afterCommit.accept(ask.replyEffect(promises ? RequestStatus.PROMISED : RequestStatus.PENDING));
+        }
+    }
+
+    void replyWithNone(RequestMessage request, String reason) {
+        whenDurable(request.ask.replyEffect(noReply(request.message(), reason)));
+    }
+
+    void rejectAsFull(Ask ask, String content) {
+        var text =
+                activation.path + " did not handle " + Descriptions.name(ask.message()) + ": it already has " + content;
+        ask.fail(() -> new MailboxFullException(text));
+    }
+
+    private void fail(Ask ask, String problem, RuntimeException cause) {
+        var text = activation.path + " " + problem + " " + Descriptions.name(ask.message()) + ": " + cause.getMessage();
+        ask.fail(() -> new ActorFailedException(text, cause));
+    }
+
+    // ---- handling
+
+    void handling(@Nullable RequestMessage request) {
+        current = request;
+    }
+
+    /** Adds a request to the current change, and replies once that is durable. The answer is null if it is pending. */
+    void handled(RequestMessage request, Request entry, @Nullable Answer answer) {
+        if (request.ask instanceof DeliveredMessage call) {
+            activation.parts.marks().mark(call.sequence(), call.number());
+        } else {
+            activation.count(Count.REQUESTS_HANDLED);
+        }
+        if (request.tag.kind() == RequestTag.Kind.SOURCE) {
+            once.advance(request, table.get(request.key));
+        }
+        expiry.put(entry);
+        if (answer == null) {
+            awaitReply(request, entry, activation::hold);
+        } else {
+            activation.hold(answer.sendTo(request.ask, activation.path));
+        }
+        expiry.schedule();
+    }
+
+    void failed(RequestMessage request) {
+        current = null;
+        stashed.remove(StashKey.of(request), request);
+        once.failed(request);
+    }
+
+    void stashed(RequestMessage request) {
+        var replaced = stashed.put(StashKey.of(request), request);
+        if (replaced != null) {
+            askAgain(replaced.ask);
+        }
+        poll.setWithin(POLL_NANOS);
+    }
+
+    /** Whether a request that was stashed is still to be handled. */
+    boolean unstashed(RequestMessage request) {
+        if (!stashed.remove(StashKey.of(request), request)) {
+            return false;
+        } else if (request.isExpired() || !activation.isCurrent()) {
+            askAgain(request.ask);
+            return false;
+        }
+        return admits(request);
+    }
+
+    // ---- later replies
+
+    void stageBegan(long stamp) {
+        runningStages.add(stamp);
+    }
+
+    /** Thread-safe. */
+    void stageEnded(long stamp) {
+        activation.runInTurn(() -> runningStages.remove(stamp));
+    }
+
+    /** Outside the actor's handlers, a reply gets a journal entry of its own. Thread-safe. */
+    void answerFromAnyThread(StoredReplyTo request, @Nullable Object reply, @Nullable Throwable failure) {
+        var answer = new Answer(reply, failure);
+        var holder = EffectHolder.current();
+        if (holder != null && activation.host.isOnOwnThread() && activation.isCurrent()) {
+            answer(request, answer);
+            return;
+        }
+        var effect = DeferredEffect.of(() -> activation.host.runInTurn(() -> answerInTurn(request, answer)));
+        if (holder == null) {
+            effect.release();
+        } else {
+            holder.hold(effect);
+        }
+    }
+
+    private void answerInTurn(StoredReplyTo request, Answer answer) {
+        if (!activation.isCurrent()) {
+            deadLetter(answer, "the activation that received the request has ended")
+                    .release();
+            return;
+        }
+        try {
+            answer(request, answer);
+        } catch (RuntimeException e) { // from a codec
+            answer(request, new Answer(null, e));
+        }
+        activation.commit();
+    }
+
+    /** Stores the reply to a pending request, as part of the current change. */
+    void answer(StoredReplyTo request, Answer answer) {
+        if (current != null && current.accepts(request, answer)) {
+            return;
+        }
+        var pending = table.pending(request);
+        if (pending == null) {
+            activation.hold(deadLetter(answer, "its request is answered, has expired, or went to another actor"));
+            return;
+        }
+        resolve(pending, answer, expiry.ofAnswered(pending));
+    }
+
+    private void resolve(Request pending, Answer answer, long expiryMillis) {
+        var answered = pending.answered(answer.encode(pending.isCall(), pending.message(), activation), expiryMillis);
+        expiry.put(answered);
+        for (var each : waiting.take(pending.stamp())) {
+            activation.hold(new LaterReply(each, answer.sendTo(each, activation.path)));
+        }
+        if (answered.isUnannounced()) {
+            announcer.announceAfterCommit(answered.key());
+        }
+    }
+
+    /** If the replying handler fails, the request is still pending, so its caller must not see that failure. */
+    private record LaterReply(Ask ask, DeferredEffect reply) implements DeferredEffect {
+        @Override
+        public void release() {
+            reply.release();
+        }
+
+        @Override
+        public void refuse(String reason, Throwable cause) {
+            ask.complete(RequestStatus.PENDING);
+        }
+
+        @Override
+        public boolean isReply() {
+            return true;
+        }
+    }
+
+    private DeferredEffect deadLetter(Answer answer, String reason) {
+        var content = answer.failure() == null
+                ? Objects.requireNonNullElse(answer.reply(), "an acknowledgement")
+                : answer.failure();
+        return activation.deadLetter(activation.path, content, "a reply that can't be stored: " + reason);
+    }
+
+    RequestStatus noReply(Object message, String reason) {
+        var text = activation.path + " has no reply to " + Descriptions.name(message) + ": " + reason;
+        return new RequestStatus(RequestStatus.Kind.NO_REPLY, text);
+    }
+
+    void whenDurable(DeferredEffect effect) {
+        activation.host.persistence().effects().whenDurable(effect);
+    }
+
+    int numberOf(Object message) {
+        return activation.type().messages().indexOf(message.getClass());
+    }
+
+    // ---- lifecycle
+
+    private void poll() {
+        waiting.releaseAll();
+        for (var each : List.copyOf(stashed.values())) {
+            if (each.isExpired()) {
+                stashed.remove(StashKey.of(each));
+                askAgain(each.ask);
+            }
+        }
+        if (!stashed.isEmpty()) {
+            poll.setWithin(POLL_NANOS);
+        }
+    }
+
+    /** Tells all attempts in memory to ask again, because the instance or the activation has ended. */
+    void releaseAll() {
+        waiting.releaseAll();
+        stashed.values().forEach(each -> askAgain(each.ask));
+        stashed.clear();
+    }
+
+    /** Releases an attempt whose request is not stored. For a call, a status would confirm its delivery. */
+    private static void askAgain(Ask ask) {
+        if (ask instanceof DeliveredMessage call) {
+            call.rejectAsAbandoned();
+        } else {
+            ask.complete(RequestStatus.PENDING);
+        }
+    }
+
+    /** Ends the pending requests, and lets the marks of sources expire, as part of the deleting handler's change. */
+    void deleted() {
+        for (var each : table.all()) {
+            long expiryMillis = each.expiryAfterDeletion(expiry.retentionEndMillis());
+            if (each.reply().isPending()) {
+                var text = activation.path + " deleted its state before it replied";
+                resolve(each, new Answer(new RequestStatus(RequestStatus.Kind.NO_REPLY, text), null), expiryMillis);
+            } else if (expiryMillis != each.expiresMillis()) {
+                expiry.put(each.answered(each.reply(), expiryMillis));
+            }
+        }
+    }
+}

@@ -1,0 +1,229 @@
+package dev.casty.runtime.durable.effects.context;
+
+import dev.casty.SystemEvent;
+import dev.casty.codec.CodecException;
+import dev.casty.runtime.actor.delivery.DeliveryTerms;
+import dev.casty.runtime.actor.host.DeferredEffect;
+import dev.casty.runtime.actor.retry.AttemptHistory;
+import dev.casty.runtime.actor.retry.RetryPolicy;
+import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.actor.telemetry.EffectCounters.Count;
+import dev.casty.runtime.durable.parts.DeadLetterNote;
+import dev.casty.runtime.durable.parts.DeliverySequence;
+import dev.casty.runtime.durable.parts.StateParts;
+import dev.casty.runtime.durable.parts.StoredMessage;
+import dev.casty.spi.ActorType;
+import dev.casty.spi.Addresses;
+import dev.casty.spi.GeneratedRef;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The context that the delivery and reminder components share during one activation of a durable actor. It is closed
+ * when the actor stops, passivates, moves, deletes its state or has to read it again; nothing is retried after that.
+ * Confined to the actor's thread.
+ */
+public final class EffectContext {
+    /** Odd, so that different entries give different products, and far from small numbers. */
+    private static final long SPREAD = 0x9E3779B97F4A7C15L;
+
+    public final EffectHost host;
+    public final SystemEffects system;
+    public final StateParts parts;
+    public final FailureTracker failures;
+    public final String path;
+    /** The journal generation in which the state was read. */
+    public final long generation;
+
+    /** Whether backpressure holds back reminders, even while the actor runs to handle a reply. */
+    public boolean isThrottled;
+
+    private final Set<ActivationTimer> timers = new HashSet<>();
+    private volatile boolean isClosed;
+
+    public EffectContext(EffectHost host, SystemEffects system, StateParts parts) {
+        this.host = host;
+        this.system = system;
+        this.parts = parts;
+        path = host.self().path();
+        generation = host.persistence().generation();
+        failures = new FailureTracker(path, type().actorClass(), system);
+    }
+
+    public ActorType<?, ?> type() {
+        return host.plan().type();
+    }
+
+    public void count(Count count) {
+        system.events().count(type().actorClass(), count, 1);
+    }
+
+    public long nanoTime() {
+        return system.clock().nanoTime();
+    }
+
+    public long wallMillis() {
+        return system.clock().wallMillis();
+    }
+
+    /** Whether effects may still be carried out: the activation is open, and the journal has rejected no entry. */
+    public boolean isCurrent() {
+        return !isClosed && host.persistence().state().partsIfAny() == parts;
+    }
+
+    /** Whether the actor has an instance that can handle an {@link EffectMessage} now. */
+    public boolean canHandle() {
+        var status = host.status();
+        return status == EffectHost.Status.RUNNING || status == EffectHost.Status.THROTTLED;
+    }
+
+    public void close() {
+        isClosed = true;
+        List.copyOf(timers).forEach(ActivationTimer::cancel);
+    }
+
+    /** Returns the timers that are set. */
+    Set<ActivationTimer> timers() {
+        return timers;
+    }
+
+    /** Runs a task between two messages, unless the activation has ended by then. Any thread. */
+    public void runInTurn(Runnable task) {
+        if (isClosed) {
+            return; // a turn would reactivate a keyed actor that has stopped
+        }
+        host.runInTurn(() -> {
+            if (isCurrent()) {
+                task.run();
+            }
+        });
+    }
+
+    // ---- the journal
+
+    /** Adds an effect to the running handler's change. */
+    public void hold(DeferredEffect effect) {
+        host.persistence().effects().hold(effect);
+    }
+
+    /** Writes the bookkeeping now. Not from within a handler. */
+    public void commit() {
+        commit(null);
+    }
+
+    /** Writes the bookkeeping now, and runs a task in the actor's turn when it is durable. */
+    public void commitThen(Runnable task) {
+        commit(DeferredEffect.of(() -> runInTurn(task)));
+    }
+
+    public void commit(@Nullable DeferredEffect then) {
+        if (parts.hasOutbox()) {
+            parts.outbox().writeSoon();
+        }
+        host.commit(then);
+    }
+
+    /** Like {@link #commit}, for the record of a message that has had no effect. It doesn't create a keyed actor. */
+    public void commitRefusal(@Nullable DeferredEffect then) {
+        host.persistence().refused();
+        commit(then);
+    }
+
+    /** Stores the spec from which the actor is reactivated, if it can be encoded and is not stored yet. */
+    public void storeSpec() {
+        if (parts.activationRecord().bytes() == null) {
+            try {
+                parts.activationRecord().set(host.storedSpec());
+            } catch (CodecException unencodable) {
+                // The work resumes when the application spawns the actor.
+            }
+        }
+    }
+
+    /** A simulation repeats its random numbers after a restart, so the journal position and the time are mixed in. */
+    public long newId() {
+        return system.random().nextLong() + (host.persistence().lastChange() + wallMillis()) * SPREAD;
+    }
+
+    public DeliverySequence openSequence(GeneratedRef receiver, byte @Nullable [] storedSpec) {
+        long id = newId();
+        var address = host.persistence()
+                .state()
+                .encode(out -> Addresses.of(host.surroundings()).packAnyActor(out, receiver));
+        storeSpec();
+        return parts.outbox().open(id, address, storedSpec);
+    }
+
+    // ---- messages
+
+    /**
+     * Encodes a message for an actor of the given type.
+     *
+     * @throws IllegalArgumentException if such an actor does not accept the message
+     * @throws CodecException if the message is not serializable
+     */
+    public StoredMessage encode(Object message, ActorType<?, ?> receiver) {
+        int number = receiver.messages().indexOf(message.getClass());
+        if (number < 0) {
+            throw new IllegalArgumentException(receiver.name() + " does not accept " + Descriptions.name(message));
+        }
+        var codecs = receiver.codecs();
+        var codec = codecs.message(number);
+        var bytes = host.persistence().state().encode(out -> codec.write(out, message));
+        return new StoredMessage(codecs.stableName(number), codecs.signature(number), bytes);
+    }
+
+    /** Decides the terms of an effect that this actor handles itself: a reply, a reminder or a stashed message. */
+    public DeliveryTerms ownTerms(DeliveryTerms.Kind kind, Object message) {
+        return new DeliveryTerms(kind, ownAttempts(), RetryPolicy.settingsOf(message, type()), 0);
+    }
+
+    int ownAttempts() {
+        return RetryPolicy.defaultAttempts(host.plan().supervision());
+    }
+
+    /** Records a failure of this actor's handler for a reply or a stashed message. */
+    public AttemptHistory handlerFailed(
+            FailureTracker.Subject subject, DeliveryTerms terms, Object message, Throwable cause) {
+        boolean isLast = !terms.kind().isNeverGivenUp() && RetryPolicy.aborts(message, type(), cause);
+        return failures.failed(subject, RetryPolicy.of(terms), isLast, cause);
+    }
+
+    /**
+     * Keeps a message that this actor could not handle as a dead letter to itself, and returns the id to resend it by.
+     */
+    public String keepDeadLetter(StoredMessage message, String cause, int attempts) {
+        return parts.outbox().addDeadLetter(openSequence(host.self(), null), message, noteDeadLetter(cause, attempts));
+    }
+
+    /** Announces a new dead letter to the index of effects, and returns the note to store with it. */
+    public String noteDeadLetter(String cause, int attempts) {
+        system.changedActors().add(path);
+        return new DeadLetterNote(cause, attempts, system.clock().instant()).text();
+    }
+
+    /** Returns the effect that reports a dead letter. */
+    public DeferredEffect deadLetter(String receiver, Object message, String reason) {
+        var event = new SystemEvent.DeadLetter(receiver, message, reason);
+        var actorClass = type().actorClass();
+        return new DeferredEffect() {
+            @Override
+            public void release() {
+                system.events().publishDeadEffect(event, actorClass);
+            }
+
+            // The write may have succeeded nonetheless, and no later activation would report the dead letter.
+            @Override
+            public void refuse(String why, Throwable cause) {
+                system.events()
+                        .warn(
+                                actorClass,
+                                Descriptions.name(message) + " for " + receiver + " may have been dead-lettered: "
+                                        + reason + ". That is unconfirmed, because " + why + ". Check the effects of "
+                                        + path);
+            }
+        };
+    }
+}

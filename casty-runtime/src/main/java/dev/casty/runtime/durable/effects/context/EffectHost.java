@@ -1,0 +1,84 @@
+package dev.casty.runtime.durable.effects.context;
+
+import dev.casty.codec.Surroundings;
+import dev.casty.runtime.actor.host.Barrier;
+import dev.casty.runtime.actor.host.DeferredEffect;
+import dev.casty.runtime.durable.Persistence;
+import dev.casty.runtime.durable.effects.ActorEffects;
+import dev.casty.runtime.storage.readmodel.LogStore;
+import dev.casty.spi.ActorPlan;
+import dev.casty.spi.GeneratedRef;
+import dev.casty.telemetry.MessageInfo;
+import org.jspecify.annotations.Nullable;
+
+/** The view of a durable actor that its deliveries and reminders need. Called on its thread unless noted. */
+public interface EffectHost {
+    /** The actor's current ability to handle messages. */
+    enum Status {
+        /** Its start hook is running. */
+        STARTING,
+        RUNNING,
+        /** Running, but it takes no messages because of backpressure. */
+        THROTTLED,
+        /** It has no instance, and is in memory only for bookkeeping. */
+        DORMANT,
+        /** It is restarting or stopping. */
+        SUSPENDED
+    }
+
+    Status status();
+
+    /** Whether the current thread is running the actor's turn. Thread-safe. */
+    boolean isOnOwnThread();
+
+    GeneratedRef self();
+
+    ActorPlan plan();
+
+    Persistence persistence();
+
+    /** Returns the event log, or null if the journal has none. */
+    @Nullable
+    LogStore logStore();
+
+    Surroundings surroundings();
+
+    /** See {@link dev.casty.runtime.durable.layout.StoredPaths}. */
+    String storedPath(String path);
+
+    ReceiverLocator receivers();
+
+    /**
+     * Returns the encoded spec that reactivates the actor, or null if the cluster or the application does that.
+     *
+     * @throws dev.casty.codec.CodecException if a constructor argument can't be encoded
+     */
+    byte @Nullable [] storedSpec();
+
+    /** Whether the mailbox has a message. May only be called between two messages. */
+    boolean hasMessages();
+
+    /** Runs a task between two messages, in any state. Thread-safe. */
+    void runInTurn(Runnable task);
+
+    /** Enqueues a message ahead of those in the mailbox. A restart discards it. */
+    void enqueueFirst(EffectMessage message);
+
+    /** Puts a barrier at the end of the mailbox. */
+    void enqueueLast(Barrier barrier);
+
+    /** Stops or resumes taking messages. */
+    void setThrottled(boolean on);
+
+    /** Schedules a call of {@link ActorEffects#wake} in the actor's turn. */
+    void wake();
+
+    /** Returns a task that reactivates the actor from any thread, without keeping it in memory meanwhile. */
+    Runnable reactivation();
+
+    /** Writes the bookkeeping outside of a handler, and releases an effect when that is durable. */
+    void commit(@Nullable DeferredEffect then);
+
+    /** Returns the message, wrapped in an {@code ObservedMessage} if there are message listeners. */
+    Object observe(MessageInfo.Kind kind, Object message);
+}

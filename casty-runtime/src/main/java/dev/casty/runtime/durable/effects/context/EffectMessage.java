@@ -1,0 +1,53 @@
+package dev.casty.runtime.durable.effects.context;
+
+import dev.casty.runtime.actor.mailbox.Envelope;
+import dev.casty.runtime.actor.telemetry.ObservedMessage;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A delivery, reply or reminder on its way through a durable actor's handler. The actor calls {@link #begin}, runs the
+ * handler, and then calls either {@link #complete} and {@link #afterCommit}, or {@link #failed}. The changes that these
+ * steps make to the state's parts are committed or rolled back together with the handler's.
+ */
+public abstract class EffectMessage extends Envelope {
+    private final Object content;
+
+    /** The content is the message, or an {@link ObservedMessage} with it. */
+    public EffectMessage(Object content) {
+        this.content = content;
+    }
+
+    @Override
+    public final Object message() {
+        return ObservedMessage.unwrap(content);
+    }
+
+    public final @Nullable ObservedMessage observed() {
+        return content instanceof ObservedMessage observed ? observed : null;
+    }
+
+    public final Object content() {
+        return content;
+    }
+
+    /** Returns false if the message is obsolete and must not be handled. */
+    public abstract boolean begin();
+
+    /** Marks the message as handled. Not called if the handler has stashed it. */
+    public abstract void complete(@Nullable Object result);
+
+    /** Makes the message survive a restart, and returns what goes into the in-memory stash. */
+    public abstract EffectMessage stash();
+
+    /** Called when the handler's change has been handed to the journal. */
+    public void afterCommit() {}
+
+    /** Called after the rollback, if the handler has thrown or the current behavior has none. */
+    public abstract void failed(Throwable cause);
+
+    /** Returns the id if this is a delivery. */
+    public Optional<String> deliveryId() {
+        return Optional.empty();
+    }
+}

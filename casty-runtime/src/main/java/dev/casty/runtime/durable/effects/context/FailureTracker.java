@@ -1,0 +1,192 @@
+package dev.casty.runtime.durable.effects.context;
+
+import dev.casty.runtime.actor.retry.AttemptHistory;
+import dev.casty.runtime.actor.retry.RetryPolicy;
+import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.durable.parts.OutboxEntry;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks the failing deliveries, replies and reminders of one activation, with their attempts. When the activation
+ * ends, the {@link FailureRegistry} keeps them for the next one, so that a stop does not reset a backoff. Thread-safe.
+ */
+public final class FailureTracker {
+    /** An exception's message may contain a whole response. */
+    private static final int MAX_CAUSE_LENGTH = 2_000;
+
+    private final String path;
+    private final Class<?> actorClass;
+    private final SystemEffects system;
+    private final Map<String, Failing> failing = new LinkedHashMap<>();
+    /** The previous activation's failures. Each counts only once it is looked up, because its effect may be gone. */
+    private final Map<String, Failing> inherited;
+
+    private volatile boolean isEmpty;
+    private boolean isClosed;
+
+    /**
+     * Describes an effect.
+     *
+     * @param key identifies the effect within its actor
+     * @param receiver the path of the actor that has to handle it
+     * @param message the name of its message's class
+     */
+    public record Subject(String key, String receiver, String message) {
+        public static Subject of(OutboxEntry delivery, String receiver) {
+            return new Subject(delivery.id(), receiver, delivery.message().simpleName());
+        }
+    }
+
+    /** An effect with its history. {@code reports} counts how often listeners were told that it is stuck. */
+    public record Failing(Subject subject, AttemptHistory attempts, String lastCause, int reports) {}
+
+    public FailureTracker(String path, Class<?> actorClass, SystemEffects system) {
+        this.path = path;
+        this.actorClass = actorClass;
+        this.system = system;
+        inherited = system.registry().takeHistory(path);
+        isEmpty = inherited.isEmpty();
+    }
+
+    String path() {
+        return path;
+    }
+
+    Class<?> actorClass() {
+        return actorClass;
+    }
+
+    /** Whether no effect has a history. Takes no lock. */
+    public boolean isEmpty() {
+        return isEmpty;
+    }
+
+    public synchronized boolean isFailing(String key) {
+        return failing.containsKey(key);
+    }
+
+    public synchronized boolean hasFailing() {
+        return !failing.isEmpty();
+    }
+
+    /** Records a failure of the handler. */
+    public AttemptHistory failed(Subject subject, RetryPolicy policy, boolean isPermanent, Throwable cause) {
+        var text = Descriptions.withRootCause(cause);
+        return update(subject, text, before -> before.failed(policy, isPermanent, now(), system.random()));
+    }
+
+    /** Records an attempt that failed through no fault of the handler. */
+    public AttemptHistory missed(Subject subject, Throwable cause) {
+        return update(subject, Descriptions.withRootCause(cause), before -> before.missed(now(), system.random()));
+    }
+
+    /** Starts the clock for an attempt that has had no answer for a while. */
+    public synchronized void unanswered(Subject subject, long sinceNanos) {
+        if (find(subject.key()) == null) {
+            update(subject, "the receiver has not answered", any -> AttemptHistory.none(sinceNanos));
+        }
+    }
+
+    private synchronized AttemptHistory update(Subject subject, String cause, UnaryOperator<AttemptHistory> change) {
+        var known = find(subject.key());
+        var attempts = change.apply(known == null ? AttemptHistory.none(now()) : known.attempts());
+        put(new Failing(
+                subject,
+                attempts,
+                Descriptions.abbreviate(cause, MAX_CAUSE_LENGTH),
+                known == null ? 0 : known.reports()));
+        return attempts;
+    }
+
+    /** Returns the history of an effect, or null if it has not failed. */
+    public synchronized @Nullable Failing of(String key) {
+        return find(key);
+    }
+
+    /** Returns the remaining backoff of an effect; zero or less if it may be attempted now. */
+    public synchronized long waitNanos(String key) {
+        var known = find(key);
+        return known == null ? 0 : known.attempts().waitNanos(now());
+    }
+
+    /** Allows the next attempt now. Returns false if the effect has not failed. */
+    public synchronized boolean endBackoff(String key) {
+        var known = find(key);
+        if (known != null) {
+            update(known.subject(), known.lastCause(), before -> before.retryingAt(now()));
+        }
+        return known != null;
+    }
+
+    public void clear(OutboxEntry delivery) {
+        if (!isEmpty) {
+            clear(delivery.id());
+        }
+    }
+
+    /** Forgets an effect that has an outcome. */
+    public synchronized void clear(String key) {
+        inherited.remove(key);
+        if (failing.remove(key) != null && failing.isEmpty()) {
+            system.registry().remove(this);
+        }
+        isEmpty = failing.isEmpty() && inherited.isEmpty();
+    }
+
+    /**
+     * Forgets all histories, so that a later incarnation does not inherit the backoff of a reminder with the same name.
+     */
+    public synchronized void clearAll() {
+        inherited.clear();
+        List.copyOf(failing.keySet()).forEach(this::clear);
+        isEmpty = true;
+    }
+
+    private @Nullable Failing find(String key) {
+        var previous = inherited.remove(key);
+        if (previous != null) {
+            put(previous);
+        }
+        return failing.get(key);
+    }
+
+    private void put(Failing entry) {
+        if (failing.isEmpty() && !isClosed) {
+            system.registry().add(this);
+        }
+        failing.put(entry.subject().key(), entry);
+        isEmpty = false;
+    }
+
+    public synchronized List<Failing> all() {
+        return List.copyOf(failing.values());
+    }
+
+    /** Notes that an effect was reported as stuck. */
+    synchronized void reported(String key) {
+        failing.computeIfPresent(
+                key, (any, was) -> new Failing(was.subject(), was.attempts(), was.lastCause(), was.reports() + 1));
+    }
+
+    /** Ends the activation's reports. The history is kept for a while, unless the actor continues on another node. */
+    public synchronized void close(boolean isMoving) {
+        isClosed = true;
+        if (!isEmpty) {
+            system.registry().remove(this);
+            if (!isMoving) {
+                var history = new HashMap<>(inherited);
+                history.putAll(failing);
+                system.registry().saveHistory(path, history);
+            }
+        }
+    }
+
+    private long now() {
+        return system.clock().nanoTime();
+    }
+}

@@ -1,0 +1,57 @@
+package dev.casty.runtime.durable.effects.context;
+
+import dev.casty.runtime.actor.time.Clock;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An expiring map of the values that an actor's activation leaves for its successor in the same process. Thread-safe.
+ */
+public final class HandoverCache<V> {
+    /** Several times the delay after which a stopped actor with pending work is reactivated. */
+    private static final long RETENTION_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private final Clock clock;
+    private final Map<String, Timestamped<V>> values = new LinkedHashMap<>();
+    private volatile boolean isEmpty = true;
+
+    private record Timestamped<V>(V value, long sinceNanos) {}
+
+    HandoverCache(Clock clock) {
+        this.clock = clock;
+    }
+
+    public synchronized void put(String key, V value) {
+        removeExpired();
+        values.remove(key);
+        values.put(key, new Timestamped<>(value, clock.nanoTime()));
+        isEmpty = false;
+    }
+
+    public boolean isEmpty() {
+        return isEmpty;
+    }
+
+    /** Removes and returns a value, or returns null. */
+    public @Nullable V take(String key) {
+        if (isEmpty) {
+            return null;
+        }
+        synchronized (this) {
+            removeExpired();
+            var found = values.remove(key);
+            isEmpty = values.isEmpty();
+            return found == null ? null : found.value();
+        }
+    }
+
+    private void removeExpired() {
+        long now = clock.nanoTime();
+        for (var oldest = values.values().iterator();
+                oldest.hasNext() && now - oldest.next().sinceNanos() > RETENTION_NANOS; ) {
+            oldest.remove();
+        }
+    }
+}

@@ -1,0 +1,219 @@
+package dev.casty.runtime.durable.effects.context;
+
+import dev.casty.Cancellable;
+import dev.casty.Health;
+import dev.casty.runtime.actor.event.EventBus;
+import dev.casty.runtime.actor.host.Platform;
+import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.actor.time.Clock;
+import dev.casty.runtime.actor.time.RateLimit;
+import dev.casty.runtime.actor.time.Scheduler;
+import dev.casty.runtime.durable.StateLocks;
+import dev.casty.runtime.durable.effects.repair.ChangedActors;
+import dev.casty.runtime.durable.effects.stream.EventWatches;
+import dev.casty.runtime.durable.effects.wakeup.WakeUpGate;
+import dev.casty.spi.ActorType;
+import dev.casty.spi.SagaActor;
+import dev.casty.telemetry.Figure;
+import dev.casty.telemetry.Measure;
+import dev.casty.telemetry.StuckEffect;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/** Holds the system-wide state of deliveries and reminders, and reports their metrics and health. Thread-safe. */
+public final class SystemEffects {
+    private static final Measure STUCK = Measure.level(
+            "casty.effects.stuck",
+            "messages",
+            "Deliveries, replies and reminders that have been failing or unanswered for at least a minute.");
+    private static final Measure OLDEST =
+            Measure.level("casty.effects.oldest", "seconds", "How long the oldest stuck effect has been failing.");
+
+    private static final Measure STRANDED = Measure.level(
+            "casty.stranded.actors",
+            "actors",
+            "Actors with due work whose reactivation has been failing for a minute, as when their class is missing.");
+
+    private static final Duration MAX_SILENT_HOLD = Duration.ofMinutes(1);
+    private static final String STILL_HELD =
+            "reminders and stored deliveries are still held back a minute after the start;"
+                    + " they do not run until the application calls startBackgroundWork()";
+
+    private final Platform platform;
+    private final EventBus events;
+    private final WakeUpGate wakeControl;
+    private final RetentionClock retentionClock;
+    private final EventWatches eventWatches;
+    private final FailureRegistry registry;
+    private final HandoverCache<CompletableFuture<AttemptResult>> attemptsInFlight;
+    private final Set<List<Class<?>>> discardedResults = ConcurrentHashMap.newKeySet();
+
+    private final RateLimit refusalWarnings = new RateLimit(1, Duration.ofMinutes(1));
+    private final ChangedActors changedActors = new ChangedActors();
+    private final StateLocks stateLocks = new StateLocks();
+    private final Cancellable holdCheck;
+    private volatile @Nullable Instant heldTooLongSince;
+    private final ClockCorrectionWatch clockWatch = new ClockCorrectionWatch();
+
+    public SystemEffects(Platform platform, EventBus events, WakeUpGate wakeControl, EventWatches eventWatches) {
+        this.eventWatches = eventWatches;
+        this.platform = platform;
+        this.events = events;
+        this.wakeControl = wakeControl;
+        retentionClock = new RetentionClock(platform.clock());
+        registry = new FailureRegistry(platform.clock(), platform.scheduler(), platform.callbacks(), events);
+        attemptsInFlight = new HandoverCache<>(platform.clock());
+        holdCheck = wakeControl.isOpen()
+                ? () -> {}
+                : platform.scheduler().schedule(MAX_SILENT_HOLD.toNanos(), this::warnOfHold);
+        wakeControl.whenOpen(holdCheck::cancel);
+    }
+
+    private void warnOfHold() {
+        heldTooLongSince = clock().instant();
+        platform.callbacks().execute(() -> events.warn(SystemEffects.class, STILL_HELD));
+    }
+
+    public Clock clock() {
+        return platform.clock();
+    }
+
+    Scheduler scheduler() {
+        return platform.scheduler();
+    }
+
+    public RandomGenerator random() {
+        return platform.random();
+    }
+
+    public EventBus events() {
+        return events;
+    }
+
+    public WakeUpGate wakeControl() {
+        return wakeControl;
+    }
+
+    public EventWatches eventWatches() {
+        return eventWatches;
+    }
+
+    FailureRegistry registry() {
+        return registry;
+    }
+
+    /**
+     * The attempts whose sender has stopped, by generation and delivery id. Its next activation takes their outcomes.
+     */
+    public HandoverCache<CompletableFuture<AttemptResult>> attemptsInFlight() {
+        return attemptsInFlight;
+    }
+
+    /** Logs, once for each handler, that the return value of a durable receiver goes nowhere. */
+    public void discardedResult(ActorType<?, ?> receiver, Object message) {
+        var handler = List.<Class<?>>of(receiver.actorClass(), message.getClass());
+        // A saga's generated handlers return its status only for the sake of asks.
+        boolean isSaga = SagaActor.class.isAssignableFrom(receiver.actorClass());
+        if (!isSaga && !discardedResults.contains(handler) && discardedResults.add(handler)) {
+            events.warn(
+                    receiver.actorClass(),
+                    receiver.name() + " returned a value for a delivered " + Descriptions.name(message)
+                            + ". The value is"
+                            + " discarded, because a durable receiver does not reply; deliver a message back if the"
+                            + " sender needs it");
+        }
+    }
+
+    // ---- the wall clock
+
+    public RetentionClock retentionClock() {
+        return retentionClock;
+    }
+
+    public ClockCorrectionWatch clockWatch() {
+        return clockWatch;
+    }
+
+    /** Reactivates the passivated actors whose reminders are now too far in the future. */
+    public void clockWasSetBack() {
+        clockWatch.clockWasSetBack(clock().wallMillis());
+    }
+
+    // ---- for operators
+
+    public ChangedActors changedActors() {
+        return changedActors;
+    }
+
+    public StateLocks stateLocks() {
+        return stateLocks;
+    }
+
+    /** Lets an actor whose stored state has been repaired be reactivated without any backoff. */
+    public void repaired(String path) {
+        wakeControl.activated(path);
+        changedActors.noLongerStranded(path);
+        registry.takeHistory(path);
+    }
+
+    /**
+     * Reports that this node can't create a clustered actor that is due. The journal repeats that every few seconds.
+     */
+    public void wakeUpRefused(String path, String reason) {
+        wakeControl.refused(path);
+        changedActors.stranded(path, reason);
+        if (refusalWarnings.take(clock().nanoTime()) >= 0) {
+            warnOfStranded(path, reason);
+        }
+    }
+
+    public void warnOfStranded(String path, String reason) {
+        changedActors.stranded(path, reason);
+        events.warn(
+                WakeUpGate.class,
+                path + " has a reminder or a delivery that is due, but " + reason
+                        + ". The work continues when the actor is spawned; casty-journal can delete its state if it is"
+                        + " no longer needed");
+    }
+
+    /** Returns the stuck effects, oldest first. */
+    public List<StuckEffect> stuck() {
+        return registry.stuck();
+    }
+
+    public List<Figure> figures() {
+        var stuck = stuck();
+        return List.of(
+                STRANDED.of(wakeControl.stranded()),
+                STUCK.of(stuck.size()),
+                OLDEST.of(stuck.isEmpty() ? 0 : stuck.getFirst().age().toSeconds()));
+    }
+
+    /** Returns a warning if any effect is stuck. It leaves out the cause, because health reports are often public. */
+    public Optional<Health.Reason> health() {
+        var since = heldTooLongSince;
+        if (since != null && !wakeControl.isOpen()) {
+            return Optional.of(Health.Reason.warning(STILL_HELD, since));
+        }
+        var stuck = stuck();
+        return stuck.stream()
+                .findFirst()
+                .map(oldest -> Health.Reason.warning(
+                        "stuck deliveries, replies or reminders: " + stuck.size() + ". The oldest is "
+                                + oldest.message() + " from " + oldest.sender() + " to " + oldest.receiver()
+                                + "; the log has the cause",
+                        clock().instant().minus(oldest.age())));
+    }
+
+    public void close() {
+        holdCheck.cancel();
+        registry.close();
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * What the components of a durable actor's effects have in common: the actor as an {@code EffectHost}, the timers,
+ * stash and failure tracking of one activation, and the system-wide state that outlives it.
+ */
+@NullMarked
+package dev.casty.runtime.durable.effects.context;
+
+import org.jspecify.annotations.NullMarked;

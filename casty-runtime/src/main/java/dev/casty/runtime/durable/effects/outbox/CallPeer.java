@@ -1,0 +1,60 @@
+package dev.casty.runtime.durable.effects.outbox;
+
+import dev.casty.codec.Unpacker;
+import dev.casty.runtime.actor.ask.DeliveredMessage;
+import dev.casty.runtime.actor.delivery.CallSignal;
+import dev.casty.runtime.actor.delivery.DeliveryPosition;
+import dev.casty.runtime.actor.delivery.RequestTag;
+import dev.casty.runtime.actor.host.ActorEndpoint;
+import dev.casty.runtime.durable.effects.context.EffectContext;
+import dev.casty.spi.ActorType;
+import dev.casty.spi.Addresses;
+import dev.casty.spi.GeneratedRef;
+import io.netty.buffer.Unpooled;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The other side of a call, to which an actor sends bookkeeping outside of its channels. Confined to the actor's
+ * thread.
+ */
+public record CallPeer(EffectContext activation, ActorEndpoint endpoint, ActorType<?, ?> type) {
+    /** Receives the reply or the failure in the actor's turn. */
+    public interface Callback extends BiConsumer<@Nullable Object, @Nullable Throwable> {}
+
+    /**
+     * Decodes a stored address.
+     *
+     * @throws dev.casty.codec.CodecException if this program can't resolve it
+     */
+    public static CallPeer at(byte[] address, EffectContext activation) {
+        var surroundings = activation.host.surroundings();
+        var in = new Unpacker(Unpooled.wrappedBuffer(address), surroundings);
+        var ref = GeneratedRef.of(Addresses.of(surroundings).unpackAnyActor(in));
+        return new CallPeer(activation, (ActorEndpoint) ref.target(), ref.actorType());
+    }
+
+    public void signal(CallSignal signal, Callback callback) {
+        send(signal, DeliveryPosition.closing(0, activation.generation), null, callback);
+    }
+
+    /** Sends a message after reactivating its receiver. One that has deleted its state stays dormant. */
+    void send(Object content, DeliveryPosition position, @Nullable RequestTag tag, Callback callback) {
+        activation
+                .host
+                .receivers()
+                .locateForBookkeeping(
+                        endpoint,
+                        type,
+                        null,
+                        found -> activation.runInTurn(() -> new DeliveredMessage(
+                                        content,
+                                        found,
+                                        position,
+                                        activation.system.events(),
+                                        (any, reply, failure) ->
+                                                activation.runInTurn(() -> callback.accept(reply, failure)))
+                                .withTag(tag)
+                                .transmit()));
+    }
+}

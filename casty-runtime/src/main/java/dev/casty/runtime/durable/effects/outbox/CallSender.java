@@ -1,0 +1,281 @@
+package dev.casty.runtime.durable.effects.outbox;
+
+import dev.casty.NoReplyException;
+import dev.casty.journal.WakeTime;
+import dev.casty.runtime.actor.ask.DeliveredMessage;
+import dev.casty.runtime.actor.delivery.CallSignal;
+import dev.casty.runtime.actor.delivery.RequestStatus;
+import dev.casty.runtime.actor.delivery.RequestTag;
+import dev.casty.runtime.actor.host.ActorEndpoint;
+import dev.casty.runtime.actor.host.DeferredEffect;
+import dev.casty.runtime.actor.host.HostedActor;
+import dev.casty.runtime.actor.host.HostedPath;
+import dev.casty.runtime.durable.effects.context.AttemptResult;
+import dev.casty.runtime.durable.effects.context.EffectContext;
+import dev.casty.runtime.durable.parts.CallTable;
+import dev.casty.runtime.durable.parts.CallTable.Call;
+import dev.casty.runtime.durable.parts.OutboxEntry;
+import dev.casty.runtime.durable.parts.StoredMessage;
+import dev.casty.runtime.durable.parts.StoredReply;
+import dev.casty.spi.Addresses;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes each call of a durable actor to exactly one result. Confined to the actor's thread.
+ *
+ * <p>A call is an entry in the outbox and one in the {@link CallTable}. The outbox entry is sent like any delivery, and
+ * its confirmation usually brings the outcome. If the receiver defers its reply, the channel keeps flowing, and the
+ * {@link OpenCall} fetches the reply later. {@link CallResults} hands outcomes to their handlers, and
+ * {@link ReplyReleases} tells the receivers that they are committed.
+ *
+ * <p>At the deadline the outcome becomes unknown, but the outbox entry keeps its place and is sent as a withdrawal.
+ * Later messages thus follow only once the receiver has ruled out handling a delayed copy of the call.
+ */
+public final class CallSender {
+    /** About a century, which keeps deadlines in nanoseconds comparable. */
+    public static final long MAX_TIMEOUT_MILLIS = TimeUnit.DAYS.toMillis(36_500);
+
+    /** The timeout of a call without a deadline. */
+    public static final long NO_TIMEOUT = Long.MAX_VALUE;
+
+    /** The limit of the calls that wait for a reply or a handler. The outbox's backpressure limits those in transit. */
+    private static final long MAX_WAITING_BYTES = 64 << 20;
+
+    final EffectContext activation;
+    final CallTable table;
+    final CallResults results;
+    final ReplyReleases releases;
+    final PromiseChecks checks;
+
+    /** Receives the delivery id of each call that has ended without an answer. */
+    final Consumer<String> withdraw;
+
+    /** The calls that are asking their receivers for a reply. */
+    final Set<OpenCall> inquiring = new HashSet<>();
+
+    private final Map<String, OpenCall> open = new LinkedHashMap<>();
+
+    /** The calls of an earlier activation, until background work may start. */
+    private List<OpenCall> recovered;
+
+    /** This actor's address as receivers store it; null until first used. */
+    private @Nullable String address;
+
+    CallSender(EffectContext activation, Consumer<String> withdraw) {
+        this.activation = activation;
+        this.withdraw = withdraw;
+        table = activation.parts.calls();
+        results = new CallResults(activation);
+        releases = new ReplyReleases(activation);
+        checks = new PromiseChecks(activation, open.values());
+        recovered = table.all().stream().map(each -> new OpenCall(this, each)).toList();
+        recovered.forEach(each -> open.put(each.id, each));
+    }
+
+    /** Returns a timeout in milliseconds, rounded up. */
+    public static long millisOf(Duration timeout) {
+        if (!Objects.requireNonNull(timeout, "timeout").isPositive()) {
+            throw new IllegalArgumentException("a call's timeout must be positive, but was " + timeout);
+        }
+        return Math.min(TimeUnit.MILLISECONDS.convert(timeout.minusNanos(1)), MAX_TIMEOUT_MILLIS - 1) + 1;
+    }
+
+    /** Whether the actor may be passivated, because its calls only wait for replies that will be announced. */
+    boolean isIdle() {
+        return !table.hasActiveCalls() && inquiring.isEmpty() && releases.isIdle();
+    }
+
+    public void requireCapacity() {
+        if (table.waitingBytes() >= MAX_WAITING_BYTES) {
+            throw new IllegalStateException(activation.path + " can't make another call: those that wait for a deferred"
+                    + " reply or for their result handler must take less than " + MAX_WAITING_BYTES
+                    + " bytes, but take " + table.waitingBytes()
+                    + ". Spread the calls over more actors, or make their messages smaller");
+        }
+    }
+
+    /** Adds a call to the running handler's change, whose outbox entry has just been added. */
+    void add(OutboxEntry entry, StoredMessage message, Object content, long timeoutMillis) {
+        var sequence = entry.sequence();
+        long now = activation.wallMillis();
+        long deadlineMillis = timeoutMillis == NO_TIMEOUT ? WakeTime.NEVER : now + timeoutMillis;
+        var stored = new Call(
+                sequence.id(),
+                entry.number(),
+                sequence.receiver(),
+                message,
+                deadlineMillis,
+                deadlineMillis - now,
+                false,
+                StoredReply.PENDING);
+        table.add(stored);
+        var call = new OpenCall(this, stored);
+        open.put(call.id, call);
+        call.start(content);
+        activation.hold(new DeferredEffect() {
+            @Override
+            public void release() {}
+
+            @Override
+            public void refuse(String reason, Throwable cause) {
+                if (entry.isRolledBack()) {
+                    call.close();
+                }
+            }
+
+            @Override
+            public boolean mayReleaseOnAnyThread() {
+                return true;
+            }
+        });
+    }
+
+    void closed(OpenCall call) {
+        open.remove(call.id, call);
+    }
+
+    /** Returns the tag for an attempt of a call's outbox entry. */
+    RequestTag tagOf(OutboxEntry entry, ActorEndpoint receiver) {
+        var call = open.get(entry.id());
+        if (call == null || isWithdrawn(entry)) {
+            return RequestTag.WITHDRAWAL;
+        } else if (!call.hasDeadline) {
+            return new RequestTag(RequestTag.Kind.CALL_WITHOUT_DEADLINE, nameFor(receiver), 0);
+        }
+        long millisLeft = TimeUnit.NANOSECONDS.toMillis(call.nanosLeft()) + 1;
+        return new RequestTag(RequestTag.Kind.CALL, nameFor(receiver), millisLeft);
+    }
+
+    boolean isWithdrawn(OutboxEntry entry) {
+        var call = open.get(entry.id());
+        return call == null || !call.isPending() || call.hasDeadline && call.nanosLeft() <= 0;
+    }
+
+    /** Whether a call is pending that only an answer can end. */
+    boolean waitsForever(OutboxEntry entry) {
+        var call = open.get(entry.id());
+        return call != null && call.isPending() && !call.hasDeadline;
+    }
+
+    /** Returns this actor's address if a receiver can always reactivate it there, and otherwise says that it polls. */
+    String nameFor(ActorEndpoint receiver) {
+        if (address == null) {
+            address = canBeReactivated() ? encodeAddress() : RequestTag.POLLING_CALLER;
+        }
+        boolean isInProcess = receiver instanceof HostedActor || receiver instanceof HostedPath;
+        // A local address means nothing to a receiver that is on another node, or may move to one.
+        return !isLocal() || isInProcess && receiver.path().startsWith("/") ? address : RequestTag.POLLING_CALLER;
+    }
+
+    private boolean isLocal() {
+        return activation.path.startsWith("/");
+    }
+
+    /** A child depends on its parent. A clustered state that has no single owner may be out of reach, or outdated. */
+    private boolean canBeReactivated() {
+        var persistence = activation.host.persistence();
+        return activation.path.indexOf('/') == activation.path.lastIndexOf('/')
+                && ((ActorEndpoint) activation.host.self().target()).hasLastingPath()
+                && persistence.wakesActors()
+                && (isLocal() || persistence.isCoordinated());
+    }
+
+    private String encodeAddress() {
+        var host = activation.host;
+        return Base64.getEncoder()
+                .encodeToString(host.persistence()
+                        .state()
+                        .encode(out -> Addresses.of(host.surroundings()).packAnyActor(out, host.self())));
+    }
+
+    /**
+     * Takes the outcome from an attempt of a call's outbox entry, and returns what the attempt means for its channel.
+     */
+    AttemptResult attemptEnded(DeliveryAttempt attempt, AttemptResult result) {
+        var failure = result.failure();
+        var reply = result.reply();
+        boolean isDurable = attempt.destination.channel.isPipelined();
+        if (isDurable) {
+            releases.attemptEnded(attempt.delivery.entry.sequence(), attempt.destination, failure);
+        }
+        if (failure instanceof NoReplyException) {
+            reply = new RequestStatus(RequestStatus.Kind.NO_REPLY, "");
+        } else if (failure != null && result.isPermanent() && !isDurable) {
+            // A durable receiver refuses with a status instead, once the refusal is committed.
+            var cause = Objects.requireNonNullElse(failure.getCause(), failure);
+            reply = new RequestStatus(RequestStatus.Kind.REFUSED, RequestStatus.reasonOf(cause));
+        } else if (failure != null) {
+            return new AttemptResult(null, failure, false);
+        }
+        var call = open.get(attempt.delivery.entry.id());
+        if (call != null) {
+            call.confirmed(reply, attempt.destination.type, attempt.delivery.content);
+        }
+        return new AttemptResult(null, null, false);
+    }
+
+    /** Ends a call without a deadline whose receiver has stopped for good. Any other call ends at its deadline. */
+    void undeliverable(OutboxEntry entry) {
+        if (waitsForever(entry)) {
+            Objects.requireNonNull(open.get(entry.id()), "call").resolve(StoredReply.none("the receiver has stopped"));
+        }
+    }
+
+    /** Answers a receiver's announcement of a deferred reply. */
+    public void announced(DeliveredMessage delivered, CallSignal signal) {
+        var call = open.get(signal.id());
+        if (call != null && call.isPending()) {
+            call.inquire();
+            delivered.complete(false);
+        } else {
+            table.writeSoon();
+            activation.commit(delivered.replyEffect(true));
+        }
+    }
+
+    /** Resumes the stored calls, and offers the results that are waiting. */
+    void resume() {
+        var calls = recovered;
+        if (!calls.isEmpty() && activation.system.wakeControl().isOpen()) {
+            recovered = List.of();
+            var undelivered = activation.parts.outbox().sequences().stream()
+                    .flatMap(each -> each.pending().stream())
+                    .map(OutboxEntry::id)
+                    .collect(Collectors.toSet());
+            calls.forEach(each -> each.resume(undelivered.contains(each.id)));
+        }
+        if (recovered.isEmpty()) {
+            checks.runIfDue();
+        }
+        results.offerWaiting();
+    }
+
+    /** Continues a call that an operator has ended, or forgets one whose result an operator has dropped. */
+    void repaired(String id) {
+        var call = Objects.requireNonNull(open.get(id), id);
+        if (table.get(id) == null) {
+            call.close();
+        } else {
+            call.resolve(call.stored().reply());
+            withdraw.accept(id);
+        }
+    }
+
+    /** Sets the wake time for an actor that is being passivated. */
+    public void beforePassivation() {
+        if (recovered.isEmpty()) {
+            checks.beforePassivation();
+        }
+    }
+}

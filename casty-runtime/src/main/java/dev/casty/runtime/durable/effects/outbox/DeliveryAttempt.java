@@ -1,0 +1,123 @@
+package dev.casty.runtime.durable.effects.outbox;
+
+import dev.casty.runtime.actor.ask.DeliveredMessage;
+import dev.casty.runtime.actor.delivery.DeliveryPosition;
+import dev.casty.runtime.actor.host.ActorEndpoint;
+import dev.casty.runtime.actor.host.DeferredEffect;
+import dev.casty.runtime.actor.host.HostedActor;
+import dev.casty.runtime.actor.host.HostedPath;
+import dev.casty.runtime.actor.telemetry.ObservedMessage;
+import dev.casty.runtime.durable.effects.context.AttemptResult;
+import dev.casty.runtime.durable.effects.context.EffectContext;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One transmission of a delivery. The first attempt is a {@link DeferredEffect} of the handler, so that the thread that
+ * learns of the commit can send it without giving the sender a turn. The outcome is processed in the sender's turn.
+ */
+final class DeliveryAttempt implements DeferredEffect, DeliveredMessage.Sender, Runnable {
+    final Destination destination;
+    final PendingDelivery delivery;
+    final int round;
+    final long startNanos;
+
+    private final OutboxSender sender;
+    private @Nullable DeliveredMessage message;
+    private @Nullable AttemptResult result;
+    /** Passes the result on to the sender's next activation. */
+    private @Nullable CompletableFuture<AttemptResult> handover;
+
+    DeliveryAttempt(OutboxSender sender, Destination destination, PendingDelivery delivery, long startNanos) {
+        this.startNanos = startNanos;
+        this.sender = sender;
+        this.destination = destination;
+        this.delivery = delivery;
+        round = destination.channel.round();
+    }
+
+    /** Wraps the message for this attempt. An earlier attempt may still be using its own wrapper. */
+    DeliveryAttempt withContent(Object content, EffectContext activation) {
+        var entry = delivery.entry;
+        var number = new DeliveryPosition(
+                entry.sequence().id(),
+                entry.number(),
+                destination.channel.predecessorOf(delivery),
+                activation.generation,
+                sender.terms().ofAttempt(destination, delivery, content),
+                delivery.givingUpFor != null);
+        var receiver = resolve(destination.receiver);
+        var own = ObservedMessage.followUp(content, receiver, ObservedMessage.unwrap(content));
+        message = new DeliveredMessage(own, receiver, number, activation.system.events(), this)
+                .withTag(sender.tagOf(delivery, receiver));
+        return this;
+    }
+
+    /** Addresses a keyed actor directly if it is in memory. Only an activation by key needs the sender's turn. */
+    private static ActorEndpoint resolve(ActorEndpoint receiver) {
+        var actor = receiver instanceof HostedPath path && path.isKeyed() ? path.resolve() : null;
+        return actor == null ? receiver : actor;
+    }
+
+    void send() {
+        Objects.requireNonNull(message, "message").transmit();
+    }
+
+    @Override
+    public void release() {
+        delivery.isCommitted = true;
+        send();
+    }
+
+    @Override
+    public void refuse(String reason, Throwable cause) {
+        if (delivery.entry.isRolledBack()) {
+            destination.channel.rollBack(delivery);
+        } else {
+            end(new AttemptResult(null, cause, false));
+        }
+    }
+
+    /** A delivery never waits for mailbox capacity, so any thread may send it to a local actor. */
+    @Override
+    public boolean mayReleaseOnAnyThread() {
+        return message != null && message.asked() instanceof HostedActor;
+    }
+
+    @Override
+    public void onOutcome(DeliveredMessage delivered, @Nullable Object reply, @Nullable Throwable failure) {
+        end(
+                reply == null && failure == null
+                        ? AttemptResult.HANDLED
+                        : new AttemptResult(reply, failure, delivered.isPermanent()));
+    }
+
+    /** Thread-safe. */
+    void end(AttemptResult outcome) {
+        result = outcome;
+        sender.runInTurn(this);
+    }
+
+    @Override
+    public void run() {
+        var outcome = Objects.requireNonNull(result, "result");
+        sender.attemptEnded(this, outcome);
+        if (handover != null) {
+            handover.complete(outcome);
+        }
+    }
+
+    /** Returns a future of the outcome for the next activation. Must be called before the outcome is processed. */
+    CompletableFuture<AttemptResult> handOver() {
+        handover = new CompletableFuture<>();
+        return handover;
+    }
+
+    /** Withdraws the message, if it is still waiting in this process. */
+    void withdraw() {
+        if (message != null) {
+            message.withdraw();
+        }
+    }
+}

@@ -1,0 +1,215 @@
+package dev.casty.runtime.durable.effects.outbox;
+
+import dev.casty.ActorFailedException;
+import dev.casty.ActorStoppedException;
+import dev.casty.MailboxFullException;
+import dev.casty.UnhandledMessageException;
+import dev.casty.codec.CodecException;
+import dev.casty.journal.JournalException;
+import dev.casty.runtime.actor.ask.DeliveredMessage;
+import dev.casty.runtime.actor.delivery.DeliveryTerms;
+import dev.casty.runtime.actor.host.GivenUpDelivery;
+import dev.casty.runtime.actor.host.MissingActor;
+import dev.casty.runtime.actor.retry.AttemptHistory;
+import dev.casty.runtime.actor.retry.RetryPolicy;
+import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.durable.effects.context.ActivationTimer;
+import dev.casty.runtime.durable.effects.context.EffectContext;
+import dev.casty.runtime.durable.effects.context.FailureTracker.Subject;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+
+/** Applies the retry policy to the failed attempts of an {@link OutboxSender}. Confined to the actor's thread. */
+final class DeliveryRetries {
+    /** More than ten minutes, after which no copy of a call is still in transit to a receiver that is gone. */
+    private static final int MAX_WITHDRAWALS_IF_GONE = 40;
+
+    /**
+     * How long a lost attempt is waited for if the receiver doesn't exist, and so can't record that it must reject it.
+     * Nodes buffer a message for seconds, and ignore a peer that has been paused for longer than that.
+     */
+    private static final long LOST_ATTEMPT_NANOS = TimeUnit.MINUTES.toNanos(2);
+
+    private static final long GIVE_UP_RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private final EffectContext activation;
+    private final OutboxSender sender;
+
+    DeliveryRetries(EffectContext activation, OutboxSender sender) {
+        this.activation = activation;
+        this.sender = sender;
+    }
+
+    /**
+     * Records the failure of a delivery's latest attempt, and makes its channel back off.
+     *
+     * @param isCurrentRound false if an earlier failure has already ended the attempt's round
+     */
+    void failed(
+            Destination destination,
+            PendingDelivery delivery,
+            Throwable failure,
+            boolean isPermanent,
+            boolean isCurrentRound) {
+        if (DeliveredMessage.isWaiting(failure)) {
+            destination.headAtLastSweep = null;
+            if (isCurrentRound) {
+                backOff(destination, 0);
+            }
+            return;
+        }
+        var subject = Subject.of(delivery.entry, destination.receiver.path());
+        destination.hasStopped |= failure instanceof ActorStoppedException;
+        // Nothing can take the name of an actor that has none.
+        boolean isGone = failure instanceof ActorStoppedException && !destination.receiver.hasLastingPath();
+        boolean isMissing =
+                delivery.storedKind() == DeliveryTerms.Kind.TO_EXISTING && MissingActor.isReportedBy(failure);
+        boolean isAnswered = isGone || isMissing || isHandlerFailure(failure);
+        delivery.hasLostAttempt |= !isAnswered && !(failure instanceof MailboxFullException);
+        if (delivery.givingUpFor != null) {
+            boolean mayBeCreated =
+                    isMissing && activation.nanoTime() - delivery.givingUpSinceNanos < LOST_ATTEMPT_NANOS;
+            boolean isSettled = isAnswered && !mayBeCreated;
+            delivery.finalFailure = isSettled ? delivery.givingUpFor : null;
+            backOff(destination, isSettled ? 0 : GIVE_UP_RETRY_NANOS);
+        } else if (isAnswered) {
+            var terms = sender.terms().of(destination, delivery);
+            boolean isLast = (isPermanent || isGone || isMissing || GivenUpDelivery.isReportedBy(failure))
+                    && !terms.kind().isNeverGivenUp();
+            var attempts =
+                    activation.failures.failed(subject, policy(destination, delivery, terms, failure), isLast, failure);
+            if (attempts.isExhausted()) {
+                delivery.hasLostAttempt &= !GivenUpDelivery.isReportedBy(failure);
+                giveUp(destination, delivery, Descriptions.withRootCause(failure), attempts);
+            }
+            backOff(destination, attempts);
+        } else if (isCurrentRound && Objects.requireNonNull(destination.channel.head()).givingUpFor != null) {
+            backOff(destination, GIVE_UP_RETRY_NANOS); // the head's history is exhausted, so it has no backoff left
+        } else if (isCurrentRound) {
+            var head = Objects.requireNonNull(destination.channel.head(), "head");
+            var attempts = activation.failures.missed(Subject.of(head.entry, destination.receiver.path()), failure);
+            if (failure instanceof ActorStoppedException
+                    && attempts.misses() > MAX_WITHDRAWALS_IF_GONE
+                    && sender.isWithdrawn(head)) {
+                head.finalFailure = Descriptions.withRootCause(failure);
+            }
+            backOff(destination, attempts);
+        }
+    }
+
+    /** A dead letter must never be handled, so a durable receiver first has to fence off any attempt that is lost. */
+    private void giveUp(Destination destination, PendingDelivery delivery, String cause, AttemptHistory attempts) {
+        delivery.attempts = attempts.total();
+        if (delivery.hasLostAttempt && needsFence(destination, delivery)) {
+            delivery.givingUpFor = cause;
+            delivery.givingUpSinceNanos = activation.nanoTime();
+        } else {
+            delivery.finalFailure = cause;
+        }
+    }
+
+    private static boolean needsFence(Destination destination, PendingDelivery delivery) {
+        return destination.channel.isPipelined() && !delivery.entry.message().isCall();
+    }
+
+    /** Whether the message reached a handler, or never can. Other failures say nothing about the message. */
+    private static boolean isHandlerFailure(Throwable failure) {
+        return failure instanceof UnhandledMessageException
+                || isUndecodable(failure)
+                || failure instanceof ActorFailedException && !(failure.getCause() instanceof JournalException);
+    }
+
+    private static boolean isUndecodable(Throwable failure) {
+        return failure instanceof CodecException || failure.getCause() instanceof CodecException;
+    }
+
+    private RetryPolicy policy(
+            Destination destination, PendingDelivery delivery, DeliveryTerms terms, Throwable failure) {
+        boolean isCall = delivery.entry.message().isCall();
+        if (isUndecodable(failure) && !(isCall && sender.calls().waitsForever(delivery.entry))) {
+            return RetryPolicy.of(sender.terms().whenUndecodable(destination, terms));
+        }
+        var policy = RetryPolicy.of(terms);
+        return isCall ? policy.withoutLimits() : policy; // a call's deadline is its limit
+    }
+
+    private void backOff(Destination destination, long nanos) {
+        destination.channel.backOff();
+        if (destination.retry == null) {
+            destination.retry = new ActivationTimer(activation, () -> retry(destination));
+        }
+        destination.retry.cancel();
+        destination.retry.setWithin(nanos);
+    }
+
+    /** The stored wake time is a wall-clock time, so a delivery that keeps failing must not depend on it. */
+    private void backOff(Destination destination, AttemptHistory attempts) {
+        backOff(destination, attempts.isExhausted() ? 0 : attempts.waitNanos(activation.nanoTime()));
+        var head = destination.channel.head();
+        if (attempts.total() > 1 && head != null && activation.parts.outbox().wakeImmediately(head.entry.sequence())) {
+            activation.commit();
+        }
+    }
+
+    /** Resumes a recovered channel, after the rest of the backoff that an earlier activation has begun. */
+    void resume(Destination destination) {
+        var head = destination.channel.head();
+        var failing = head == null ? null : activation.failures.of(head.entry.id());
+        if (head != null && failing != null && failing.attempts().isExhausted() && needsFence(destination, head)) {
+            giveUp(destination, head, failing.lastCause(), failing.attempts());
+        }
+        long wait = head == null ? 0 : activation.failures.waitNanos(head.entry.id());
+        if (wait > 0) {
+            backOff(destination, wait);
+        } else {
+            retry(destination);
+        }
+    }
+
+    /** The deliveries after a dead letter were rejected or never sent, so they start a new round. */
+    void resumeAfterDeadLetter(Destination destination) {
+        if (destination.retry != null) {
+            destination.retry.cancel();
+        }
+        retry(destination);
+    }
+
+    private void retry(Destination destination) {
+        var head = destination.channel.head();
+        if (head == null || !destination.hasStopped) {
+            destination.channel.resume();
+            sender.sendNext(destination);
+            return;
+        }
+        destination.channel.backOff();
+        int round = destination.channel.round();
+        activation
+                .host
+                .receivers()
+                .locate(
+                        destination.receiver,
+                        destination.type,
+                        head.entry.sequence().storedSpec(),
+                        found -> activation.runInTurn(() -> {
+                            if (destination.channel.round() == round) {
+                                destination.receiver = found;
+                                destination.hasStopped = false;
+                                retry(destination);
+                            }
+                        }));
+    }
+
+    /**
+     * Called at each sweep. An attempt has no timeout, but one that stays unanswered is reported like a failing one.
+     */
+    void checkUnanswered(Destination destination) {
+        var head = destination.channel.head();
+        var attempt = head == null ? null : head.lastAttempt;
+        if (head != null && attempt != null && head == destination.headAtLastSweep) {
+
+            activation.failures.unanswered(Subject.of(head.entry, destination.receiver.path()), attempt.startNanos);
+            activation.parts.outbox().wakeImmediately(head.entry.sequence());
+        }
+        destination.headAtLastSweep = head;
+    }
+}

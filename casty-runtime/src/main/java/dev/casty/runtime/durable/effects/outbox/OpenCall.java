@@ -1,0 +1,329 @@
+package dev.casty.runtime.durable.effects.outbox;
+
+import dev.casty.SystemEvent;
+import dev.casty.runtime.actor.delivery.DeliveryPosition;
+import dev.casty.runtime.actor.delivery.RequestStatus;
+import dev.casty.runtime.actor.delivery.RequestTag;
+import dev.casty.runtime.actor.host.MissingActor;
+import dev.casty.runtime.actor.telemetry.EffectCounters.Count;
+import dev.casty.runtime.durable.effects.context.ActivationTimer;
+import dev.casty.runtime.durable.effects.context.EffectContext;
+import dev.casty.runtime.durable.effects.context.FailureTracker.Subject;
+import dev.casty.runtime.durable.parts.CallTable.Call;
+import dev.casty.runtime.durable.parts.StoredReply;
+import dev.casty.spi.ActorType;
+import dev.casty.spi.MessageCodecs;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The in-memory state of a call whose result has yet to be handled, which takes the call to its outcome. Confined to
+ * the actor's thread.
+ *
+ * <p>If the receiver defers its reply, it usually promises to announce it, and the call does nothing until then.
+ * Without a promise, the call polls. Either way the reply is fetched with an inquiry, which never reaches a handler.
+ */
+final class OpenCall {
+    private static final long POLL_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long MAX_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** How long a reactivated caller waits for a receiver that may have replied in time, and may still be starting. */
+    private static final long RECOVERY_GRACE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    /** How long the last inquiry for a deferred reply may take. */
+    private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    final String id;
+    final boolean hasDeadline;
+
+    /** Ends the backoff of an inquiry, or of the result's handler. */
+    final ActivationTimer retry;
+
+    /** The content of the call's last attempt, whose trace the result continues. */
+    @Nullable
+    Object content;
+
+    private final CallSender sender;
+    private final EffectContext activation;
+    private final ActivationTimer deadline;
+    private final long deadlineNanos;
+    private long graceEndNanos;
+    private boolean isInGrace;
+
+    /** Identifies the inquiry in flight, or is null. */
+    private @Nullable Object inquiry;
+
+    private long backoffNanos = POLL_PAUSE_NANOS;
+
+    /** Whether the next inquiry asks the receiver to hold it until the reply is there. */
+    private boolean polls;
+
+    /** Known once the receiver has answered, which saves decoding its address for the result. */
+    private @Nullable ActorType<?, ?> receiverType;
+
+    OpenCall(CallSender sender, Call call) {
+        this.sender = sender;
+        activation = sender.activation;
+        id = call.id();
+        hasDeadline = call.hasDeadline();
+        deadline = new ActivationTimer(activation, this::expire);
+        retry = new ActivationTimer(activation, this::retry);
+        long millisLeft =
+                hasDeadline ? Math.clamp(call.deadlineMillis() - activation.wallMillis(), 0, call.timeoutMillis()) : 0;
+        deadlineNanos = activation.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millisLeft);
+        graceEndNanos = deadlineNanos;
+    }
+
+    /** Returns the time until the deadline, if the call has one. */
+    long nanosLeft() {
+        return deadlineNanos - activation.nanoTime();
+    }
+
+    Call stored() {
+        return Objects.requireNonNull(sender.table.get(id), "call");
+    }
+
+    boolean isPending() {
+        var call = sender.table.get(id);
+        return call != null && call.reply().isPending();
+    }
+
+    boolean isPromised() {
+        var call = sender.table.get(id);
+        return call != null && call.isPromised();
+    }
+
+    ActorType<?, ?> receiverType() {
+        return receiverType == null ? receiver().type() : receiverType;
+    }
+
+    private CallPeer receiver() {
+        return CallPeer.at(stored().receiver(), activation);
+    }
+
+    void start(Object sent) {
+        content = sent;
+        if (hasDeadline) {
+            deadline.setWithin(nanosLeft());
+        }
+    }
+
+    void resume(boolean isUndelivered) {
+        if (isPending()) {
+            extendGrace(activation.nanoTime() + RECOVERY_GRACE_NANOS);
+            if (hasDeadline) {
+                deadline.setWithin(nanosLeft());
+            }
+            if (!isUndelivered && !isPromised()) {
+                inquire();
+            }
+        } else if (sender.table.get(id) != null) {
+            sender.results.offer(this);
+        }
+    }
+
+    private void extendGrace(long endNanos) {
+        graceEndNanos = endNanos - graceEndNanos > 0 ? endNanos : graceEndNanos;
+    }
+
+    private void retry() {
+        if (isPending()) {
+            inquire();
+        } else {
+            sender.results.retry(this);
+        }
+    }
+
+    // ---- answers
+
+    /** Takes the answer that has confirmed the call's delivery. */
+    void confirmed(@Nullable Object reply, ActorType<?, ?> receiver, @Nullable Object sent) {
+        if (isPending()) {
+            content = sent;
+            receiverType = receiver;
+            answered(reply, false);
+        }
+    }
+
+    private void answered(@Nullable Object reply, boolean wasPolling) {
+        if (!(reply instanceof RequestStatus status)) {
+            resolve(encode(reply));
+        } else if (status.kind() == RequestStatus.Kind.REFUSED) {
+            resolve(StoredReply.refused(status.text()));
+        } else if (status.kind() != RequestStatus.Kind.PENDING) {
+            resolve(StoredReply.none(status.text()));
+        } else if (isInGrace) {
+            giveUp();
+        } else {
+            deferred(status.equals(RequestStatus.PROMISED), wasPolling);
+        }
+    }
+
+    /** Between two polls, the call asks for a promise again, because its receiver may have been upgraded. */
+    private void deferred(boolean isPromised, boolean wasPolling) {
+        extendGrace(deadlineNanos + GRACE_NANOS);
+        polls = !isPromised && !wasPolling;
+        if (isPromised && !isPromised()) {
+            sender.table.promise(stored(), activation.wallMillis());
+            sender.checks.promised(this);
+            sender.releases.commitSoon();
+        } else if (!isPromised && isPromised()) {
+            sender.table.resolve(stored(), StoredReply.PENDING); // the receiver has moved to an older node
+            sender.releases.commitSoon();
+        }
+        if (polls) {
+            inquire();
+        } else if (!isPromised) {
+            retry.setWithin(POLL_PAUSE_NANOS);
+        }
+    }
+
+    private StoredReply encode(@Nullable Object reply) {
+        try {
+            var receiver = receiverType();
+            int number =
+                    MessageCodecs.numberOfStored(receiver, stored().message().type());
+            return StoredReply.done(
+                    reply,
+                    receiver.codecs(),
+                    number,
+                    activation.host.persistence().state()::encode);
+        } catch (RuntimeException e) { // from a codec
+            var event = new SystemEvent.HookFailed(activation.path, "storing the reply to a call", e);
+            activation.system.events().publish(event, activation.type().actorClass());
+            return StoredReply.none("the reply is not serializable");
+        }
+    }
+
+    // ---- inquiries
+
+    /** Asks the receiver for the reply, and retries until it answers. */
+    void inquire() {
+        if (inquiry != null) {
+            return;
+        }
+        retry.cancel();
+        sender.inquiring.add(this);
+        var call = stored();
+        var current = new Object();
+        boolean isPolling = polls;
+        try {
+            var receiver = receiver();
+            var message = call.message().decode(receiver.type(), activation.host.surroundings());
+            var tag = isPolling
+                    ? RequestTag.INQUIRY
+                    : new RequestTag(RequestTag.Kind.INQUIRY, sender.nameFor(receiver.endpoint()), 0);
+            var position = new DeliveryPosition(call.sequence(), call.number(), 0, activation.generation);
+            inquiry = current;
+            receiver.send(message, position, tag, (reply, failure) -> {
+                if (inquiry == current) {
+                    inquiry = null;
+                    inquiryEnded(receiver, reply, failure, isPolling);
+                }
+            });
+        } catch (RuntimeException e) { // from a codec, or from the constructor of the message
+            inquiry = null;
+            inquiryFailed("an unknown actor", e);
+        }
+    }
+
+    private void inquiryEnded(
+            CallPeer receiver, @Nullable Object reply, @Nullable Throwable failure, boolean wasPolling) {
+        if (isInGrace && failure != null && MissingActor.isReportedBy(failure)) {
+            giveUp();
+        } else if (failure != null) {
+            inquiryFailed(receiver.endpoint().path(), failure);
+        } else {
+            var call = stored();
+            endInquiries();
+            receiverType = receiver.type();
+            answered(reply, wasPolling);
+            if (!isPending()) {
+                sender.releases.afterFetching(call, receiver);
+            }
+        }
+    }
+
+    /** A call with a deadline can't get stuck, so only the failures of any other call are reported. */
+    private void inquiryFailed(String receiver, Throwable cause) {
+        backoffNanos = Math.min(2 * backoffNanos, MAX_BACKOFF_NANOS);
+        if (!hasDeadline) {
+            activation.failures.missed(
+                    new Subject(id, receiver, stored().message().simpleName()), cause);
+        }
+        retry.setWithin(backoffNanos);
+    }
+
+    private void endInquiries() {
+        inquiry = null;
+        backoffNanos = POLL_PAUSE_NANOS;
+        if (sender.inquiring.remove(this) && !hasDeadline) {
+            activation.failures.clear(id);
+        }
+    }
+
+    // ---- the outcome
+
+    /** If the call may have missed a timely reply, it asks once more before its outcome becomes unknown. */
+    private void expire() {
+        long graceNanos = graceEndNanos - activation.nanoTime();
+        if (!isPending()) {
+            return;
+        } else if (isInGrace || graceNanos <= 0 || !hasDurableReceiver()) {
+            giveUp();
+            return;
+        }
+        isInGrace = true;
+        polls = false;
+        inquiry = null;
+        deadline.setWithin(graceNanos);
+        inquire();
+    }
+
+    private boolean hasDurableReceiver() {
+        try {
+            var receiver = receiver();
+            return activation
+                    .host
+                    .receivers()
+                    .planOf(receiver.endpoint(), receiver.type())
+                    .durable();
+        } catch (RuntimeException undecodable) {
+            return false; // reported with the result
+        }
+    }
+
+    private void giveUp() {
+        resolve(StoredReply.none("the deadline has passed"));
+    }
+
+    void resolve(StoredReply outcome) {
+        sender.table.resolve(stored(), outcome);
+        sender.releases.count(outcome);
+        activation.count(
+                switch (outcome.state()) {
+                    case DONE -> Count.CALLS_DONE;
+                    case REFUSED -> Count.CALLS_REFUSED;
+                    case PENDING, NO_REPLY -> Count.CALLS_UNKNOWN;
+                });
+        boolean hasExpired = hasDeadline && !deadline.isSet() || isInGrace;
+        stopWaiting();
+        sender.results.offer(this);
+        if (hasExpired) {
+            sender.withdraw.accept(id);
+        }
+    }
+
+    private void stopWaiting() {
+        deadline.cancel();
+        retry.cancel();
+        endInquiries();
+    }
+
+    void close() {
+        stopWaiting();
+        sender.closed(this);
+        sender.results.forget(this);
+    }
+}

@@ -1,0 +1,82 @@
+package dev.casty.runtime.durable.effects.outbox;
+
+import dev.casty.SystemEvent;
+import dev.casty.codec.CodecException;
+import dev.casty.codec.Unpacker;
+import dev.casty.runtime.durable.effects.context.EffectContext;
+import dev.casty.runtime.durable.effects.context.FailureTracker;
+import dev.casty.runtime.durable.parts.DeliverySequence;
+import dev.casty.runtime.durable.parts.OutboxEntry;
+import dev.casty.spi.Addresses;
+import dev.casty.spi.GeneratedRef;
+import io.netty.buffer.Unpooled;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Rebuilds a sender's delivery channels from the outbox that an earlier activation has written. */
+public final class OutboxRecovery {
+    private OutboxRecovery() {}
+
+    /** Adds a destination for each receiver, and returns them. Their channels wait to be resumed. */
+    static List<Destination> run(EffectContext activation, Map<Object, Destination> destinations) {
+        var resent = new ArrayList<Runnable>();
+        for (var sequence : List.copyOf(activation.parts.outbox().sequences())) {
+            var ref = receiverOf(sequence, activation);
+            if (ref == null) {
+                continue;
+            }
+            var receivers = activation.host.receivers();
+            var destination =
+                    destinations.computeIfAbsent(Destination.keyOf(ref), key -> new Destination(ref, receivers));
+            destination.use(ref, receivers);
+            destination.sequences.add(sequence);
+            destination.channel.backOff();
+            // A resent dead letter also goes after the deliveries of later sequences.
+            long lastOriginal = sequence.pending().stream()
+                    .filter(each -> !each.isResent())
+                    .mapToLong(OutboxEntry::number)
+                    .max()
+                    .orElse(0);
+            for (var entry : sequence.pending()) {
+                var delivery = new PendingDelivery(entry);
+                delivery.isCommitted = true;
+                delivery.hasLostAttempt = true;
+                if (entry.number() > lastOriginal) {
+                    resent.add(() -> destination.channel.add(delivery));
+                } else {
+                    destination.channel.add(delivery);
+                }
+            }
+        }
+        resent.forEach(Runnable::run);
+        return List.copyOf(destinations.values());
+    }
+
+    /** Returns null if this program can't resolve the address, for example because the class was removed. */
+    public static @Nullable GeneratedRef receiverOf(DeliverySequence sequence, EffectContext activation) {
+        var surroundings = activation.host.surroundings();
+        try {
+            var address = new Unpacker(Unpooled.wrappedBuffer(sequence.receiver()), surroundings);
+            return GeneratedRef.of(Addresses.of(surroundings).unpackAnyActor(address));
+        } catch (CodecException e) {
+            sequence.pending().stream()
+                    .findFirst()
+                    .filter(first -> !activation.failures.isFailing(first.id()))
+                    .ifPresent(first -> {
+                        activation.failures.missed(FailureTracker.Subject.of(first, "an unknown actor"), e);
+                        activation
+                                .system
+                                .events()
+                                .publish(
+                                        new SystemEvent.HookFailed(activation.path, "resuming its deliveries", e),
+                                        activation.type().actorClass());
+                    });
+            if (sequence.isDone()) {
+                activation.parts.outbox().close(sequence);
+            }
+            return null;
+        }
+    }
+}

@@ -1,0 +1,517 @@
+package dev.casty.runtime.durable.effects.outbox;
+
+import dev.casty.NoReplyException;
+import dev.casty.codec.CodecException;
+import dev.casty.runtime.actor.delivery.DeliveryBacklog;
+import dev.casty.runtime.actor.delivery.DeliveryTerms;
+import dev.casty.runtime.actor.delivery.RequestTag;
+import dev.casty.runtime.actor.host.ActorEndpoint;
+import dev.casty.runtime.actor.host.DeferredEffect;
+import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.actor.telemetry.ObservedMessage;
+import dev.casty.runtime.durable.effects.context.ActivationTimer;
+import dev.casty.runtime.durable.effects.context.AttemptResult;
+import dev.casty.runtime.durable.effects.context.EffectContext;
+import dev.casty.runtime.durable.effects.context.ReceiverLocator;
+import dev.casty.runtime.durable.effects.context.StashedEffects;
+import dev.casty.runtime.durable.parts.DeliverySequence;
+import dev.casty.runtime.durable.parts.Outbox;
+import dev.casty.runtime.durable.parts.StoredMessage;
+import dev.casty.spi.GeneratedRef;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends the deliveries in a durable actor's outbox until each is confirmed or dead-lettered. Confined to the actor's
+ * thread.
+ *
+ * <p>A confirmation from a durable receiver is written lazily, since a repeated delivery is harmless there. Two
+ * outcomes are committed before the channel continues. One is a dead letter, which the receiver's mark would otherwise
+ * confirm after a crash. The other is a non-durable receiver's confirmation, because that receiver would otherwise see
+ * an old delivery again after a newer one.
+ */
+public final class OutboxSender {
+    /** How often confirmations are written and idle sequences closed; also the delay to reactivate a crashed sender. */
+    private static final long SWEEP_MILLIS = 10_000;
+
+    private static final long SWEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(SWEEP_MILLIS);
+
+    private static final long MAX_DECODED_BYTES = 1 << 20;
+
+    /** Idle sequences are closed before the next sweep once their last deliveries add up to this size. */
+    private static final long MAX_RETAINED_BYTES = 8 << 20;
+
+    private final EffectContext activation;
+    private final Outbox outbox;
+    private final ReceiverLocator receivers;
+    private final Map<Object, Destination> destinations = new LinkedHashMap<>();
+    private final SenderTerms terms;
+    private final DeliveryRetries retries;
+    private final DeliveryReplies replies;
+    private final SequenceCloser closer;
+    private final MailboxThrottle throttle;
+    private final ActivationTimer sweep;
+    private final Runnable endActivation;
+
+    private @Nullable Destination recent;
+    private long retainedBytes;
+    private @Nullable BacklogLedger backlog;
+
+    private @Nullable CallSender calls;
+    /** The destinations with deliveries of an earlier activation, until background work may start. */
+    private List<Destination> recovered;
+
+    /** {@code endActivation} is called when an outcome arrives after the journal has refused an entry. */
+    public OutboxSender(EffectContext activation, StashedEffects stashed, Runnable endActivation) {
+        this.activation = activation;
+        this.endActivation = endActivation;
+        outbox = activation.parts.outbox();
+        receivers = activation.host.receivers();
+        terms = new SenderTerms(activation);
+        retries = new DeliveryRetries(activation, this);
+        replies = new DeliveryReplies(activation, this, stashed);
+        closer = new SequenceCloser(activation);
+        throttle = new MailboxThrottle(activation, replies::areQueued);
+        sweep = new ActivationTimer(activation, this::sweep);
+        recovered = OutboxRecovery.run(activation, destinations);
+    }
+
+    public int pending() {
+        return outbox.pending();
+    }
+
+    public DeliveryBacklog backlog() {
+        if (backlog == null) {
+            backlog = new BacklogLedger(activation, () -> closeIdle(0));
+        }
+        return backlog;
+    }
+
+    /** Whether the actor may be passivated. */
+    public boolean isIdle() {
+        return outbox.pending() == 0 && closer.isIdle() && hasIdleCalls();
+    }
+
+    public boolean hasIdleCalls() {
+        return calls == null ? !activation.parts.hasOpenCalls() : calls.isIdle();
+    }
+
+    /** Resumes sending after the actor has started or restarted. */
+    public void resume() {
+        var waiting = recovered;
+        if (!waiting.isEmpty() && activation.system.wakeControl().isOpen()) {
+            recovered = List.of();
+            sweep();
+            activation.commitThen(() -> waiting.forEach(retries::resume)); // a merge may not be durable yet
+        }
+        replies.offerAll();
+        if (activation.parts.hasCalls()) {
+            calls().resume();
+        }
+        throttle.update();
+    }
+
+    /** A restart has discarded the queued replies. */
+    public void restarted() {
+        replies.restarted();
+        if (calls != null) {
+            calls.results.restarted();
+        }
+    }
+
+    // ---- sending
+
+    /** Adds a delivery to the running handler's change. It is a call unless the timeout is zero. */
+    public void deliver(GeneratedRef to, Object message, DeliveryTerms.Kind kind, long timeoutMillis) {
+        StoredMessage stored;
+        try {
+            stored = activation.encode(message, to.actorType());
+        } catch (CodecException e) {
+            throw new IllegalArgumentException(
+                    Descriptions.name(message) + " can't be delivered to " + to + ": " + e.getMessage(), e);
+        }
+        var destination = destinationOf(to);
+        var promised = timeoutMillis == 0
+                ? stored.withTerms(terms.ofDelivery(destination, message, kind))
+                : stored.withTerms(terms.decide(destination, message, kind)).asCall();
+        var delivery = new PendingDelivery(outbox.add(sequenceOf(destination, to), promised));
+        var content = receivers.observe(destination.receiver, message);
+        if (timeoutMillis > 0) {
+            calls().add(delivery.entry, stored, content, timeoutMillis);
+        }
+        long now = activation.nanoTime();
+        destination.lastUsedNanos = now;
+        delivery.entry.addedAt(activation.wallMillis());
+        outbox.wakeAt(delivery.entry.addedMillis() + SWEEP_MILLIS);
+        if (destination.channel.addIfNext(delivery)) {
+            delivery.content = content;
+            activation.hold(newAttempt(destination, delivery, now).withContent(content, activation));
+        } else {
+            // A long backlog is kept only in its encoded form, at the price of its trace context.
+            delivery.content = outbox.pendingBytes() > MAX_DECODED_BYTES && delivery.places() > 1 ? null : content;
+            destination.channel.add(delivery);
+            activation.hold(sendInTurn(destination, delivery));
+        }
+        if (!sweep.isSet()) {
+            sweep.setWithin(SWEEP_NANOS);
+        }
+        throttle.update();
+    }
+
+    private Destination destinationOf(GeneratedRef to) {
+        var destination = recent;
+        if (destination == null || destination.target != to.target()) {
+            destination = destinations.computeIfAbsent(Destination.keyOf(to), key -> new Destination(to, receivers));
+            destination.use(to, receivers);
+            recent = destination;
+        }
+        return destination;
+    }
+
+    private DeliverySequence sequenceOf(Destination destination, GeneratedRef to) {
+        var sequence = destination.current;
+        if (sequence == null || !destination.takesDeliveries(sequence)) {
+            sequence = activation.openSequence(to, receivers.storedSpecOf((ActorEndpoint) to.target()));
+            destination.sequences.add(sequence);
+            destination.current = sequence;
+        }
+        return sequence;
+    }
+
+    private DeferredEffect sendInTurn(Destination destination, PendingDelivery delivery) {
+        return new DeferredEffect() {
+            @Override
+            public void release() {
+                delivery.isCommitted = true;
+                sendNext(destination);
+            }
+
+            @Override
+            public void refuse(String reason, Throwable cause) {
+                if (delivery.entry.isRolledBack()) {
+                    destination.channel.rollBack(delivery);
+                }
+            }
+        };
+    }
+
+    /** Sends as much as the channel allows. */
+    void sendNext(Destination destination) {
+        if (activation.isCurrent()) {
+            for (var next = destination.channel.next(); next != null; next = destination.channel.next()) {
+                send(newAttempt(destination, next, activation.nanoTime()));
+            }
+        }
+    }
+
+    private DeliveryAttempt newAttempt(Destination destination, PendingDelivery delivery, long nowNanos) {
+        var attempt = new DeliveryAttempt(this, destination, delivery, nowNanos);
+        delivery.hasLostAttempt |= delivery.lastAttempt != null;
+        delivery.lastAttempt = attempt;
+        return attempt;
+    }
+
+    private void send(DeliveryAttempt attempt) {
+        var destination = attempt.destination;
+        var delivery = attempt.delivery;
+        try {
+            var content = contentOf(destination, delivery);
+            var handover = activation.system.attemptsInFlight();
+            var inherited = handover.isEmpty() ? null : handover.take(handoverKey(delivery));
+            if (inherited == null || isWithdrawn(delivery)) {
+                attempt.withContent(content, activation).send();
+            } else {
+                var unused = inherited.thenAccept(attempt::end);
+            }
+        } catch (RuntimeException e) { // from a codec, or from the constructor of the message
+            var text = delivery.entry.message().simpleName() + " can't be decoded: " + e.getMessage();
+            attempt.end(new AttemptResult(null, e instanceof CodecException ? e : new CodecException(text, e), false));
+        }
+    }
+
+    private Object contentOf(Destination destination, PendingDelivery delivery) {
+        var content = delivery.content;
+        if (content == null) {
+            var message = delivery.entry.message().decode(destination.type, activation.host.surroundings());
+            content = receivers.observe(destination.receiver, message);
+            delivery.content = content;
+        }
+        return content;
+    }
+
+    SenderTerms terms() {
+        return terms;
+    }
+
+    // ---- outcomes
+
+    /** Thread-safe. Also runs after the activation has ended, since the next one may be waiting for the outcome. */
+    void runInTurn(DeliveryAttempt attempt) {
+        activation.host.runInTurn(attempt);
+    }
+
+    void attemptEnded(DeliveryAttempt attempt, AttemptResult outcome) {
+        if (!activation.isCurrent()) {
+            endActivation.run();
+            return;
+        }
+        var destination = attempt.destination;
+        var delivery = attempt.delivery;
+        boolean isLatest = delivery.lastAttempt == attempt;
+        if (isLatest) {
+            delivery.lastAttempt = null;
+        }
+        var result = delivery.entry.message().isCall() ? calls().attemptEnded(attempt, outcome) : outcome;
+        var reply = result.reply();
+        if (delivery.reply != null) {
+            return; // an earlier attempt has brought the reply
+        } else if (reply != null
+                && delivery == destination.channel.head()
+                && replies.accepts(destination, reply)
+                && terms.of(destination, delivery).kind() != DeliveryTerms.Kind.EVENT) {
+            replies.received(destination, delivery, reply);
+        } else {
+            boolean isCurrentRound = destination.channel.attemptEnded(delivery, attempt.round);
+            var failure = result.failure();
+            if (failure == null || failure instanceof NoReplyException) {
+                delivery.isHandled = true;
+            } else if (isLatest && !delivery.isHandled) {
+                retries.failed(destination, delivery, failure, result.isPermanent(), isCurrentRound);
+            }
+            advance(destination);
+        }
+        throttle.update();
+    }
+
+    /** Records the outcomes at the head of a channel, and sends what follows. */
+    void advance(Destination destination) {
+        for (var head = destination.channel.head(); head != null; head = destination.channel.head()) {
+            var failure = head.finalFailure;
+            // A call has a result in any case, so it is never kept as a dead letter.
+            if (head.isHandled || failure != null && head.entry.message().isCall()) {
+                if (!head.isHandled) {
+                    calls().undeliverable(head.entry);
+                }
+                outbox.confirm(head.entry);
+                removeHead(destination, head, !destination.channel.isPipelined());
+            } else if (failure != null) {
+                deadLetter(destination, head, failure);
+            } else {
+                break;
+            }
+        }
+        sendNext(destination);
+    }
+
+    private void deadLetter(Destination destination, PendingDelivery head, String cause) {
+        var reply = head.reply;
+        var content = head.content;
+        if (destination.current == head.entry.sequence()) {
+            // A backup with this dead letter then has the sequence's final number, so a resend gets an unused one.
+            destination.current = null;
+        }
+        outbox.deadLetter(
+                head.entry,
+                activation.noteDeadLetter(
+                        reply == null ? cause : "its reply could not be handled: " + cause, head.attempts));
+        activation.commit(
+                reply == null
+                        ? activation.deadLetter(
+                                destination.receiver.path(),
+                                content == null ? head.entry.message().type() : ObservedMessage.unwrap(content),
+                                "its retry policy allows no further attempt, and " + activation.path
+                                        + " keeps it as the dead letter " + head.entry.id() + ". Last cause: " + cause)
+                        : activation.deadLetter(
+                                activation.path,
+                                reply,
+                                "its retry policy allows no further attempt, and the delivery to "
+                                        + destination.receiver.path() + " that it answers is kept as the dead letter "
+                                        + head.entry.id() + ". Last cause: " + cause));
+        removeHead(destination, head, true);
+        retries.resumeAfterDeadLetter(destination);
+    }
+
+    /** Removes a delivery that the outbox no longer has as pending. */
+    void removeHead(Destination destination, PendingDelivery head, boolean mustCommit) {
+        var channel = destination.channel;
+        channel.removeHead();
+        activation.failures.clear(head.entry);
+        throttle.progressed();
+        if (channel.head() == null) {
+            retain(destination, head.entry.size());
+        }
+        var sequence = head.entry.sequence();
+        boolean closes = sequence != destination.current && sequence.isDone();
+        if (closes || mustCommit && channel.head() != null) {
+            channel.awaitCommit();
+            activation.commitThen(() -> {
+                if (closes && destination.sequences.remove(sequence)) {
+                    closer.close(sequence, destination); // first, so that it fences off a previous activation
+                }
+                channel.committed();
+                sendNext(destination);
+            });
+        }
+    }
+
+    private void retain(Destination idle, int bytes) {
+        retainedBytes += bytes - idle.retainedBytes;
+        idle.retainedBytes = bytes;
+        if (retainedBytes > MAX_RETAINED_BYTES) {
+            retainedBytes = 0;
+            activation.runInTurn(() -> closeIdle(0));
+        }
+    }
+
+    /** Re-evaluates backpressure after a reply has been handled. */
+    void replyEnded() {
+        throttle.update();
+    }
+
+    // ---- calls
+
+    public CallSender calls() {
+        if (calls == null) {
+            calls = new CallSender(activation, this::withdraw);
+        }
+        return calls;
+    }
+
+    /** Returns the tag for an attempt, or null unless the delivery is a call. */
+    @Nullable
+    RequestTag tagOf(PendingDelivery delivery, ActorEndpoint receiver) {
+        return delivery.entry.message().isCall() ? calls().tagOf(delivery.entry, receiver) : null;
+    }
+
+    boolean isWithdrawn(PendingDelivery delivery) {
+        return delivery.entry.message().isCall() && calls().isWithdrawn(delivery.entry);
+    }
+
+    /** Sends the withdrawal of a call at once, if the call's attempt or backoff is holding up a channel. */
+    private void withdraw(String id) {
+        for (var destination : destinations.values()) {
+            var head = destination.channel.head();
+            if (head != null
+                    && head.entry.message().isCall()
+                    && head.entry.id().equals(id)
+                    && (head.lastAttempt != null || destination.retry != null && destination.retry.isSet())) {
+                retries.resumeAfterDeadLetter(destination);
+            }
+        }
+    }
+
+    // ---- repairs
+
+    DeliveryReplies replies() {
+        return replies;
+    }
+
+    /**
+     * Returns the destination of a sequence, or null if this program can't resolve its receiver. A sequence that had
+     * only dead letters is tracked again, so that it is closed when it is done.
+     */
+    @Nullable
+    Destination reopen(DeliverySequence sequence) {
+        var receiver = OutboxRecovery.receiverOf(sequence, activation);
+        if (receiver == null) {
+            return null;
+        }
+        var destination =
+                destinations.computeIfAbsent(Destination.keyOf(receiver), key -> new Destination(receiver, receivers));
+        if (!destination.sequences.contains(sequence)) {
+            destination.sequences.add(sequence);
+        }
+        sweep.setWithin(SWEEP_NANOS);
+        return destination;
+    }
+
+    /** Continues a channel whose head has been dropped from the outbox. */
+    void dropHead(Destination destination, PendingDelivery head) {
+        if (head.lastAttempt != null) {
+            head.lastAttempt.withdraw();
+        }
+        replies.forget(destination);
+        removeHead(destination, head, true);
+        if (!recovered.contains(destination)) {
+            retries.resumeAfterDeadLetter(destination);
+            advance(destination);
+        }
+    }
+
+    // ---- housekeeping
+
+    /** Writes the confirmations, closes idle sequences, and notices unanswered attempts. */
+    private void sweep() {
+        destinations.values().forEach(retries::checkUnanswered);
+        closeIdle(SWEEP_NANOS);
+    }
+
+    private void closeIdle(long idleNanos) {
+        retainedBytes = 0;
+        var closings = new ArrayList<Runnable>();
+        for (var destination : destinations.values()) {
+            if (activation.nanoTime() - destination.lastUsedNanos >= idleNanos && destination.channel.head() == null) {
+                destination.current = null;
+            }
+            destination.sequences.removeIf(each -> {
+                boolean isFinished = !each.isOpen()
+                        || each != destination.current && each.pending().isEmpty();
+                if (isFinished && each.isOpen() && each.isDone()) {
+                    closings.add(() -> closer.close(each, destination));
+                }
+                return isFinished;
+            });
+        }
+        destinations.values().removeIf(each -> each.sequences.isEmpty() && each.channel.head() == null);
+        recent = null;
+        if (outbox.pending() == 0) {
+            outbox.wakeAt(activation.wallMillis() + SWEEP_MILLIS);
+        }
+        if (outbox.hasUnwritten() || !closings.isEmpty()) {
+            activation.commitThen(() -> closings.forEach(Runnable::run));
+        }
+        if (!destinations.isEmpty()) {
+            sweep.setWithin(SWEEP_NANOS);
+        }
+    }
+
+    /** Stops sending. An attempt in flight is handed to the next activation, unless that is on another node. */
+    public void close(boolean isMoving) {
+        for (var destination : destinations.values()) {
+            var head = destination.channel.head();
+            if (head != null) {
+                handOver(head, isMoving);
+            }
+            if (head != null && (destination.channel.hasUnsent() || destination.channel.isBackingOff())) {
+                outbox.wakeImmediately(head.entry.sequence());
+            }
+        }
+        outbox.writeSoon();
+    }
+
+    private void handOver(PendingDelivery call, boolean isMoving) {
+        var attempt = call.lastAttempt;
+        var calls = activation.system.attemptsInFlight();
+        if (isMoving) {
+            if (attempt != null) {
+                attempt.withdraw();
+            }
+        } else if (call.reply != null) {
+            calls.put(handoverKey(call), CompletableFuture.completedFuture(new AttemptResult(call.reply, null, false)));
+        } else if (attempt != null) {
+            calls.put(handoverKey(call), attempt.handOver());
+        }
+    }
+
+    /**
+     * An outcome holds only in its journal generation, because the receiver's commit may be among those that were lost.
+     */
+    private String handoverKey(PendingDelivery delivery) {
+        return activation.generation + "/" + delivery.entry.id();
+    }
+}

@@ -1,0 +1,115 @@
+package dev.casty.runtime.durable.effects.outbox;
+
+import dev.casty.ActorFailedException;
+import dev.casty.MailboxFullException;
+import dev.casty.runtime.actor.delivery.CallSignal;
+import dev.casty.runtime.durable.effects.context.ActivationTimer;
+import dev.casty.runtime.durable.effects.context.EffectContext;
+import dev.casty.runtime.durable.parts.CallTable.Call;
+import dev.casty.runtime.durable.parts.DeliverySequence;
+import dev.casty.runtime.durable.parts.StoredReply;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Commits the outcomes of a caller's calls in batches, and then tells the receivers that they can forget the replies.
+ * Confined to the actor's thread.
+ *
+ * <p>A release is sent only once. If it is lost, closing the sequence releases the replies that were given at once, and
+ * the answer to the receiver's next announcement releases a deferred one.
+ */
+public final class ReplyReleases {
+    /** Ends the text with which a receiver holds back a call. It is part of the wire protocol. */
+    public static final String TOO_MANY = "too many replies that their callers have yet to release";
+
+    private static final long DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** A batch of this size is released at once, long before a receiver would hold back further calls. */
+    private static final int BATCH_BYTES = 128 << 10;
+
+    private static final int OUTCOME_BYTES = 512;
+
+    private final EffectContext activation;
+    private final ActivationTimer timer;
+    private final Map<DeliverySequence, Destination> sequences = new LinkedHashMap<>();
+    private final List<Release> fetched = new ArrayList<>();
+    private final Set<Destination> heldBack = new HashSet<>();
+    private long bytes;
+    private int uncommitted;
+
+    private record Release(
+            CallPeer receiver, CallSignal signal, @Nullable Destination resumed) {}
+
+    ReplyReleases(EffectContext activation) {
+        this.activation = activation;
+        timer = new ActivationTimer(activation, this::commit);
+    }
+
+    boolean isIdle() {
+        return !timer.isSet() && uncommitted == 0;
+    }
+
+    /** Releases the replies that have come with a sequence's confirmations, and again if the receiver asks for that. */
+    void attemptEnded(DeliverySequence sequence, Destination to, @Nullable Throwable failure) {
+        boolean isHeldBack = failure instanceof MailboxFullException
+                && String.valueOf(failure.getMessage()).endsWith(TOO_MANY);
+        if (isHeldBack) {
+            heldBack.add(to);
+        } else if (failure instanceof ActorFailedException) {
+            heldBack.remove(to); // the backoff after a handler's failure is not cut short
+        }
+        if (isHeldBack || failure == null) {
+            sequences.put(sequence, to);
+            commitSoon();
+        }
+    }
+
+    /** Releases a reply that an inquiry has fetched. */
+    void afterFetching(Call call, CallPeer receiver) {
+        fetched.add(
+                new Release(receiver, new CallSignal(CallSignal.Kind.RELEASE, call.sequence(), call.number()), null));
+        commitSoon();
+    }
+
+    /** Counts an outcome toward the size of the batch. */
+    void count(StoredReply outcome) {
+        bytes += OUTCOME_BYTES + outcome.value().bytes().length;
+        if (bytes >= BATCH_BYTES) {
+            timer.setWithin(0);
+        }
+    }
+
+    void commitSoon() {
+        timer.setWithin(DELAY_NANOS);
+    }
+
+    private void commit() {
+        var batch = new ArrayList<>(fetched);
+        sequences.forEach((sequence, to) -> batch.add(new Release(
+                new CallPeer(activation, to.receiver, to.type),
+                new CallSignal(CallSignal.Kind.RELEASE_UP_TO, sequence.id(), sequence.settledUpTo()),
+                bytes > 0 ? to : null)));
+        fetched.clear();
+        sequences.clear();
+        bytes = 0;
+        uncommitted++;
+        activation.parts.calls().writeSoon();
+        activation.commitThen(() -> {
+            uncommitted--;
+            batch.forEach(each -> each.receiver().signal(each.signal(), (reply, failure) -> resume(each.resumed())));
+        });
+    }
+
+    /** Ends the backoff of a channel for which the release has made room. */
+    private void resume(@Nullable Destination to) {
+        if (to != null && heldBack.remove(to) && to.retry != null && to.retry.isSet()) {
+            to.retry.setWithin(0);
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package dev.casty.runtime.durable.effects.outbox;
+
+import dev.casty.runtime.actor.delivery.DeliveryTerms;
+import dev.casty.runtime.actor.delivery.DeliveryTerms.Kind;
+import dev.casty.runtime.actor.retry.RetryPolicy;
+import dev.casty.runtime.actor.telemetry.ObservedMessage;
+import dev.casty.runtime.durable.effects.context.EffectContext;
+import dev.casty.runtime.durable.effects.context.EffectHost;
+import dev.casty.spi.MessageCodecs;
+import dev.casty.spi.RetrySettings;
+import dev.casty.stream.Emitted;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides the {@link DeliveryTerms} of a sender's deliveries. This is the only place where they are derived from
+ * annotations: when a handler adds a delivery, or for one that an older version has stored without terms. Confined to
+ * the actor's thread.
+ */
+final class SenderTerms {
+    private static final long FNV_OFFSET = 0xcbf29ce484222325L;
+    private static final long FNV_PRIME = 0x100000001b3L;
+
+    private final EffectContext activation;
+    private final long channel;
+
+    SenderTerms(EffectContext activation) {
+        this.activation = activation;
+        channel = hash(activation.host.storedPath(activation.path));
+    }
+
+    /** Returns the channel of the replies that a receiver returns, which is not that of its own deliveries. */
+    static long channelOfReplies(Destination from, EffectHost host) {
+        var path = from.receiver.path();
+        return ~hash(from.type.durable() ? host.storedPath(path) : path);
+    }
+
+    /** Channels are stored, so the hash must never change. A collision only makes a delivery wait for another one. */
+    private static long hash(String path) {
+        long hash = FNV_OFFSET;
+        for (int index = 0; index < path.length(); index++) {
+            hash = (hash ^ path.charAt(index)) * FNV_PRIME;
+        }
+        return hash;
+    }
+
+    /** Decides the terms of a new delivery. Generated code passes events to followers as ordinary deliveries. */
+    DeliveryTerms ofDelivery(Destination to, Object message, Kind requested) {
+        return decide(to, message, requested == Kind.ORDINARY && isEvent(to, message) ? Kind.EVENT : requested);
+    }
+
+    DeliveryTerms decide(Destination to, @Nullable Object message, Kind kind) {
+        var retry = message == null ? RetrySettings.NONE : RetryPolicy.settingsOf(message, to.type);
+        return new DeliveryTerms(kind, to.channel.isPipelined() ? durableAttempts(to) : 0, retry, 0);
+    }
+
+    /** Returns the terms of a delivery in the outbox. */
+    DeliveryTerms of(Destination to, PendingDelivery delivery) {
+        return of(to, delivery, delivery.content);
+    }
+
+    private DeliveryTerms of(Destination to, PendingDelivery delivery, @Nullable Object content) {
+        var stored = delivery.entry.message();
+        var terms = stored.terms();
+        if (terms != null) {
+            return terms;
+        }
+        var message = content == null ? null : ObservedMessage.unwrap(content);
+        boolean isEvent = !stored.isCall() && (message == null ? isEvent(to, stored.type()) : isEvent(to, message));
+        return decide(to, message, isEvent ? Kind.EVENT : Kind.ORDINARY);
+    }
+
+    /** Returns the terms to send with an attempt, or null for a receiver that can't store them. */
+    @Nullable
+    DeliveryTerms ofAttempt(Destination to, PendingDelivery delivery, Object content) {
+        return to.channel.isPipelined() ? of(to, delivery, content).onChannel(channel) : null;
+    }
+
+    /** An undecodable message never reaches an external system, so it gets the attempts of a durable receiver. */
+    DeliveryTerms whenUndecodable(Destination to, DeliveryTerms terms) {
+        return terms.defaultAttempts() > 0
+                ? terms
+                : new DeliveryTerms(terms.kind(), durableAttempts(to), terms.retry(), terms.channel());
+    }
+
+    private int durableAttempts(Destination to) {
+        return RetryPolicy.defaultAttempts(
+                activation.host.receivers().planOf(to.receiver, to.type).supervision());
+    }
+
+    private boolean isEvent(Destination to, Object message) {
+        var events = activation.type().events();
+        return events != null
+                && events.followers().contains(to.type.standsFor().actorClass())
+                && (message instanceof Emitted<?>
+                        || events.protocol().messages().indexOf(message.getClass()) >= 0);
+    }
+
+    private boolean isEvent(Destination to, String storedType) {
+        var events = activation.type().events();
+        return events != null
+                && events.followers().contains(to.type.standsFor().actorClass())
+                && (storedType.equals(Emitted.class.getName())
+                        || MessageCodecs.numberOfStoredEvent(activation.type(), storedType) >= 0);
+    }
+}

@@ -1,0 +1,44 @@
+package dev.casty.runtime.durable.effects.stream;
+
+import dev.casty.runtime.durable.parts.EventLog;
+import dev.casty.runtime.durable.parts.Incarnation;
+import dev.casty.runtime.durable.parts.LogPosition;
+import dev.casty.runtime.durable.parts.StoredEvent;
+import java.util.List;
+
+/**
+ * The reply to a read: some consecutive events, and the extent of all that the actor has.
+ *
+ * @param keep how many events a copy must hold, which is more than the actor stores while it has a backlog
+ * @param from the position before the page's first event
+ * @param oldest the position before the oldest event that the actor stores
+ * @param newest the position of the actor's newest event
+ * @param renewal the request that waits for events after {@code newest}
+ * @param isLocal whether the actor is in the reader's system
+ */
+record EventPage(
+        Incarnation incarnation,
+        int keep,
+        LogPosition from,
+        List<StoredEvent> events,
+        LogPosition oldest,
+        LogPosition newest,
+        EventRequest.Wait renewal,
+        boolean isLocal) {
+    private static final int MAX_BYTES = 32 << 10;
+
+    static EventPage of(EventLog log, LogPosition after, EventRequest.Wait renewal) {
+        var stored = log.window();
+        var source = log.backlog().windowFor(after, stored);
+        int index = Math.max(0, source.indexAfter(after));
+        return new EventPage(
+                stored.incarnation(),
+                Math.max(stored.keep(), log.backlog().size()),
+                source.positionAfter(index),
+                source.slice(index, MAX_BYTES),
+                stored.base(),
+                stored.end(),
+                renewal,
+                true);
+    }
+}

@@ -1,0 +1,39 @@
+package dev.casty.runtime.durable.effects.stream;
+
+import dev.casty.ActorStoppedException;
+import dev.casty.UnhandledMessageException;
+import dev.casty.runtime.actor.ask.Ask;
+import dev.casty.runtime.durable.Persistence;
+import dev.casty.runtime.durable.parts.StateParts;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers an {@link EventRequest} in the emitter's turn. That needs no instance, writes nothing, and doesn't count as
+ * activity for passivation.
+ */
+public final class EventReads {
+    private EventReads() {}
+
+    /**
+     * Answers a request once everything that the reply reveals is durable.
+     *
+     * @param persistence null if the actor is not durable
+     */
+    public static void answer(Ask ask, String path, @Nullable Persistence persistence, EventWatches watches) {
+        if (!(ask.message() instanceof EventRequest.Read read)) {
+            watches.deliver(ask);
+        } else if (persistence == null) {
+            ask.fail(() -> new UnhandledMessageException(
+                    path
+                            + " has no events, because it is not durable: it is a fake, or was spawned with"
+                            + " durable(false)",
+                    false));
+        } else if (!persistence.isLoaded()) {
+            ask.fail(() -> new ActorStoppedException(path + " has no state in memory", null, false));
+        } else {
+            var parts = persistence.state().partsIfAny();
+            var log = (parts != null && parts.hasEvents() ? parts : new StateParts()).events();
+            persistence.effects().whenDurable(ask.replyEffect(EventPage.of(log, read.after(), watches.open(path))));
+        }
+    }
+}

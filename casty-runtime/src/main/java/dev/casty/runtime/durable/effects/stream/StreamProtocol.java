@@ -1,0 +1,130 @@
+package dev.casty.runtime.durable.effects.stream;
+
+import dev.casty.codec.Codec;
+import dev.casty.codec.CodecException;
+import dev.casty.codec.Codecs;
+import dev.casty.codec.Packer;
+import dev.casty.codec.Unpacker;
+import dev.casty.runtime.durable.effects.stream.EventRequest.Read;
+import dev.casty.runtime.durable.effects.stream.EventRequest.Wait;
+import dev.casty.runtime.durable.parts.Incarnation;
+import dev.casty.runtime.durable.parts.LogPosition;
+import dev.casty.runtime.durable.parts.StoredEvent;
+import dev.casty.spi.MessageCodecs;
+import dev.casty.spi.MessageSet;
+import dev.casty.spi.Protocol;
+import java.util.ArrayList;
+
+/**
+ * The wire format of {@link EventRequest}s and their replies. They are sent as ordinary asks, so they are routed and
+ * forwarded like any message, and a node that doesn't know them rejects them like any unknown message.
+ */
+public final class StreamProtocol {
+    /** The stable name of {@link Wait}. No class can have it. */
+    public static final String WAIT_NAME = "(wait for events)";
+
+    private static final String READ_NAME = "(read events)";
+
+    /** The requests alone. */
+    public static final Protocol REQUESTS = addTo(
+            new Protocol(MessageSet.builder().build(), MessageCodecs.builder().build()));
+
+    private StreamProtocol() {}
+
+    /** Returns an emitter's messages, followed by the requests. */
+    public static Protocol addTo(Protocol own) {
+        var messages = MessageSet.builder();
+        var codecs = MessageCodecs.builder();
+        var known = own.codecs();
+        for (int number = 0; number < own.messages().size(); number++) {
+            messages.message(own.messages().classOf(number), own.messages().replyOf(number));
+            codecs.message(
+                    known.stableName(number),
+                    known.message(number),
+                    known.signature(number),
+                    known.reply(number),
+                    known.replySignature(number));
+        }
+        messages.message(Read.class, EventPage.class).message(Wait.class, Boolean.class);
+        codecs.message(READ_NAME, new ReadCodec(), new PageCodec()).message(WAIT_NAME, new WaitCodec(), Codecs.BOOLEAN);
+        return new Protocol(messages.build(), codecs.build());
+    }
+
+    private static void expectArray(int length, Unpacker in) {
+        int actual = in.unpackArrayHeader();
+        if (actual != length) {
+            throw new CodecException("expected an array of " + length + " values, but found " + actual);
+        }
+    }
+
+    private static final class ReadCodec implements Codec<Read> {
+        private static final int LENGTH = 4;
+
+        @Override
+        public void write(Packer out, Read read) {
+            out.packArrayHeader(LENGTH);
+            read.after().write(out);
+            out.packBoolean(read.createsActor());
+        }
+
+        @Override
+        public Read read(Unpacker in) {
+            expectArray(LENGTH, in);
+            return new Read(LogPosition.read(in), in.unpackBoolean());
+        }
+    }
+
+    private static final class WaitCodec implements Codec<Wait> {
+        private static final int LENGTH = 2;
+
+        @Override
+        public void write(Packer out, Wait wait) {
+            out.packArrayHeader(LENGTH);
+            out.packString(wait.path());
+            out.packLong(wait.watchId());
+        }
+
+        @Override
+        public Wait read(Unpacker in) {
+            expectArray(LENGTH, in);
+            return new Wait(in.unpackString(), in.unpackLong());
+        }
+    }
+
+    private static final class PageCodec implements Codec<EventPage> {
+        private static final int LENGTH = 17;
+
+        private final WaitCodec waits = new WaitCodec();
+
+        @Override
+        public void write(Packer out, EventPage page) {
+            out.packArrayHeader(LENGTH);
+            out.packArrayHeader(page.events().size());
+            StoredEvent.writeAll(page.events(), null, out);
+            page.incarnation().write(out);
+            out.packInt(page.keep());
+            page.from().write(out);
+            page.oldest().write(out);
+            page.newest().write(out);
+            waits.write(out, page.renewal());
+        }
+
+        @Override
+        public EventPage read(Unpacker in) {
+            expectArray(LENGTH, in);
+            var events = new ArrayList<StoredEvent>();
+            for (int left = in.unpackArrayHeader(); left > 0; left--) {
+                events.add(StoredEvent.read(in.unpackArrayHeader(), events.isEmpty() ? null : events.getLast(), in));
+            }
+            return new EventPage(
+                    Incarnation.read(in),
+                    in.unpackInt(),
+                    LogPosition.read(in),
+                    events,
+                    LogPosition.read(in),
+                    LogPosition.read(in),
+                    waits.read(in),
+                    false);
+        }
+    }
+}

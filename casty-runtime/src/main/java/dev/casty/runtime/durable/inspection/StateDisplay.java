@@ -1,0 +1,159 @@
+package dev.casty.runtime.durable.inspection;
+
+import dev.casty.codec.CodecException;
+import dev.casty.codec.Packer;
+import dev.casty.inspect.StateField;
+import dev.casty.inspect.StateHistory;
+import dev.casty.inspect.StateHistory.Step;
+import dev.casty.inspect.Value;
+import dev.casty.journal.Entry;
+import dev.casty.journal.Stored;
+import dev.casty.runtime.durable.format.EntryWriter;
+import dev.casty.runtime.durable.parts.StateParts;
+import dev.casty.runtime.durable.signature.Signatures;
+import dev.casty.spi.StateType;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Converts an actor's live fields, or its history in the journal, to values that an inspector can display. */
+public final class StateDisplay {
+    /** At most this much of a field is serialized for display, because the actor is blocked meanwhile. */
+    private static final int MAX_FIELD_BYTES = 64 * 1024;
+    /** Padding for a truncated value, so that a large collection's header still passes the decoder's size check. */
+    private static final int PADDING_BYTES = 16 * 1024 * 1024;
+
+    private static final int MAX_STEPS = 200;
+    private static final int MAX_EVENTS = 20;
+
+    private StateDisplay() {}
+
+    /** Returns an actor's fields. Must be called on the actor's thread. */
+    public static List<StateField> of(StateType<Object> type, Object actor, Set<String> hidden) {
+        var fields = new ArrayList<StateField>();
+        for (int field = 0; field < type.size(); field++) {
+            int number = field;
+            var name = type.key(field).name();
+            fields.add(field(name, type.signature(field), hidden, out -> type.write(actor, number, out)));
+        }
+        return fields;
+    }
+
+    /** Returns the fields, followed by the positions and classes of the newest events. Their contents may be sensitive. */
+    public static List<StateField> withEvents(List<StateField> fields, @Nullable StateParts parts) {
+        if (parts == null || !parts.hasEvents() || parts.events().window().size() == 0) {
+            return fields;
+        }
+        var window = parts.events().window();
+        int omitted = Math.max(0, window.size() - MAX_EVENTS);
+        var newest = StoredParts.eventsOf(window, omitted).stream()
+                .map(each -> new Value.Entry(new Value.Literal(each.id()), new Value.Literal(each.simpleName())))
+                .toList();
+        var events = new StateField(EntryWriter.EVENTS, "", new Value.Entries(newest.reversed(), omitted));
+        return Stream.concat(fields.stream(), Stream.of(events)).toList();
+    }
+
+    private static StateField field(String name, String signature, Set<String> hidden, Consumer<Packer> writing) {
+        return new StateField(
+                name,
+                label(signature),
+                hidden.contains(name) ? new Value.Hidden() : valueOf(signature, hidden, writing));
+    }
+
+    /** Returns the value that {@code writing} encodes, with the components named in {@code hidden} redacted. */
+    public static Value valueOf(String signature, Set<String> hidden, Consumer<Packer> writing) {
+        var out = Unpooled.buffer(256, MAX_FIELD_BYTES);
+        boolean isComplete = true;
+        try {
+            writing.accept(new Packer(out, DisplayAddresses.INSTANCE).ofField());
+        } catch (IndexOutOfBoundsException full) {
+            isComplete = false;
+        } catch (RuntimeException e) { // a custom codec may throw anything
+            return unreadable(e);
+        }
+        var bytes = ByteBufUtil.getBytes(out);
+        try {
+            return isComplete
+                    ? DisplayValueReader.read(bytes, signature, hidden)
+                    : DisplayValueReader.readTruncated(bytes, signature, hidden, PADDING_BYTES);
+        } catch (RuntimeException e) {
+            return unreadable(e);
+        }
+    }
+
+    private static Value unreadable(RuntimeException cause) {
+        return new Value.Literal("can't be shown: " + cause.getMessage());
+    }
+
+    private static String label(String signature) {
+        return signature.equals(Signatures.UNKNOWN) ? "" : Signatures.label(signature);
+    }
+
+    /**
+     * Returns the changes that have led to a stored state.
+     *
+     * @param sensitive returns the names to redact for a stored class name. If it returns null, the class is unknown
+     *     and all values are redacted
+     */
+    public static StateHistory history(Stored stored, Function<String, @Nullable Set<String>> sensitive) {
+        var state = new StoredState();
+        var steps = new ArrayDeque<Step>();
+        long number = stored.sequence() - stored.entries().size();
+        for (var entry : stored.entries()) {
+            steps.add(step(++number, entry, state, sensitive));
+            if (steps.size() > MAX_STEPS) {
+                steps.remove();
+            }
+        }
+        return new StateHistory(
+                state.type(),
+                List.copyOf(steps),
+                stored.entries().size() - steps.size(),
+                PendingWorkReader.of(state.parts()));
+    }
+
+    private static Step step(
+            long number, Entry entry, StoredState state, Function<String, @Nullable Set<String>> sensitive) {
+        boolean isSnapshot = entry.kind() == Entry.Kind.SNAPSHOT;
+        int bytes = entry.payload().length;
+        try {
+            var names = state.add(entry.payload()).fields();
+            return new Step(number, isSnapshot, bytes, fields(state, names, sensitive.apply(state.type())), "");
+        } catch (CodecException e) {
+            return new Step(number, isSnapshot, bytes, List.of(), "the entry can't be read: " + e.getMessage());
+        }
+    }
+
+    /**
+     * Returns the current values of a stored state's fields or behaviors.
+     *
+     * @param sensitive the names to redact; null if the class is unknown, which redacts all values
+     */
+    public static List<StateField> fields(StoredState state, Set<String> names, @Nullable Set<String> sensitive) {
+        var hidden = sensitive == null ? names : sensitive;
+        return names.stream().map(name -> field(name, state, hidden)).toList();
+    }
+
+    private static StateField field(String name, StoredState state, Set<String> hidden) {
+        var signature = state.signature(name);
+        Value value;
+        if (hidden.contains(name)) {
+            value = new Value.Hidden();
+        } else {
+            try {
+                var bytes = name.equals(StoredState.BEHAVIORS) ? state.behaviors() : state.value(name);
+                value = DisplayValueReader.read(bytes, signature, hidden);
+            } catch (RuntimeException e) {
+                value = unreadable(e);
+            }
+        }
+        return new StateField(name, label(signature), value);
+    }
+}

@@ -1,0 +1,214 @@
+package dev.casty.runtime.durable.layout;
+
+import dev.casty.codec.CodecException;
+import dev.casty.journal.Draft;
+import dev.casty.journal.Due;
+import dev.casty.journal.Entry;
+import dev.casty.journal.JournalException;
+import dev.casty.journal.KeyPage;
+import dev.casty.journal.OpenJournal;
+import dev.casty.journal.QueryableState;
+import dev.casty.journal.Receipt;
+import dev.casty.journal.SharedJournal;
+import dev.casty.journal.Stored;
+import dev.casty.runtime.storage.journal.ForwardingJournal;
+import dev.casty.runtime.storage.readmodel.Attachments;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Presents a shared journal that both modes have used as if this process's mode had written all of it. A state stays
+ * under the key and in the framing with which it was created, so turning clustering on or off rewrites nothing, and
+ * can't be interrupted halfway. Keys that belong to no actor pass through unchanged. Thread-safe.
+ *
+ * <p>Normally all states are in the {@linkplain JournalLayout#home home layout}. Earlier releases could fill a journal
+ * with both, so a read may find a state in the other one. Its sequence number is then reported with {@link #AWAY} added.
+ * Every append continues from the number that was read, which leads it to the same key without a table of such actors.
+ */
+public class AdaptingJournal extends ForwardingJournal implements StoredPaths {
+    /** Far above any real sequence number, and round, because the dashboard displays the sum. */
+    static final long AWAY = 1_000_000_000_000_000L;
+
+    private final OpenJournal journal;
+    private final JournalLayout layout;
+    private final StateFinder finder;
+
+    protected AdaptingJournal(OpenJournal journal, JournalLayout layout) {
+        super(journal);
+        this.journal = journal;
+        this.layout = layout;
+        finder = new StateFinder(journal, layout);
+    }
+
+    /** Opens a journal for a single process. Blocks. */
+    public static OpenJournal open(SharedJournal shared) {
+        var journal = shared.open();
+        var layout = examine(shared, journal, Layout.STANDALONE);
+        return layout == null ? journal : new AdaptingJournal(journal, layout);
+    }
+
+    /** Returns {@link JournalLayout#of}, and closes the journal if that fails. */
+    protected static @Nullable JournalLayout examine(SharedJournal shared, OpenJournal journal, Layout own) {
+        try {
+            return JournalLayout.of(journal, own, shared.supportsBothModes());
+        } catch (RuntimeException e) {
+            try (journal) {
+                throw e;
+            }
+        }
+    }
+
+    @Override
+    public final String storedPath(String path) {
+        return layout.own().has(path) ? layout.keyOf(path, layout.homeOf(path)) : path;
+    }
+
+    /**
+     * Returns whether the entries of a single process may be stored in a cluster's layout. A state must then begin with
+     * a snapshot, and each snapshot must have the spec.
+     */
+    public static boolean needsSpecs(@Nullable OpenJournal journal) {
+        return journal instanceof AdaptingJournal adapting && adapting.layout.adopts();
+    }
+
+    /** The place where an entry is stored. */
+    protected final class Place {
+        private final Layout stored;
+        private final String key;
+        private final long sequence;
+
+        private Place(Layout stored, String key, long sequence) {
+            this.stored = stored;
+            this.key = key;
+            this.sequence = sequence;
+        }
+
+        public String key() {
+            return key;
+        }
+
+        public long sequence() {
+            return sequence;
+        }
+
+        public byte[] convert(Entry.Kind kind, byte[] payload) {
+            return stored == layout.own()
+                    ? payload
+                    : EntryConverter.convert(new Entry(kind, payload), stored).payload();
+        }
+
+        public Draft convert(Draft change) {
+            return stored == layout.own() ? change : new ConvertedDraft(change, stored);
+        }
+    }
+
+    protected final Place placeOf(String path, long sequence) {
+        if (!layout.own().has(path)) {
+            return new Place(layout.own(), path, sequence);
+        }
+        var stored = sequence > AWAY ? layout.homeOf(path).other() : layout.homeOf(path);
+        return new Place(stored, layout.keyOf(path, stored), sequence > AWAY ? sequence - AWAY : sequence);
+    }
+
+    private record ConvertedDraft(Draft change, Layout to) implements Draft, Attachments.Carrier {
+        @Override
+        public Attachments attachments() {
+            return Attachments.of(change);
+        }
+
+        @Override
+        public byte[] finish() {
+            return EntryConverter.convert(new Entry(Entry.Kind.CHANGE, change.finish()), to)
+                    .payload();
+        }
+
+        @Override
+        public int maxBytes() {
+            return change.maxBytes() + EntryConverter.MAX_CHANGE_OVERHEAD;
+        }
+
+        @Override
+        public void safe() {
+            change.safe();
+        }
+
+        @Override
+        public void failed(JournalException cause) {
+            change.failed(cause);
+        }
+
+        @Override
+        public @Nullable QueryableState queryableState() {
+            return change.queryableState();
+        }
+    }
+
+    @Override
+    public final CompletableFuture<Stored> readAsync(String key) {
+        return layout.own().has(key)
+                ? finder.find(key).thenApply(found -> convert(key, found))
+                : journal.readAsync(key);
+    }
+
+    private Stored convert(String path, StateFinder.Found found) {
+        var stored = found.stored();
+        long sequence = stored.sequence() + (found.layout() == layout.homeOf(path) ? 0 : AWAY);
+        try {
+            return new Stored(
+                    sequence,
+                    found.layout() == layout.own()
+                            ? stored.entries()
+                            : EntryConverter.convertAll(stored.entries(), layout.own()));
+        } catch (CodecException | IndexOutOfBoundsException e) {
+            throw new AmbiguousStateException(
+                    "the stored state of " + layout.keyOf(path, found.layout()) + " is not in Casty's format: " + e);
+        }
+    }
+
+    @Override
+    public final void append(String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
+        var place = placeOf(key, sequence);
+        journal.append(place.key(), place.sequence(), kind, place.convert(kind, payload), receipt);
+    }
+
+    @Override
+    public final void append(String key, long sequence, Draft change) {
+        var place = placeOf(key, sequence);
+        journal.append(place.key(), place.sequence(), place.convert(change));
+    }
+
+    @Override
+    public final Set<String> keys() {
+        return journal.keys().stream().map(layout::pathOf).collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Lists the keys of one layout after the other. A cursor is the index of the layout's prefix and its own cursor. */
+    @Override
+    public final CompletableFuture<KeyPage> listKeys(String prefix, String cursor, int limit) {
+        var prefixes = layout.keyPrefixesOf(prefix);
+        int index = cursor.isEmpty() ? 0 : cursor.charAt(0) - '0';
+        return journal.listKeys(prefixes.get(index), cursor.isEmpty() ? "" : cursor.substring(1), limit)
+                .thenApply(page -> new KeyPage(
+                        page.keys().stream().map(layout::pathOf).toList(),
+                        !page.isLast()
+                                ? index + page.next()
+                                : index + 1 < prefixes.size() ? String.valueOf(index + 1) : ""));
+    }
+
+    @Override
+    public final CompletableFuture<Due> due(long nowMillis, long againMillis, int max) {
+        return journal.due(nowMillis, againMillis, max).thenApply(this::withPaths);
+    }
+
+    /** Replaces keys by paths. Without adoption, the other mode's actors are not woken. */
+    protected final Due withPaths(Due due) {
+        return new Due(
+                due.keys().stream()
+                        .map(layout::pathOf)
+                        .filter(layout.own()::has)
+                        .toList(),
+                due.nextMillis());
+    }
+}

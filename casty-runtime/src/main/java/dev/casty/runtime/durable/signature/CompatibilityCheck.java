@@ -1,0 +1,152 @@
+package dev.casty.runtime.durable.signature;
+
+import dev.casty.codec.CodecException;
+import dev.casty.runtime.durable.signature.TypeShape.Composite;
+import dev.casty.runtime.durable.signature.TypeShape.Elements;
+import dev.casty.runtime.durable.signature.TypeShape.Encoded;
+import dev.casty.runtime.durable.signature.TypeShape.Entries;
+import dev.casty.runtime.durable.signature.TypeShape.Scalar;
+import dev.casty.runtime.durable.signature.TypeShape.Unknown;
+import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks whether a value written as one type can be read as another. It can if the new type is the same or wider, or
+ * has a custom codec, which is trusted. A number that is out of range, or a removed enum constant, is only detected
+ * when the value is read.
+ */
+final class CompatibilityCheck {
+    /** Numeric types can read each other's values, if the value fits. */
+    private static final String NUMBERS = "BSIJFDNE";
+    /** Types that are encoded as strings. */
+    private static final String STRINGS = "AreT";
+
+    /** Bounds the work for untrusted signatures. Real types are far smaller. */
+    private static final int MAX_PAIRS = 20_000;
+
+    /** The pairs that have been compared or queued, which ends the traversal of recursive types. */
+    private final Set<Pair> visited = new HashSet<>();
+    /** A queue instead of recursion, because untrusted signatures may be nested arbitrarily deep. */
+    private final Queue<QueuedPair> queue = new ArrayDeque<>();
+
+    private record Pair(Composite written, Composite read) {}
+
+    private record QueuedPair(Pair pair, Location location) {}
+
+    /** A position within the compared types, for error messages. */
+    private record Location(String name, @Nullable Location parent) {
+        private static final int MAX_SHOWN = 20;
+
+        @Override
+        public String toString() {
+            var text = new StringBuilder(name);
+            int shown = 1;
+            for (var each = parent; each != null && each.parent != null && shown < MAX_SHOWN; each = each.parent) {
+                text.append(" of ").append(each.name);
+                shown++;
+            }
+            return text.toString();
+        }
+    }
+
+    /** Compares two types and everything they contain. */
+    void compare(TypeShape written, TypeShape read) {
+        compare(written, read, new Location("it", null));
+        for (var next = queue.poll(); next != null; next = queue.poll()) {
+            compareParts(next.pair(), next.location());
+        }
+    }
+
+    private void compare(TypeShape written, TypeShape read, Location location) {
+        if (written instanceof Unknown || read instanceof Unknown) {
+            return;
+        }
+        boolean isReadable = switch (read) {
+            case Unknown any -> true;
+            case Encoded codec -> !(written instanceof Encoded) || written.equals(codec);
+            case Scalar value -> written instanceof Scalar other && isReadable(other, value);
+            case Elements elements -> {
+                if (written instanceof Elements(var element, var isOptional)) {
+                    compare(element, elements.element(), new Location("an element", location));
+                    yield true;
+                }
+                yield isBytes(written) && elements.element() instanceof Scalar value && value.isIn(NUMBERS);
+            }
+            case Entries(var key, var value) -> {
+                if (written instanceof Entries other) {
+                    compare(other.key(), key, new Location("a key", location));
+                    compare(other.value(), value, new Location("a value", location));
+                    yield true;
+                }
+                yield false;
+            }
+            case Composite parts -> {
+                if (written instanceof Composite other && other.isSealed() == parts.isSealed()) {
+                    compareLater(new Pair(other, parts), location);
+                    yield true;
+                }
+                yield false;
+            }
+        };
+        if (!isReadable) {
+            throw new CodecException(location + " was written as " + written.label() + ", but is now " + read.label());
+        }
+    }
+
+    private static boolean isReadable(Scalar written, Scalar read) {
+        return written.equals(read)
+                || read.isIn(NUMBERS) && (written.isIn(NUMBERS) || written.letter() == 'C')
+                || read.isIn(STRINGS) && written.isIn(STRINGS) && (read.letter() == 'T' || written.letter() == 'T');
+    }
+
+    private static boolean isBytes(TypeShape written) {
+        return written instanceof Scalar value && value.letter() == 'X';
+    }
+
+    private void compareLater(Pair pair, Location location) {
+        if (visited.add(pair)) {
+            if (visited.size() > MAX_PAIRS) {
+                throw new CodecException("the types consist of more than " + MAX_PAIRS + " records");
+            }
+            queue.add(new QueuedPair(pair, location));
+        }
+    }
+
+    /** Skips components that only one side has, because they are new or are ignored when reading. */
+    private void compareParts(Pair pair, Location location) {
+        pair.read().byName().forEach((name, shape) -> {
+            var other = pair.written().byName().get(name);
+            if (other != null) {
+                compare(other, shape, new Location(name, location));
+            }
+        });
+        if (pair.read().isSealed()) {
+            compareAliases(pair, location);
+        }
+    }
+
+    /** Generated codecs read a subtype's simple name as the only subtype whose qualified name ends with it. */
+    private void compareAliases(Pair pair, Location location) {
+        var read = pair.read().byName();
+        read.keySet().stream()
+                .collect(Collectors.groupingBy(CompatibilityCheck::simpleName))
+                .forEach((alias, names) -> {
+                    var written = pair.written().byName().get(alias);
+                    if (written != null && names.size() == 1 && !read.containsKey(alias)) {
+                        compare(
+                                written,
+                                Objects.requireNonNull(read.get(names.getFirst())),
+                                new Location(alias, location));
+                    }
+                });
+    }
+
+    private static String simpleName(String name) {
+        return name.substring(Math.max(name.lastIndexOf('.'), name.lastIndexOf('$')) + 1);
+    }
+}

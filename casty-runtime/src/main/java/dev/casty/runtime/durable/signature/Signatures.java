@@ -1,0 +1,63 @@
+package dev.casty.runtime.durable.signature;
+
+import dev.casty.codec.CodecException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Parses and compares type signatures, the short strings that record which type a value was written as. */
+public final class Signatures {
+    /** The signature of data that was written before signatures existed. */
+    public static final String UNKNOWN = ".";
+
+    private Signatures() {}
+
+    /**
+     * Checks that a value written as one type can be read as another.
+     *
+     * @param written the signature of the stored type
+     * @param read the signature of the current type
+     * @throws CodecException if the types are incompatible, or a signature is malformed
+     */
+    public static void requireReadable(String written, String read) {
+        if (!written.equals(read)) {
+            new CompatibilityCheck()
+                    .compare(new SignatureReader(written, 0).read(), new SignatureReader(read, 0).read());
+        }
+    }
+
+    /**
+     * Returns the end index of the signature that starts at the given index.
+     *
+     * @throws CodecException if no valid signature starts there
+     */
+    public static int end(String text, int start) {
+        var reader = new SignatureReader(text, start);
+        reader.read();
+        return reader.end();
+    }
+
+    /** Splits concatenated signatures. */
+    public static List<String> split(String text) {
+        var all = new ArrayList<String>();
+        for (int position = 0;
+                position < text.length();
+                position += all.getLast().length()) {
+            all.add(text.substring(position, end(text, position)));
+        }
+        return all;
+    }
+
+    /**
+     * Parses a signature.
+     *
+     * @throws CodecException if it is malformed
+     */
+    public static TypeShape parse(String signature) {
+        return new SignatureReader(signature, 0).read();
+    }
+
+    /** Returns a readable name of the type, without record components, such as {@code "Map<String, record>"}. */
+    public static String label(String signature) {
+        return parse(signature).label();
+    }
+}

@@ -1,0 +1,117 @@
+package dev.casty.runtime.durable.signature;
+
+import static java.util.Map.entry;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** The structure of a type, as parsed from its signature. {@link Composite} has identity because types may be recursive. */
+public sealed interface TypeShape {
+    TypeShape UNKNOWN = new Unknown();
+
+    /** Returns the type's name for error messages. */
+    String label();
+
+    /** A type without a signature, which is compatible with every other. */
+    record Unknown() implements TypeShape {
+        @Override
+        public String label() {
+            return "anything";
+        }
+    }
+
+    /** A type without components, identified by its letter in the signature. */
+    record Scalar(char letter) implements TypeShape {
+        private static final Map<Character, String> NAMES = Map.ofEntries(
+                entry('Z', "boolean"),
+                entry('B', "byte"),
+                entry('S', "short"),
+                entry('C', "char"),
+                entry('I', "int"),
+                entry('J', "long"),
+                entry('F', "float"),
+                entry('D', "double"),
+                entry('T', "String"),
+                entry('N', "BigInteger"),
+                entry('E', "BigDecimal"),
+                entry('A', "URI"),
+                entry('U', "UUID"),
+                entry('X', "byte[]"),
+                entry('u', "Duration"),
+                entry('i', "Instant"),
+                entry('d', "LocalDate"),
+                entry('l', "LocalDateTime"),
+                entry('t', "LocalTime"),
+                entry('n', "MonthDay"),
+                entry('o', "OffsetDateTime"),
+                entry('f', "OffsetTime"),
+                entry('p', "Period"),
+                entry('y', "Year"),
+                entry('m', "YearMonth"),
+                entry('r', "ZoneId"),
+                entry('s', "ZoneOffset"),
+                entry('z', "ZonedDateTime"),
+                entry('e', "enum"),
+                entry('R', "ref"));
+
+        static boolean isKnown(char letter) {
+            return NAMES.containsKey(letter);
+        }
+
+        @Override
+        public String label() {
+            return NAMES.getOrDefault(letter, "" + letter);
+        }
+
+        boolean isIn(String letters) {
+            return letters.indexOf(letter) >= 0;
+        }
+    }
+
+    /** An optional, an array or a collection. */
+    record Elements(TypeShape element, boolean isOptional) implements TypeShape {
+        @Override
+        public String label() {
+            return (isOptional ? "Optional<" : "Collection<") + element.label() + ">";
+        }
+    }
+
+    record Entries(TypeShape key, TypeShape value) implements TypeShape {
+        @Override
+        public String label() {
+            return "Map<" + key.label() + ", " + value.label() + ">";
+        }
+    }
+
+    /** A type that is written by a custom codec. */
+    record Encoded(String codec) implements TypeShape {
+        @Override
+        public String label() {
+            return "the output of " + codec;
+        }
+    }
+
+    /** A record with its components, or a sealed type with its permitted subtypes. */
+    final class Composite implements TypeShape {
+        private final boolean isSealed;
+        private final Map<String, TypeShape> byName = new LinkedHashMap<>();
+
+        Composite(boolean isSealed) {
+            this.isSealed = isSealed;
+        }
+
+        public boolean isSealed() {
+            return isSealed;
+        }
+
+        /** Returns the components or the permitted subtypes. */
+        public Map<String, TypeShape> byName() {
+            return byName;
+        }
+
+        @Override
+        public String label() {
+            return isSealed ? "sealed type" : "record";
+        }
+    }
+}

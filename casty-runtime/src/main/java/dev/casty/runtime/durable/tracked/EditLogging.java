@@ -1,0 +1,71 @@
+package dev.casty.runtime.durable.tracked;
+
+import dev.casty.codec.Packer;
+import dev.casty.codec.Unpacker;
+import dev.casty.runtime.durable.tracked.edit.EditLog;
+import dev.casty.runtime.durable.tracked.edit.EditReader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The implementation that all tracked collections share, based on an edit log and a delegate.
+ *
+ * @param <D> the collection's interface, such as {@code List}
+ * @param <C> the codec for its elements
+ */
+interface EditLogging<D, C> extends TrackedCollection {
+    D delegate();
+
+    /** Returns the recorder that wrapped the collection for an actor, or null if no actor owns it. */
+    @Nullable
+    EditRecorder owner();
+
+    C codec();
+
+    EditLog<C> edits();
+
+    /** Reads the next edit and applies it to the delegate. */
+    void replayNext(EditReader in);
+
+    /** Returns this wrapper if the recorder owns it. Otherwise returns the delegate, as the log is another actor's. */
+    @SuppressWarnings("unchecked") // a wrapper implements the same interface as its delegate
+    default D viewFor(EditRecorder recorder) {
+        return recorder == owner() ? (D) this : delegate();
+    }
+
+    /**
+     * Runs an operation that clears the collection, and records it.
+     *
+     * @param size the size before clearing
+     */
+    default void recordClear(int size, Runnable clearing) {
+        clearing.run();
+        if (size > 0 || edits().isEdited()) {
+            edits().clear();
+        }
+    }
+
+    @Override
+    default boolean isEdited() {
+        return edits().isEdited();
+    }
+
+    @Override
+    default boolean needsFullWrite() {
+        return edits().hasOverflowed();
+    }
+
+    @Override
+    default void writeEdits(Packer out) {
+        edits().write(out, codec());
+    }
+
+    @Override
+    default void resetEdits() {
+        edits().reset();
+    }
+
+    @Override
+    default void replay(Unpacker in) {
+        EditReader.replay(in, this::replayNext);
+    }
+}

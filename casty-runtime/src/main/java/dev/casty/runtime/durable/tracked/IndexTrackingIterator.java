@@ -1,0 +1,50 @@
+package dev.casty.runtime.durable.tracked;
+
+import java.util.Iterator;
+
+/** An iterator that counts its position, so that it can record removals by index. */
+final class IndexTrackingIterator<E> implements Iterator<E> {
+    private final IndexTrackedCollection<E, ?> collection;
+    private final Iterator<E> delegate;
+    private final boolean descending;
+    private int next;
+    private int last;
+
+    private IndexTrackingIterator(
+            IndexTrackedCollection<E, ?> collection, Iterator<E> delegate, boolean descending, int first) {
+        this.collection = collection;
+        this.delegate = delegate;
+        this.descending = descending;
+        this.next = first;
+    }
+
+    static <E> Iterator<E> ascending(IndexTrackedCollection<E, ?> collection, Iterator<E> delegate) {
+        return new IndexTrackingIterator<>(collection, delegate, false, 0);
+    }
+
+    static <E> Iterator<E> descending(IndexTrackedCollection<E, ?> collection, Iterator<E> delegate) {
+        return new IndexTrackingIterator<>(collection, delegate, true, collection.size() - 1);
+    }
+
+    @Override
+    public boolean hasNext() {
+        return delegate.hasNext();
+    }
+
+    @Override
+    public E next() {
+        E element = delegate.next();
+        last = next;
+        next += descending ? -1 : 1;
+        return element;
+    }
+
+    @Override
+    public void remove() {
+        delegate.remove();
+        collection.removedAt(last);
+        if (!descending) {
+            next--;
+        }
+    }
+}

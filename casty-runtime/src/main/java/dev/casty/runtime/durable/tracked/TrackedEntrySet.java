@@ -1,0 +1,71 @@
+package dev.casty.runtime.durable.tracked;
+
+import java.util.Iterator;
+import java.util.Map;
+import java.util.Set;
+import java.util.Spliterator;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The entry set of a tracked map. It wraps every entry that it exposes, so that {@code setValue} is recorded. */
+final class TrackedEntrySet<K, V> extends AbstractTrackedSet<Map.Entry<K, V>> {
+    private final TrackedMap<K, V> map;
+
+    TrackedEntrySet(TrackedMap<K, V> map, Set<Map.Entry<K, V>> delegate) {
+        super(delegate);
+        this.map = map;
+    }
+
+    private Map.Entry<K, V> wrap(Map.Entry<K, V> entry) {
+        return new TrackedMapEntry<>(map, entry);
+    }
+
+    @Override
+    public Iterator<Map.Entry<K, V>> iterator() {
+        return new KeyTrackingIterator<>(delegate.iterator(), Map.Entry::getKey, this::wrap, map::recordRemove);
+    }
+
+    @Override
+    public void forEach(Consumer<? super Map.Entry<K, V>> action) {
+        delegate.forEach(entry -> action.accept(wrap(entry)));
+    }
+
+    @Override
+    public Spliterator<Map.Entry<K, V>> spliterator() {
+        return new EntrySpliterator<>(delegate.spliterator(), this::wrap);
+    }
+
+    @Override
+    public Object[] toArray() {
+        return wrap(delegate.toArray());
+    }
+
+    @Override
+    public <T> T[] toArray(T[] a) {
+        return wrap(delegate.toArray(a));
+    }
+
+    @SuppressWarnings("unchecked") // they are this map's entries, in an array that can hold them
+    private <T> T[] wrap(T[] entries) {
+        int size = delegate.size();
+        for (int i = 0; i < size; i++) {
+            entries[i] = (T) wrap((Map.Entry<K, V>) entries[i]);
+        }
+        return entries;
+    }
+
+    @Override
+    public boolean remove(@Nullable Object o) {
+        var storedKey = o instanceof Map.Entry<?, ?> entry ? map.storedKey(entry.getKey()) : null;
+        boolean removed = delegate.remove(o);
+        if (removed) {
+            map.recordRemove(storedKey);
+        }
+        return removed;
+    }
+
+    @Override
+    public void clear() {
+        map.recordClear(delegate.size(), delegate::clear);
+    }
+}

@@ -1,0 +1,130 @@
+package dev.casty.runtime.durable.tracked;
+
+import dev.casty.codec.Codec;
+import dev.casty.runtime.durable.tracked.edit.Edit;
+import dev.casty.runtime.durable.tracked.edit.EditLog;
+import dev.casty.runtime.durable.tracked.edit.EditReader;
+import dev.casty.runtime.durable.tracked.edit.IndexPredicate;
+import dev.casty.runtime.durable.tracked.edit.IndexedEdit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.RandomAccess;
+import org.jspecify.annotations.Nullable;
+
+/** A list that records its edits by index. */
+class TrackedList<E> extends AbstractTrackedList<E> implements TrackedElements<E, List<E>> {
+    private final Codec<E> codec;
+    private final @Nullable EditRecorder owner;
+    private final EditLog<Codec<E>> edits = new EditLog<>();
+
+    private TrackedList(List<E> delegate, Codec<E> codec, @Nullable EditRecorder owner) {
+        super(delegate);
+        this.codec = codec;
+        this.owner = owner;
+    }
+
+    static <E> List<E> of(List<E> delegate, Codec<E> codec, @Nullable EditRecorder owner) {
+        return delegate instanceof RandomAccess
+                ? new RandomAccessList<>(delegate, codec, owner)
+                : new TrackedList<>(delegate, codec, owner);
+    }
+
+    @Override
+    final TrackedList<E> root() {
+        return this;
+    }
+
+    @Override
+    final int offset() {
+        return 0;
+    }
+
+    final void record(IndexedEdit<E> edit) {
+        edits.add(edit, delegate.size());
+    }
+
+    final void recordInsert(int index, E element) {
+        record(
+                index == delegate.size() - 1
+                        ? new IndexedEdit.Append<>(element)
+                        : new IndexedEdit.Insert<>(index, Collections.singletonList(element)));
+    }
+
+    final void recordInserts(int index, int count) {
+        var elements = new ArrayList<>(delegate.subList(index, index + count));
+        if (index + count == delegate.size()) {
+            elements.forEach(element -> record(new IndexedEdit.Append<>(element)));
+        } else {
+            record(new IndexedEdit.Insert<>(index, elements));
+        }
+    }
+
+    final int editCount() {
+        return edits.count();
+    }
+
+    final void overflow() {
+        edits.overflow();
+    }
+
+    @Override
+    public void clear() {
+        recordClear(delegate.size(), delegate::clear);
+    }
+
+    @Override
+    public final @Nullable EditRecorder owner() {
+        return owner;
+    }
+
+    @Override
+    public final Codec<E> codec() {
+        return codec;
+    }
+
+    @Override
+    public final EditLog<Codec<E>> edits() {
+        return edits;
+    }
+
+    @Override
+    public final void replayNext(EditReader in) {
+        int size = delegate.size();
+        int opcode = in.opcode();
+        switch (opcode) {
+            case Edit.CLEAR -> delegate.clear();
+            case IndexedEdit.APPEND -> delegate.add(in.value(codec));
+            case IndexedEdit.SET -> delegate.set(in.number(0, size - 1), in.value(codec));
+            case IndexedEdit.INSERT -> delegate.addAll(in.number(0, size), values(in));
+            case IndexedEdit.REMOVE -> remove(in.indexes(size));
+            case IndexedEdit.REMOVE_RANGE -> {
+                int from = in.number(0, size - 1);
+                delegate.subList(from, in.number(from + 1, size)).clear();
+            }
+            default -> throw in.unknown(opcode);
+        }
+    }
+
+    private List<E> values(EditReader in) {
+        var values = new ArrayList<E>();
+        for (int left = in.count(); left > 0; left--) {
+            values.add(in.value(codec));
+        }
+        return values;
+    }
+
+    private void remove(int[] indexes) {
+        if (indexes.length == 1) {
+            delegate.remove(indexes[0]);
+        } else {
+            delegate.removeIf(new IndexPredicate<>(indexes));
+        }
+    }
+
+    private static final class RandomAccessList<E> extends TrackedList<E> implements RandomAccess {
+        RandomAccessList(List<E> delegate, Codec<E> codec, @Nullable EditRecorder owner) {
+            super(delegate, codec, owner);
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package dev.casty.runtime.durable.tracked;
+
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The values view of a tracked map. It removes values through the entry set, because edits are recorded by key. */
+final class TrackedMapValues<K, V> extends ElementTrackedCollection<V, Collection<V>> {
+    private final TrackedMap<K, V> map;
+    private final Map<K, V> entries;
+
+    TrackedMapValues(TrackedMap<K, V> map, Map<K, V> delegate) {
+        super(delegate.values());
+        this.map = map;
+        this.entries = delegate;
+    }
+
+    @Override
+    public Iterator<V> iterator() {
+        return new KeyTrackingIterator<>(
+                entries.entrySet().iterator(), Map.Entry::getKey, Map.Entry::getValue, map::recordRemove);
+    }
+
+    @Override
+    public boolean remove(@Nullable Object o) {
+        for (var values = iterator(); values.hasNext(); ) {
+            if (Objects.equals(o, values.next())) {
+                values.remove();
+                return true;
+            }
+        }
+        return delegate.remove(o); // an unmodifiable map may throw
+    }
+
+    @Override
+    public void clear() {
+        map.recordClear(delegate.size(), delegate::clear);
+    }
+}

@@ -1,5 +1,0 @@
-/** Publishes system events, such as dead letters and failures, to the log and to subscribers. */
-@NullMarked
-package dev.casty.runtime.event;
-
-import org.jspecify.annotations.NullMarked;

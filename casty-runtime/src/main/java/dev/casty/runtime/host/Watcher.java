@@ -1,7 +1,0 @@
-package dev.casty.runtime.host;
-
-/** A local or remote actor that is notified when an actor that it watches stops. */
-public interface Watcher {
-    /** Called on any thread. */
-    void watchedStopped(Watchable watched);
-}

@@ -1,5 +1,0 @@
-/** The durable actor that grants the permits of a {@code @Limit} to the nodes. */
-@NullMarked
-package dev.casty.runtime.limit.grant;
-
-import org.jspecify.annotations.NullMarked;

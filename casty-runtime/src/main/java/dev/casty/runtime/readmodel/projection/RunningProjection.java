@@ -1,0 +1,113 @@
+package dev.casty.runtime.readmodel.projection;
+
+import dev.casty.Cancellable;
+import dev.casty.journal.JournalException;
+import dev.casty.runtime.actor.host.Platform;
+import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.durable.effects.context.SystemEffects;
+import dev.casty.runtime.readmodel.query.EventDecoding;
+import dev.casty.runtime.storage.readmodel.LogRecord;
+import dev.casty.runtime.storage.readmodel.LogStore;
+import dev.casty.spi.ActorType;
+import dev.casty.spi.Projector;
+import java.sql.Connection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A projection that this process runs, with one worker for each partition. Thread-safe. */
+final class RunningProjection {
+    private final Projector projection;
+    private final Map<String, ActorType<?, ?>> emitters;
+    private final EventDecoding decoding;
+    private final LogStore.Cursor cursor;
+    private final List<ProjectionWorker> workers = new ArrayList<>();
+    private final List<BackgroundLoop> loops = new CopyOnWriteArrayList<>();
+    private final @Nullable Cancellable notifications;
+    private volatile boolean isStarted;
+
+    /** {@code emitters} has the classes by their stable names. */
+    RunningProjection(
+            Projector projection,
+            Map<String, ActorType<?, ?>> emitters,
+            EventDecoding decoding,
+            LogStore log,
+            LogStore.Cursor cursor,
+            Platform platform,
+            SystemEffects effects) {
+        this.projection = projection;
+        this.emitters = emitters;
+        this.decoding = decoding;
+        this.cursor = cursor;
+        notifications = log.listen(this::wake);
+        for (int number = 0; number < projection.partitions(); number++) {
+            var worker = new ProjectionWorker(projection, number, cursor, this::handle, effects, notifications != null);
+            workers.add(worker);
+            loops.add(
+                    new BackgroundLoop(platform, "casty-projection-" + projection.name() + "-" + number, worker::step));
+        }
+    }
+
+    private void handle(LogRecord record, Supplier<Connection> connection) throws Exception {
+        projection.handle(
+                decoding.decode(Objects.requireNonNull(emitters.get(record.emitterType()), "emitter"), record),
+                connection);
+    }
+
+    void start() {
+        isStarted = true;
+        wake();
+    }
+
+    void wake() {
+        if (isStarted) {
+            loops.forEach(BackgroundLoop::wake);
+        }
+    }
+
+    void rebuild(boolean acceptsPurged) {
+        try {
+            cursor.rebuild(acceptsPurged, this::reset);
+        } catch (IllegalStateException | JournalException e) {
+            throw e;
+        } catch (Exception e) {
+            throw notRebuilt(e);
+        }
+        workers.forEach(ProjectionWorker::endBackoff);
+        wake();
+    }
+
+    private void reset(Supplier<Connection> connection) {
+        boolean exists;
+        try {
+            exists = projection.reset(connection);
+        } catch (Exception e) {
+            throw notRebuilt(e);
+        }
+        if (!exists) {
+            throw new IllegalStateException("the projection " + projection.name()
+                    + " can't be rebuilt, because it would apply its events twice. Add an @OnRebuild method"
+                    + " that empties its tables");
+        }
+    }
+
+    private IllegalStateException notRebuilt(Throwable cause) {
+        return new IllegalStateException(
+                "the rebuild of the projection " + projection.name() + " failed: " + Descriptions.withRootCause(cause)
+                        + ". A retry is safe",
+                cause);
+    }
+
+    void stop() {
+        if (notifications != null) {
+            notifications.cancel();
+        }
+        loops.forEach(BackgroundLoop::stop);
+        workers.forEach(ProjectionWorker::close);
+        cursor.close();
+    }
+}

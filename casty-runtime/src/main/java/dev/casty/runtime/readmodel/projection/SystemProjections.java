@@ -1,0 +1,205 @@
+package dev.casty.runtime.readmodel.projection;
+
+import dev.casty.Cancellable;
+import dev.casty.Health;
+import dev.casty.runtime.actor.host.Platform;
+import dev.casty.runtime.durable.effects.context.SystemEffects;
+import dev.casty.runtime.durable.spec.TypeIndex;
+import dev.casty.runtime.readmodel.query.EventDecoding;
+import dev.casty.runtime.storage.readmodel.LogStore;
+import dev.casty.spi.ActorType;
+import dev.casty.spi.Projector;
+import dev.casty.stream.ProjectionStatus;
+import dev.casty.stream.ProjectionTransactions;
+import dev.casty.stream.Projections;
+import dev.casty.telemetry.Figure;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The projections of one system, and the upkeep of its event log. Thread-safe. */
+public final class SystemProjections implements Projections {
+    private static final long FIRST_AWAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long MAX_AWAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final @Nullable LogStore log;
+    private final @Nullable LogUpkeep upkeep;
+    private final Platform platform;
+    private final SystemEffects effects;
+    private final EventDecoding decoding;
+    private final Supplier<TypeIndex> types;
+    private final Map<String, RunningProjection> running = new ConcurrentSkipListMap<>();
+
+    private @Nullable BackgroundLoop upkeepLoop;
+    private boolean isClosed;
+
+    public SystemProjections(
+            @Nullable LogStore log,
+            Platform platform,
+            SystemEffects effects,
+            EventDecoding decoding,
+            Supplier<TypeIndex> types) {
+        this.log = log;
+        this.platform = platform;
+        this.effects = effects;
+        this.decoding = decoding;
+        this.types = types;
+        upkeep = log == null ? null : new LogUpkeep(log, platform);
+    }
+
+    /** Includes a class in the upkeep of the log, which starts with the first class that logs its events. */
+    public void maintain(ActorType<?, ?> type) {
+        if (upkeep != null && upkeep.add(type)) {
+            startUpkeep(upkeep);
+        }
+    }
+
+    private synchronized void startUpkeep(LogUpkeep work) {
+        if (upkeepLoop == null && !isClosed) {
+            upkeepLoop = new BackgroundLoop(platform, "casty-event-log", work::step);
+            effects.wakeControl().whenOpen(upkeepLoop::wake);
+        }
+    }
+
+    private LogStore log(String projection) {
+        if (log == null) {
+            throw new IllegalStateException("the projection " + projection
+                    + " needs the event log of a PostgreSQL journal or a simulation, but this system's journal"
+                    + " has none");
+        }
+        return log;
+    }
+
+    @Override
+    public Cancellable start(Projector projection) {
+        return open(projection, null);
+    }
+
+    @Override
+    public Cancellable start(Projector projection, ProjectionTransactions transactions) {
+        return open(projection, Objects.requireNonNull(transactions, "transactions"));
+    }
+
+    private Cancellable open(Projector projection, @Nullable ProjectionTransactions transactions) {
+        var name = projection.name();
+        var store = log(name);
+        var emitters = new HashMap<String, ActorType<?, ?>>();
+        projection.emitters().forEach(each -> emitters.put(each, types.get().require(each)));
+        var cursor =
+                store.open(projection, transactions, text -> effects.events().warn(projection.projectionClass(), text));
+        var started = new RunningProjection(projection, emitters, decoding, store, cursor, platform, effects);
+        if (!add(name, started)) {
+            started.stop();
+            throw new IllegalStateException("the projection " + name
+                    + " can't be started, because this system is closed or already runs one with that name");
+        }
+        emitters.values().forEach(this::maintain);
+        effects.wakeControl().whenOpen(started::start);
+        return () -> {
+            if (running.remove(name, started)) {
+                started.stop();
+            }
+        };
+    }
+
+    private synchronized boolean add(String name, RunningProjection started) {
+        return !isClosed && running.putIfAbsent(name, started) == null;
+    }
+
+    @Override
+    public boolean await(String name, Duration timeout) {
+        long deadline =
+                platform.clock().nanoTime() + Math.min(TimeUnit.NANOSECONDS.convert(timeout), Long.MAX_VALUE / 2);
+        var progress = progressOf(name);
+        long end = progress.end();
+        for (long pause = FIRST_AWAIT_NANOS;
+                progress.position() < Math.min(end, progress.end());
+                pause = Math.min(2 * pause, MAX_AWAIT_NANOS)) {
+            long remaining = deadline - platform.clock().nanoTime();
+            if (remaining <= 0 || Thread.currentThread().isInterrupted()) {
+                return false;
+            }
+            var local = running.get(name);
+            if (local != null) {
+                local.wake();
+            }
+            platform.dispatcher().park(Math.min(pause, remaining));
+            progress = progressOf(name);
+        }
+        return true;
+    }
+
+    private LogStore.Progress progressOf(String name) {
+        return log(name).progress().stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> unknown(name));
+    }
+
+    private static IllegalArgumentException unknown(String name) {
+        return new IllegalArgumentException("there is no projection " + name);
+    }
+
+    @Override
+    public void rebuild(String name) {
+        local(name).rebuild(false);
+    }
+
+    @Override
+    public void rebuildFromRetained(String name) {
+        local(name).rebuild(true);
+    }
+
+    private RunningProjection local(String name) {
+        var local = running.get(name);
+        if (local == null) {
+            throw new IllegalArgumentException(
+                    "this process doesn't run a projection " + name + "; it runs " + running.keySet());
+        }
+        return local;
+    }
+
+    @Override
+    public void remove(String name) {
+        if (running.containsKey(name)) {
+            throw new IllegalStateException("the projection " + name + " can't be removed while it runs");
+        } else if (!log(name).remove(name)) {
+            throw unknown(name);
+        }
+    }
+
+    @Override
+    public List<ProjectionStatus> status() {
+        return upkeep == null ? List.of() : upkeep.status();
+    }
+
+    public List<Figure> figures() {
+        return upkeep == null ? List.of() : upkeep.figures();
+    }
+
+    public List<Health.Reason> health() {
+        return upkeep == null ? List.of() : upkeep.health();
+    }
+
+    public void close() {
+        BackgroundLoop loop;
+        synchronized (this) {
+            isClosed = true;
+            loop = upkeepLoop;
+        }
+        running.forEach((name, each) -> {
+            if (running.remove(name, each)) {
+                each.stop();
+            }
+        });
+        if (loop != null) {
+            loop.stop();
+        }
+    }
+}

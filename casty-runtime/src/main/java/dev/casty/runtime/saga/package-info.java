@@ -1,5 +1,0 @@
-/** Runs the steps of a {@code @Saga} with deliveries, calls and reminders, as the handlers of a durable actor. */
-@NullMarked
-package dev.casty.runtime.saga;
-
-import org.jspecify.annotations.NullMarked;

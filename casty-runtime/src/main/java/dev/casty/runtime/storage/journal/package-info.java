@@ -1,0 +1,8 @@
+/**
+ * What all kinds of journal have in common beyond the public SPI: a base class for wrappers, and the interfaces through
+ * which tools read, convert and scrub their states.
+ */
+@NullMarked
+package dev.casty.runtime.storage.journal;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,92 @@
+package dev.casty.runtime.storage.readmodel;
+
+import dev.casty.Cancellable;
+import dev.casty.spi.ActorType;
+import dev.casty.spi.Projector;
+import dev.casty.stream.ProjectionTransactions;
+import java.sql.Connection;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The event log, with the positions of its projections. Thread-safe. The methods block, and throw a
+ * {@link dev.casty.journal.JournalException} if the storage is unavailable.
+ */
+public interface LogStore {
+    /** The approximate size limit of one read. */
+    int MAX_READ_BYTES = 4 << 20;
+
+    /** Returns an emitter's next events after an id, or from either end if that is 0. May return fewer than the limit. */
+    List<LogRecord> history(String emitter, long afterId, boolean isReversed, int limit);
+
+    /** Replaces the signatures and payloads of stored records. */
+    void rewrite(List<LogRecord> records);
+
+    /** Calls a listener whenever there may be work for a projection. Returns null if the store has to be polled instead. */
+    default @Nullable Cancellable listen(Runnable listener) {
+        return null;
+    }
+
+    /** Returns the logging classes whose retention applies even if none of their actors runs in this process. */
+    default List<ActorType<?, ?>> emitters() {
+        return List.of();
+    }
+
+    /** Removes some of a class's events that are older than a time and that no projection needs. Returns false when it is done. */
+    boolean purge(String emitterType, long beforeMillis);
+
+    /** Returns the progress of all projections, ordered by name. */
+    List<Progress> progress();
+
+    /** Forgets a projection, and returns false if there is none with this name. */
+    boolean remove(String projection);
+
+    /**
+     * Adds a projection or its new emitters if necessary.
+     *
+     * @param transactions null to use the journal's own connections
+     * @param warnings is told which events the projection can no longer get
+     */
+    Cursor open(Projector projection, @Nullable ProjectionTransactions transactions, Consumer<String> warnings);
+
+    /**
+     * The position of a projection's slowest partition.
+     *
+     * @param end the id of the newest record
+     * @param target the id of the newest record when the projection was added or last rebuilt
+     * @param oldestMillis the time of the first record after the position, or 0 if there is none
+     */
+    record Progress(String name, long position, long end, long target, long oldestMillis, String error) {}
+
+    /** Work within a projection's transaction. */
+    interface Handler {
+        void handle(LogRecord record, Supplier<Connection> connection) throws Exception;
+    }
+
+    /** Empties a projection's tables within its transaction. */
+    interface Reset {
+        void run(Supplier<Connection> connection) throws Exception;
+    }
+
+    /** One process's access to the positions of a projection. Each worker is used by one thread at a time. */
+    interface Cursor extends AutoCloseable {
+        /**
+         * Handles the next events of one of a worker's partitions, and commits them together with the new position. Returns
+         * false if there are none, or another process is handling them.
+         *
+         * @param worker from 0 to the declared number of partitions, exclusive
+         */
+        boolean advance(int worker, int limit, Handler handler) throws Exception;
+
+        /** Stores why a worker's next event fails, for the operators of all processes. The next success clears it. */
+        void reportFailure(int worker, String error);
+
+        /** Runs the reset and moves all partitions to the beginning, in one transaction. */
+        void rebuild(boolean acceptsPurged, Reset reset) throws Exception;
+
+        @Override
+        void close();
+    }
+}

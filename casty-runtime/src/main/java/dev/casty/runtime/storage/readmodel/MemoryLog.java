@@ -1,0 +1,226 @@
+package dev.casty.runtime.storage.readmodel;
+
+import dev.casty.Cancellable;
+import dev.casty.journal.Receipt;
+import dev.casty.spi.Projector;
+import dev.casty.stream.ProjectionTransactions;
+import java.sql.Connection;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The event log of the in-memory journals. It has no transaction to offer, so it stores a projection's position after each
+ * event instead. A handler that throws before it has changed anything therefore takes effect exactly once.
+ */
+public final class MemoryLog implements LogStore {
+    private final NavigableMap<Long, LogRecord> records = new TreeMap<>();
+    private final Map<String, Positions> projections = new TreeMap<>();
+    private final Set<String> purged = new TreeSet<>();
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private long lastId;
+
+    private static final class Positions {
+        private final Set<String> emitters;
+        private final long[] ids;
+        private final long target;
+        private String error = "";
+
+        Positions(Collection<String> emitters, long[] ids, long target) {
+            this.emitters = new TreeSet<>(emitters);
+            this.ids = ids;
+            this.target = target;
+        }
+
+        long slowest() {
+            return Arrays.stream(ids).min().orElseThrow();
+        }
+    }
+
+    /** Logs the events of an entry that is being stored. */
+    public synchronized void append(Receipt receipt) {
+        for (var each : Attachments.of(receipt).events()) {
+            lastId++;
+            records.put(lastId, each.withId(lastId));
+            listeners.forEach(Runnable::run);
+        }
+    }
+
+    @Override
+    public Cancellable listen(Runnable listener) {
+        listeners.add(listener);
+        return () -> listeners.remove(listener);
+    }
+
+    /** Replaces the contents by a copy of another log's, as a restore does. */
+    public synchronized void replaceContents(MemoryLog source) {
+        records.clear();
+        records.putAll(source.records);
+        purged.clear();
+        purged.addAll(source.purged);
+        projections.clear();
+        source.projections.forEach(
+                (name, each) -> projections.put(name, new Positions(each.emitters, each.ids.clone(), each.target)));
+        lastId = source.lastId;
+        listeners.forEach(Runnable::run);
+    }
+
+    @Override
+    public synchronized List<LogRecord> history(String emitter, long afterId, boolean isReversed, int limit) {
+        var ordered = isReversed ? records.descendingMap() : records;
+        return (afterId == 0 ? ordered : ordered.tailMap(afterId, false))
+                .values().stream()
+                        .filter(each -> each.emitter().equals(emitter))
+                        .limit(limit)
+                        .toList();
+    }
+
+    @Override
+    public synchronized void rewrite(List<LogRecord> changed) {
+        changed.forEach(each -> records.replace(each.id(), each));
+    }
+
+    private long end() {
+        return records.isEmpty() ? 0 : records.lastKey();
+    }
+
+    @Override
+    public synchronized boolean purge(String emitterType, long beforeMillis) {
+        long processed = projections.values().stream()
+                .filter(each -> each.emitters.contains(emitterType))
+                .mapToLong(Positions::slowest)
+                .min()
+                .orElse(lastId);
+        var expired = records.headMap(processed, true).values().stream()
+                .filter(each -> each.emitterType().equals(emitterType))
+                .takeWhile(each -> each.timeMillis() < beforeMillis)
+                .toList();
+        for (var each : expired) {
+            records.remove(each.id());
+            purged.add(emitterType);
+        }
+        return false;
+    }
+
+    @Override
+    public synchronized List<Progress> progress() {
+        var all = new ArrayList<Progress>();
+        projections.forEach((name, each) -> {
+            var next = records.higherEntry(each.slowest());
+            all.add(new Progress(
+                    name,
+                    each.slowest(),
+                    end(),
+                    each.target,
+                    next == null ? 0 : next.getValue().timeMillis(),
+                    each.error));
+        });
+        return all;
+    }
+
+    @Override
+    public synchronized boolean remove(String projection) {
+        return projections.remove(projection) != null;
+    }
+
+    @Override
+    public synchronized Cursor open(
+            Projector projection, @Nullable ProjectionTransactions transactions, Consumer<String> warnings) {
+        var known = projections.get(projection.name());
+        ProjectionChecks.warnOfMissed(
+                projection, known == null ? null : known.emitters, purgedOf(projection), warnings);
+        if (known == null) {
+            restart(projection);
+        } else {
+            known.emitters.addAll(projection.emitters());
+        }
+        return new MemoryCursor(projection);
+    }
+
+    private List<String> purgedOf(Projector projection) {
+        return projection.emitters().stream().filter(purged::contains).toList();
+    }
+
+    private void restart(Projector projection) {
+        projections.put(
+                projection.name(), new Positions(projection.emitters(), new long[projection.partitions()], end()));
+    }
+
+    private static Connection noConnection() {
+        throw new IllegalStateException(
+                "the handler takes a Connection, but an in-memory journal has no database. Test the projection on"
+                        + " PostgreSQL");
+    }
+
+    /** Handlers run under the log's lock, like a transaction that nothing can interleave with. */
+    private final class MemoryCursor implements Cursor {
+        private final Projector projection;
+
+        MemoryCursor(Projector projection) {
+            this.projection = projection;
+        }
+
+        @Override
+        public boolean advance(int worker, int limit, Handler handler) throws Exception {
+            synchronized (MemoryLog.this) {
+                var positions = projections.get(projection.name());
+                if (positions == null) {
+                    throw new IllegalStateException("the projection " + projection.name() + " has been removed");
+                }
+                ProjectionChecks.requireEmitters(projection, positions.emitters);
+                boolean hasMoved = false;
+                for (int partition = worker; partition < positions.ids.length; partition += projection.partitions()) {
+                    hasMoved |= advance(positions, partition, limit, handler);
+                }
+                return hasMoved;
+            }
+        }
+
+        private boolean advance(Positions positions, int partition, int limit, Handler handler) throws Exception {
+            var next = records.tailMap(positions.ids[partition], false).values().stream()
+                    .limit(limit)
+                    .toList();
+            for (var each : next) {
+                if (each.hash() % positions.ids.length == partition
+                        && positions.emitters.contains(each.emitterType())) {
+                    handler.handle(each, MemoryLog::noConnection);
+                }
+                positions.ids[partition] = each.id();
+                positions.error = "";
+            }
+            return !next.isEmpty();
+        }
+
+        @Override
+        public void reportFailure(int worker, String error) {
+            synchronized (MemoryLog.this) {
+                var positions = projections.get(projection.name());
+                if (positions != null) {
+                    positions.error = error;
+                }
+            }
+        }
+
+        @Override
+        public void rebuild(boolean acceptsPurged, Reset reset) throws Exception {
+            synchronized (MemoryLog.this) {
+                ProjectionChecks.requireComplete(projection, acceptsPurged ? List.of() : purgedOf(projection));
+                reset.run(MemoryLog::noConnection);
+                restart(projection);
+                listeners.forEach(Runnable::run);
+            }
+        }
+
+        @Override
+        public void close() {}
+    }
+}

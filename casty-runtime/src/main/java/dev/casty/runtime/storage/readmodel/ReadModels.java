@@ -1,0 +1,24 @@
+package dev.casty.runtime.storage.readmodel;
+
+import dev.casty.journal.OpenJournal;
+import org.jspecify.annotations.Nullable;
+
+/** An open journal that may store {@link Attachments}. A decorator returns the stores of its delegate. */
+public interface ReadModels {
+    /** Returns the tables of the views, or null if queries have to scan the states. */
+    default @Nullable ViewStore viewStore() {
+        return null;
+    }
+
+    /** Returns the event log, or null if there is none. */
+    @Nullable
+    LogStore logStore();
+
+    static @Nullable ViewStore viewsOf(@Nullable OpenJournal journal) {
+        return journal instanceof ReadModels models ? models.viewStore() : null;
+    }
+
+    static @Nullable LogStore logOf(@Nullable OpenJournal journal) {
+        return journal instanceof ReadModels models ? models.logStore() : null;
+    }
+}

@@ -1,0 +1,24 @@
+package dev.casty.runtime.storage.readmodel;
+
+import dev.casty.spi.ViewType;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One actor's row in a view.
+ *
+ * @param values the stored values of the columns, or null if the actor is not listed
+ */
+public record ViewRow(ViewType<?, ?> view, @Nullable List<@Nullable Object> values) {
+    private static final int VALUE_BYTES = 32;
+
+    long bytes() {
+        long bytes = 0;
+        if (values != null) {
+            for (var each : values) {
+                bytes += VALUE_BYTES + (each instanceof String text ? text.length() : 0);
+            }
+        }
+        return bytes;
+    }
+}

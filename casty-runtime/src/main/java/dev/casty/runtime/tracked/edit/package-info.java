@@ -1,8 +1,0 @@
-/**
- * The edits that tracked collections log, and their encoding. The opcodes are part of the stored format and must not
- * change.
- */
-@NullMarked
-package dev.casty.runtime.tracked.edit;
-
-import org.jspecify.annotations.NullMarked;

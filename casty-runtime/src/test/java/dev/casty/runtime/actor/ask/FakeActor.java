@@ -1,0 +1,34 @@
+package dev.casty.runtime.actor.ask;
+
+import dev.casty.runtime.actor.host.ActorEndpoint;
+import org.jspecify.annotations.Nullable;
+
+/** A receiver of asks that can itself be blocked on an ask. */
+final class FakeActor implements ActorEndpoint {
+    private final String path;
+    private @Nullable BlockingAsk waitsIn;
+
+    FakeActor(String path) {
+        this.path = path;
+    }
+
+    void waitIn(BlockingAsk ask) {
+        waitsIn = ask;
+    }
+
+    @Override
+    public String path() {
+        return path;
+    }
+
+    @Override
+    public void deliver(Object element) {}
+
+    @Override
+    public void deadLetter(Object message, String reason) {}
+
+    @Override
+    public @Nullable BlockingAsk blockingAsk() {
+        return waitsIn;
+    }
+}
