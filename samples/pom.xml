@@ -79,7 +79,9 @@
                 <source>sagas/src/main/java</source>
                 <source>evolution/src/main/java</source>
                 <source>cluster/src/main/java</source>
+                <source>sharding/src/main/java</source>
                 <source>replicated-cart/src/main/java</source>
+                <source>development-cluster/src/main/java</source>
                 <source>monitoring/src/main/java</source>
                 <source>tracing/src/main/java</source>
                 <source>night-shift/src/main/java</source>

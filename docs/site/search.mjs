@@ -6,8 +6,10 @@ import vm from "node:vm";
 const WORST_RANK = 3;
 const EXPECTED = {
   backup: "guide/production",
+  "consistent hashing": "guide/sharding",
   "dead letter": "guide/delivery-guarantees",
   "dependency injection": "guide/provided",
+  DevelopmentCluster: "guide/testing",
   Flyway: "reference/postgres",
   "graceful shutdown": "guide/lifecycle",
   idempotent: "guide/calls",

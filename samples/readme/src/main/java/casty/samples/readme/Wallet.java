@@ -21,17 +21,18 @@ final class Wallet {
     Wallet(String owner) {}
 
     @On
-    long pay(Pay payment, WalletContext ctx) {
+    void pay(Pay payment, WalletContext ctx) {
+        if (payment.cents() <= 0 || payment.cents() > balance) {
+            ctx.refuse(new IllegalArgumentException("can't pay " + payment.cents() + " with a balance of " + balance));
+            return;
+        }
         balance -= payment.cents();
         ctx.deliverTo(WalletRef.of(ctx, payment.to())).send(new Credit(payment.cents()));
-        return balance;
     }
 
-    // region credit
     @On
     void credit(Credit credit) {
         balance += credit.cents();
     }
-    // endregion credit
 }
 // endregion wallet

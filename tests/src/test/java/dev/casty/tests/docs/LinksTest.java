@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,9 @@ class LinksTest {
 
     private static final Pattern CHAPTER =
             Pattern.compile("^\\| \\[([^]]+)]\\(([\\w-]+\\.md)\\) \\|", Pattern.MULTILINE);
+    /** Matches a row of the index, and captures its page and its last cell. */
+    private static final Pattern CHAPTER_WITH_SAMPLES =
+            Pattern.compile("^\\| \\[[^]]+]\\(([\\w-]+\\.md)\\) \\|.*\\| (.+) \\|$", Pattern.MULTILINE);
 
     static List<Path> pages() throws IOException {
         try (var docs = Files.walk(Source.ROOT.resolve("docs"))) {
@@ -61,6 +65,25 @@ class LinksTest {
     }
 
     @Test
+    void theReadmeLinksToEachPageOfTheFirstPath() throws IOException {
+        var readme = prose(Source.ROOT.resolve("README.md"));
+
+        assertThat(firstPath())
+                .isNotEmpty()
+                .allSatisfy(row -> assertThat(readme).contains("(docs/guide/" + row.group(1) + ")"));
+    }
+
+    @Test
+    void eachPageOfTheFirstPathQuotesTheSamplesThatTheIndexNames() throws IOException {
+        for (var row : firstPath()) {
+            var page = Files.readString(GUIDE.resolve(row.group(1)));
+            assertThat(row.group(2).replace("`", "").split(", "))
+                    .as("the samples of %s", row.group(1))
+                    .allSatisfy(sample -> assertThat(page).contains("<!-- snippet: samples/" + sample + "/src/"));
+        }
+    }
+
+    @Test
     void theIndexOfTheGuideNamesEachOfItsPages() throws IOException {
         var index = Files.readString(GUIDE.resolve("index.md"));
         try (var files = Files.list(GUIDE)) {
@@ -76,6 +99,12 @@ class LinksTest {
             assertThat(files)
                     .allSatisfy(file -> assertThat(index).contains("(../reference/" + file.getFileName() + ")"));
         }
+    }
+
+    /** Returns the rows of the index's first table, as matches of {@link #CHAPTER_WITH_SAMPLES}. */
+    private static List<MatchResult> firstPath() throws IOException {
+        var firstSection = Files.readString(GUIDE.resolve("index.md")).split("\n## ", -1)[1];
+        return CHAPTER_WITH_SAMPLES.matcher(firstSection).results().toList();
     }
 
     private static String lastLine(Path page) throws IOException {

@@ -1,0 +1,13 @@
+package casty.samples.development;
+
+import casty.samples.printed.Printed;
+import dev.casty.depth.Slow;
+import org.junit.jupiter.api.Test;
+
+@Slow
+class MainTest {
+    @Test
+    void mainPrintsWhatTheGuideShows() throws Exception {
+        Printed.expect(MainTest.class, Main::main);
+    }
+}
