@@ -1,6 +1,8 @@
 package dev.casty.spring;
 
 import dev.casty.ActorSystem;
+import dev.casty.spring.actuator.HealthReport;
+import dev.casty.spring.actuator.ProbeGroups;
 import org.springframework.boot.actuate.autoconfigure.health.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.actuate.health.Health;
 import org.springframework.boot.actuate.health.HealthIndicator;

@@ -3,6 +3,11 @@ package dev.casty.spring;
 import dev.casty.ActorSystem;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.journal.Journal;
+import dev.casty.spring.lifecycle.CallerDestruction;
+import dev.casty.spring.lifecycle.SystemLifecycle;
+import dev.casty.spring.lifecycle.ThreadPoolDrain;
+import dev.casty.spring.lifecycle.VirtualThreadDrain;
+import dev.casty.spring.testcontext.CachedContextEvictor;
 import dev.casty.telemetry.SystemListener;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -42,15 +47,15 @@ public final class CastyAutoConfiguration {
     }
 
     @Bean
-    static ExclusiveResources castyExclusiveResources() {
-        return new ExclusiveResources();
+    static CachedContextEvictor castyExclusiveResources() {
+        return new CachedContextEvictor();
     }
 
     @Bean
     @DependsOn("castyConfigurationCheck")
     static SystemFactory castySystemFactory(
-            CastyProperties properties, ConfigurableApplicationContext context, ExclusiveResources resources) {
-        return new SystemFactory(properties, context.getBeanFactory(), resources);
+            CastyProperties properties, ConfigurableApplicationContext context, CachedContextEvictor evictor) {
+        return new SystemFactory(properties, context.getBeanFactory(), evictor);
     }
 
     @Bean

@@ -1,6 +1,7 @@
 package dev.casty.spring;
 
 import dev.casty.ActorSystem;
+import dev.casty.spring.actuator.CastyEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

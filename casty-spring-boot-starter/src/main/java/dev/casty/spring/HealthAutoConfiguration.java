@@ -1,6 +1,8 @@
 package dev.casty.spring;
 
 import dev.casty.ActorSystem;
+import dev.casty.spring.actuator.HealthReport;
+import dev.casty.spring.actuator.ProbeGroups;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;

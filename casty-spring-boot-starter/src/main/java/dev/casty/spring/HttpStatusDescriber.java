@@ -1,6 +1,7 @@
 package dev.casty.spring;
 
 import dev.casty.cluster.FailureDescriber;
+import dev.casty.spring.web.DeclaredStatus;
 import java.util.Map;
 
 /**

@@ -4,6 +4,8 @@ import dev.casty.ActorSystem;
 import dev.casty.journal.Journal;
 import dev.casty.postgres.PostgresJournal;
 import dev.casty.postgres.PostgresOutbox;
+import dev.casty.spring.lifecycle.ShutdownStep;
+import dev.casty.spring.lifecycle.SystemLifecycle;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationListener;
@@ -55,7 +57,7 @@ final class OutboxLifecycle extends ShutdownStep implements ApplicationListener<
     }
 
     @Override
-    void shutDown() {
+    protected void shutDown() {
         close();
     }
 

@@ -3,6 +3,8 @@ package dev.casty.spring;
 import dev.casty.journal.Journal;
 import dev.casty.journal.JournalException;
 import dev.casty.postgres.PostgresJournal;
+import dev.casty.spring.database.JournalDataSource;
+import dev.casty.spring.lifecycle.TrainingRun;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

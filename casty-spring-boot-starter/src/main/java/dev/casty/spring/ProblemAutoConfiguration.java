@@ -1,5 +1,6 @@
 package dev.casty.spring;
 
+import dev.casty.spring.web.AskProblems;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;

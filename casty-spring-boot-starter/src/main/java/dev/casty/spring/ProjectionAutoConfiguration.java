@@ -1,6 +1,7 @@
 package dev.casty.spring;
 
 import dev.casty.annotation.Projection;
+import dev.casty.spring.database.ProjectionLifecycle;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;

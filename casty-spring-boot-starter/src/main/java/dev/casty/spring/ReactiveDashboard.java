@@ -2,6 +2,7 @@ package dev.casty.spring;
 
 import dev.casty.dashboard.DashboardPages;
 import dev.casty.dashboard.DashboardRequest;
+import dev.casty.spring.web.DashboardMount;
 import java.security.Principal;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;

@@ -2,6 +2,7 @@ package dev.casty.spring;
 
 import dev.casty.ActorSystem;
 import dev.casty.dashboard.DashboardPages;
+import dev.casty.spring.actuator.RepairEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;

@@ -1,5 +1,6 @@
 package dev.casty.spring;
 
+import dev.casty.spring.web.SseConnection;
 import dev.casty.stream.Emitted;
 import dev.casty.stream.EventPosition;
 import java.util.Objects;

@@ -9,6 +9,10 @@ import dev.casty.journal.FileJournal;
 import dev.casty.journal.Journal;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.postgres.PostgresJournal;
+import dev.casty.spring.injection.BeanProvider;
+import dev.casty.spring.injection.EmptyCollections;
+import dev.casty.spring.lifecycle.TrainingRun;
+import dev.casty.spring.testcontext.CachedContextEvictor;
 import dev.casty.telemetry.SystemListener;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -25,13 +29,13 @@ final class SystemFactory {
 
     private final CastyProperties properties;
     private final ConfigurableListableBeanFactory beans;
-    private final ExclusiveResources resources;
+    private final CachedContextEvictor evictor;
     private volatile @Nullable String journalDescription;
 
-    SystemFactory(CastyProperties properties, ConfigurableListableBeanFactory beans, ExclusiveResources resources) {
+    SystemFactory(CastyProperties properties, ConfigurableListableBeanFactory beans, CachedContextEvictor evictor) {
         this.properties = properties;
         this.beans = beans;
-        this.resources = resources;
+        this.evictor = evictor;
     }
 
     ActorSystem startLocal(@Nullable Journal journalBean) {
@@ -57,7 +61,7 @@ final class SystemFactory {
         boolean mayBeCustomized = beans.getBeanNamesForType(SystemCustomizer.class).length > 0;
         journalDescription =
                 journal == null && mayBeCustomized ? "as set by a SystemCustomizer, if any" : describe(journal);
-        resources.claim(journal, null);
+        evictor.claim(journal, null);
         return settings.build();
     }
 
@@ -76,7 +80,7 @@ final class SystemFactory {
         var configured = settings.provide(new EmptyCollections()).build();
         var config = TrainingRun.isActive() ? TrainingRun.isolate(configured) : configured;
         journalDescription = describe(config.journal());
-        resources.claim(config.journal(), config);
+        evictor.claim(config.journal(), config);
         return ClusterSystem.startHoldingBackgroundWork(
                 config, all(SystemListener.class).toArray(SystemListener[]::new));
     }

@@ -9,6 +9,7 @@ import dev.casty.RequestConflictException;
 import dev.casty.journal.JournalUnavailableException;
 import dev.casty.runtime.actor.delivery.RequestStatus;
 import dev.casty.saga.SagaFailedException;
+import dev.casty.spring.web.AskProblems;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.springframework.http.HttpStatus;

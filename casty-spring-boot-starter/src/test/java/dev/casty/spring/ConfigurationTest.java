@@ -6,6 +6,7 @@ import dev.casty.ActorSystem;
 import dev.casty.dashboard.DashboardPages;
 import dev.casty.dashboard.Operators;
 import dev.casty.postgres.PostgresJournal;
+import dev.casty.spring.actuator.RepairEndpoint;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

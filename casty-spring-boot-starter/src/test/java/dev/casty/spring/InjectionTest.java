@@ -10,6 +10,8 @@ import dev.casty.Requirement;
 import dev.casty.spring.Injected.Bank;
 import dev.casty.spring.Injected.Rule;
 import dev.casty.spring.Injected.Store;
+import dev.casty.spring.injection.BeanProvider;
+import dev.casty.spring.injection.CastyRuntimeHints;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

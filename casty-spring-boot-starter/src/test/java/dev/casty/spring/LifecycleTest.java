@@ -11,6 +11,7 @@ import dev.casty.cluster.ClusterConfig;
 import dev.casty.journal.FileJournal;
 import dev.casty.journal.Journal;
 import dev.casty.journal.MemoryJournal;
+import dev.casty.spring.lifecycle.TrainingRun;
 import dev.casty.telemetry.SystemListener;
 import jakarta.annotation.PreDestroy;
 import java.nio.file.Path;

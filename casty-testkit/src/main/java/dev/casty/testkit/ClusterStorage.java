@@ -2,6 +2,7 @@ package dev.casty.testkit;
 
 import dev.casty.cluster.authority.Authority;
 import dev.casty.journal.Journal;
+import dev.casty.testkit.scheduler.SimulationScheduler;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -2,6 +2,7 @@ package dev.casty.testkit;
 
 import dev.casty.SystemEvent;
 import dev.casty.telemetry.SystemListener;
+import dev.casty.testkit.scheduler.SimulationDriver;
 import org.jspecify.annotations.Nullable;
 
 /** Collects a simulated system's events, such as failures, restarts and dead letters, for assertions. */

@@ -2,6 +2,7 @@ package dev.casty.testkit;
 
 import dev.casty.stream.Emitted;
 import dev.casty.stream.EventPosition;
+import dev.casty.testkit.scheduler.SimulationDriver;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

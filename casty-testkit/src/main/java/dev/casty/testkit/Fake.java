@@ -5,6 +5,8 @@ import dev.casty.ReplyTo;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.MessageSet;
 import dev.casty.spi.Outcome;
+import dev.casty.testkit.scheduler.SimulationDriver;
+import dev.casty.testkit.stub.StubActor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

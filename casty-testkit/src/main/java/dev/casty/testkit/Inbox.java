@@ -1,5 +1,6 @@
 package dev.casty.testkit;
 
+import dev.casty.testkit.scheduler.SimulationDriver;
 import dev.casty.testkit.trace.Redaction;
 import java.time.Duration;
 import java.util.ArrayList;

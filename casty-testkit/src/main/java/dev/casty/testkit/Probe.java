@@ -3,6 +3,8 @@ package dev.casty.testkit;
 import dev.casty.Recipient;
 import dev.casty.spi.Forwarding;
 import dev.casty.spi.GeneratedRef;
+import dev.casty.testkit.scheduler.SimulationDriver;
+import dev.casty.testkit.stub.StubActor;
 
 /**
  * A {@link Recipient} that records the messages it receives, for the assertions that it inherits from {@link Inbox}.

@@ -13,6 +13,7 @@ import dev.casty.journal.Stored;
 import dev.casty.runtime.storage.readmodel.Attachments;
 import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.ReadModels;
+import dev.casty.testkit.scheduler.SimulationScheduler;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

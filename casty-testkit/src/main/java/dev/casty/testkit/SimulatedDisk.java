@@ -14,6 +14,7 @@ import dev.casty.journal.SharedJournal;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.storage.journal.ForwardingJournal;
 import dev.casty.runtime.storage.readmodel.Attachments;
+import dev.casty.testkit.scheduler.SimulationScheduler;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -2,6 +2,10 @@ package dev.casty.testkit;
 
 import dev.casty.ActorSystem;
 import dev.casty.journal.MemoryJournal;
+import dev.casty.testkit.run.MonitoredTestRunner;
+import dev.casty.testkit.run.SimulationRun;
+import dev.casty.testkit.run.Watchdog;
+import dev.casty.testkit.scheduler.StallError;
 import dev.casty.testkit.seeds.Decisions;
 import dev.casty.testkit.seeds.Seed;
 import java.util.List;

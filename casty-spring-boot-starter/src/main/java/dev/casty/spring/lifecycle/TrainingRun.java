@@ -1,0 +1,50 @@
+package dev.casty.spring.lifecycle;
+
+import dev.casty.cluster.ClusterConfig;
+import dev.casty.journal.MemoryJournal;
+import java.util.List;
+import org.springframework.context.support.DefaultLifecycleProcessor;
+import org.springframework.core.SpringProperties;
+
+/**
+ * A CDS or AOT cache training run, in which Spring creates all beans and then halts the JVM. The system must leave no
+ * trace: the cluster would treat the halt as a crash, and a journal directory would become part of the image.
+ */
+public final class TrainingRun {
+    private TrainingRun() {}
+
+    public static boolean isActive() {
+        return DefaultLifecycleProcessor.ON_REFRESH_VALUE.equalsIgnoreCase(
+                SpringProperties.getProperty(DefaultLifecycleProcessor.EXIT_PROPERTY_NAME));
+    }
+
+    /** Returns the configuration of a single node on the loopback interface, with an in-memory journal. */
+    @SuppressWarnings("deprecation") // the builder can't copy the bindings of a configuration
+    public static ClusterConfig isolate(ClusterConfig config) {
+        return new ClusterConfig(
+                config.clusterId(),
+                /* bindHost= */ "127.0.0.1",
+                /* advertisedHost= */ null,
+                /* port= */ 0,
+                /* seeds= */ List.of(),
+                config.joinTimeout(),
+                new MemoryJournal(),
+                config.askTimeout(),
+                config.protocolPeriod(),
+                config.pingTimeout(),
+                config.fanout(),
+                config.suspicionMultiplier(),
+                config.forgetAfter(),
+                config.maxMessageBytes(),
+                /* founders= */ List.of(),
+                config.lease(),
+                config.quorumTimeout(),
+                config.replaceAfter(),
+                /* tls= */ null,
+                /* insecure= */ false,
+                /* advertisedPort= */ 0,
+                config.leaveTimeout(),
+                /* authority= */ null,
+                config.provisions());
+    }
+}

@@ -1,0 +1,61 @@
+package dev.casty.testkit.scheduler;
+
+import dev.casty.runtime.actor.dispatch.Dispatcher;
+import dev.casty.runtime.actor.dispatch.Task;
+import java.util.List;
+
+/** The dispatcher of a simulated process, which runs actor turns as steps of the {@link SimulationScheduler}. */
+public final class SimulatedDispatcher implements Dispatcher {
+    private final SimulationScheduler scheduler;
+    private final SimulatedProcess process;
+
+    public SimulatedDispatcher(SimulationScheduler scheduler, SimulatedProcess process) {
+        this.scheduler = scheduler;
+        this.process = process;
+    }
+
+    @Override
+    public void execute(Task task) {
+        process.submit(task);
+    }
+
+    @Override
+    public void executeLater(Task task) {
+        process.submit(task);
+    }
+
+    @Override
+    public int batchSize() {
+        return scheduler.randomBatch();
+    }
+
+    @Override
+    public void park(long nanos) {
+        scheduler.park(nanos);
+    }
+
+    @Override
+    public void parkInFuture(Object future) {
+        scheduler.park(Long.MAX_VALUE);
+    }
+
+    @Override
+    public void unpark(Thread thread) {
+        scheduler.unpark(thread);
+    }
+
+    @Override
+    public List<Task> running() {
+        return scheduler.running();
+    }
+
+    @Override
+    public void interruptRunning() {
+        scheduler.interruptRunning();
+    }
+
+    @Override
+    public void shutdown() {
+        scheduler.runRemainingSteps();
+    }
+}

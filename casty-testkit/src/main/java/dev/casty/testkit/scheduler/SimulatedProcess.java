@@ -1,0 +1,54 @@
+package dev.casty.testkit.scheduler;
+
+import dev.casty.Cancellable;
+import dev.casty.runtime.actor.dispatch.Task;
+import dev.casty.runtime.actor.time.Scheduler;
+
+/** A simulated process. Once it is killed, its blocked handlers never resume and its timers never fire. */
+public final class SimulatedProcess implements Scheduler {
+    private final SimulationScheduler scheduler;
+    /** The context class loader of the thread that started the process, which determines its actor classes. */
+    private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
+
+    private boolean killed;
+
+    public SimulatedProcess(SimulationScheduler scheduler) {
+        this.scheduler = scheduler;
+    }
+
+    ClassLoader loader() {
+        return loader;
+    }
+
+    public void kill() {
+        killed = true;
+        scheduler.discardProcess(this);
+    }
+
+    boolean isKilled() {
+        return killed;
+    }
+
+    void submit(Task task) {
+        scheduler.submit(this, task);
+    }
+
+    public void call(Runnable callback) {
+        scheduler.submit(this, callback);
+    }
+
+    @Override
+    public Cancellable schedule(long delayNanos, Runnable task) {
+        return scheduler.schedule(this, delayNanos, task);
+    }
+
+    @Override
+    public void shutdown() {
+        // Pending timers still fire if the test advances time.
+    }
+
+    @Override
+    public Cancellable scheduleCheck(long delayNanos, long dueNanos, Runnable task) {
+        return scheduler.scheduleCheck(this, delayNanos, dueNanos, task);
+    }
+}
