@@ -4,45 +4,71 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * A package that outgrows the limit usually holds two concepts. Public packages are exempt, since they can't be split.
+ * A package that outgrows the limit usually holds two concepts. The types of the API can't move, so a public package
+ * may exceed the limit, but only if it contains nothing else.
  */
 class PackageSizeTest {
     private static final int MAX_FILES = 35;
 
-    @Test
-    void noInternalPackageHasMoreThan35Files() throws IOException {
-        var publicApi = Source.read("docs/reference/javadoc.md").text();
-        var sizes = filesByPackage();
-        sizes.keySet().removeIf(name -> publicApi.contains("| `" + name + "`"));
+    /** Can't move to an internal package, because {@code dev.casty.spi} must not depend on one. */
+    private static final Path SPI_HELPER = Path.of("dev/casty/spi/Alike.java");
 
-        assertThat(sizes).containsKeys("dev.casty.runtime.cell", "dev.casty.cluster.node", "dev.casty.processor.model");
-        assertThat(sizes).allSatisfy((name, files) -> assertThat(files).as(name).isLessThanOrEqualTo(MAX_FILES));
+    @Test
+    void onlyPublicApiTakesAPackageAbove35Files() throws IOException {
+        var publicApi = Source.read("docs/reference/javadoc.md").text();
+        var packages = filesByPackage();
+
+        assertThat(packages).containsKeys("dev.casty.runtime.cell", "dev.casty.cluster.node", "dev.casty.spring");
+        assertThat(packages).allSatisfy((name, files) -> {
+            int immovable = publicApi.contains("| `" + name + "`") ? countImmovable(files) : 0;
+            assertThat(files.size())
+                    .as("files in %s, of which %d can't move", name, immovable)
+                    .isLessThanOrEqualTo(Math.max(MAX_FILES, immovable));
+        });
     }
 
-    private static Map<String, Integer> filesByPackage() throws IOException {
-        var sizes = new TreeMap<String, Integer>();
+    private static int countImmovable(List<Path> files) {
+        return (int) files.stream()
+                .filter(each ->
+                        each.endsWith("package-info.java") || each.endsWith(SPI_HELPER) || declaresPublicType(each))
+                .count();
+    }
+
+    private static boolean declaresPublicType(Path file) {
+        try {
+            return Files.readString(file).contains("\npublic ");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static Map<String, List<Path>> filesByPackage() throws IOException {
+        var packages = new TreeMap<String, List<Path>>();
         try (var modules = Files.newDirectoryStream(Source.ROOT, "casty-*")) {
             for (var module : modules) {
-                count(module.resolve("src/main/java"), sizes);
+                collect(module.resolve("src/main/java"), packages);
             }
         }
-        return sizes;
+        return packages;
     }
 
-    private static void count(Path root, Map<String, Integer> sizes) throws IOException {
+    private static void collect(Path root, Map<String, List<Path>> packages) throws IOException {
         if (Files.isDirectory(root)) {
             try (var files = Files.walk(root)) {
-                files.filter(each -> each.toString().endsWith(".java"))
-                        .map(each ->
-                                root.relativize(each.getParent()).toString().replace(File.separatorChar, '.'))
-                        .forEach(name -> sizes.merge(name, 1, Integer::sum));
+                files.filter(each -> each.toString().endsWith(".java")).forEach(file -> {
+                    var name = root.relativize(file.getParent()).toString().replace(File.separatorChar, '.');
+                    packages.computeIfAbsent(name, any -> new ArrayList<>()).add(file);
+                });
             }
         }
     }
