@@ -4,7 +4,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The keyword of a schema line, which relates an actor or type to one of its parts. Constant names are stored. */
+/**
+ * The kind of a line in a schema file, written as its second word: {@code has} in
+ * {@code shop.Cart$Line has quantity: int}. It relates the line's subject, an actor or a type, to a field, a message or
+ * another part. The file contains the constants' names in lowercase, so they must not be renamed.
+ */
 public enum Verb {
     /** A durable actor persists a field. */
     KEEPS,
