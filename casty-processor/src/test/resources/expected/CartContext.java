@@ -2,6 +2,7 @@ package shop;
 
 import dev.casty.ActorRef;
 import dev.casty.Cancellable;
+import dev.casty.Recipient;
 import dev.casty.spi.ActorCell;
 import dev.casty.spi.Generated;
 import dev.casty.spi.GeneratedContext;
@@ -32,6 +33,10 @@ final class CartContext extends GeneratedContext<CartRef> {
         watchMessage(ref, message);
     }
 
+    public void watchRecipient(Recipient<?> recipient, CartMessage message) {
+        watchRecipientMessage(recipient, message);
+    }
+
     public Cancellable schedule(Duration delay, CartMessage.AddItem message) {
         return scheduleMessage(delay, message);
     }
@@ -46,6 +51,10 @@ final class CartContext extends GeneratedContext<CartRef> {
 
     public void watch(ActorRef ref, CartMessage.AddItem message) {
         watchMessage(ref, message);
+    }
+
+    public void watchRecipient(Recipient<?> recipient, CartMessage.AddItem message) {
+        watchRecipientMessage(recipient, message);
     }
 
     public Cancellable schedule(Duration delay, CartMessage.GetTotal message) {
@@ -64,6 +73,10 @@ final class CartContext extends GeneratedContext<CartRef> {
         watchMessage(ref, message);
     }
 
+    public void watchRecipient(Recipient<?> recipient, CartMessage.GetTotal message) {
+        watchRecipientMessage(recipient, message);
+    }
+
     public Cancellable schedule(Duration delay, CartMessage.Checkout message) {
         return scheduleMessage(delay, message);
     }
@@ -80,6 +93,10 @@ final class CartContext extends GeneratedContext<CartRef> {
         watchMessage(ref, message);
     }
 
+    public void watchRecipient(Recipient<?> recipient, CartMessage.Checkout message) {
+        watchRecipientMessage(recipient, message);
+    }
+
     public Cancellable schedule(Duration delay, CartMessage.Reopen message) {
         return scheduleMessage(delay, message);
     }
@@ -94,6 +111,10 @@ final class CartContext extends GeneratedContext<CartRef> {
 
     public void watch(ActorRef ref, CartMessage.Reopen message) {
         watchMessage(ref, message);
+    }
+
+    public void watchRecipient(Recipient<?> recipient, CartMessage.Reopen message) {
+        watchRecipientMessage(recipient, message);
     }
 
     public void become(Cart.CheckedOut behavior) {

@@ -3,6 +3,7 @@ package du;
 import dev.casty.ActorRef;
 import dev.casty.Cancellable;
 import dev.casty.MessageHasNoCodecException;
+import dev.casty.Recipient;
 import dev.casty.spi.ActorCell;
 import dev.casty.spi.Generated;
 import dev.casty.spi.GeneratedContext;
@@ -51,6 +52,10 @@ final class ShopContext extends GeneratedContext<ShopRef> {
         watchMessage(ref, message);
     }
 
+    public void watchRecipient(Recipient<?> recipient, Shop.Add message) {
+        watchRecipientMessage(recipient, message);
+    }
+
     public Cancellable schedule(Duration delay, Shop.Clear message) {
         return scheduleMessage(delay, message);
     }
@@ -81,6 +86,10 @@ final class ShopContext extends GeneratedContext<ShopRef> {
 
     public void watch(ActorRef ref, Shop.Clear message) {
         watchMessage(ref, message);
+    }
+
+    public void watchRecipient(Recipient<?> recipient, Shop.Clear message) {
+        watchRecipientMessage(recipient, message);
     }
 
     public Cancellable schedule(Duration delay, Shop.Print message) {
@@ -119,6 +128,10 @@ final class ShopContext extends GeneratedContext<ShopRef> {
         watchMessage(ref, message);
     }
 
+    public void watchRecipient(Recipient<?> recipient, Shop.Print message) {
+        watchRecipientMessage(recipient, message);
+    }
+
     public Cancellable schedule(Duration delay, Shop.Ask<List<String>> message) {
         return scheduleMessage(delay, message);
     }
@@ -150,6 +163,10 @@ final class ShopContext extends GeneratedContext<ShopRef> {
 
     public void watch(ActorRef ref, Shop.Ask<List<String>> message) {
         watchMessage(ref, message);
+    }
+
+    public void watchRecipient(Recipient<?> recipient, Shop.Ask<List<String>> message) {
+        watchRecipientMessage(recipient, message);
     }
 
     public void become(Shop.Closed behavior) {

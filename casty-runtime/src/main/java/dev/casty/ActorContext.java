@@ -1,5 +1,6 @@
 package dev.casty;
 
+import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.GeneratedUnion;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -14,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * An actor's interface to the runtime, which gives it access to its own ref, children, timers and behaviors. Handlers
  * and hooks declare a parameter of the generated subtype, such as {@code CartContext}. The subtype adds the methods
  * that depend on the actor's own messages and behaviors: {@code schedule}, {@code tick}, {@code watch},
- * {@code receiveTimeout}, {@code become} and {@code replace}, and for a durable actor {@code remind} and
- * {@code remindEvery}.
+ * {@code watchRecipient}, {@code receiveTimeout}, {@code become} and {@code replace}, and for a durable actor
+ * {@code remind} and {@code remindEvery}.
  *
  * <p>A context may be used only on the actor's own thread, while one of its handlers or hooks is running. On any other
  * thread, every method except {@link #self}, {@link #system} and {@link #clock} throws {@link IllegalStateException}.
@@ -123,6 +124,17 @@ public interface ActorContext<R extends ActorRef> {
 
     /** Stops watching an actor, so that this actor is not notified when it stops. */
     void unwatch(ActorRef ref);
+
+    /**
+     * Stops watching the actor behind a recipient. A watch belongs to the actor, so this also ends one that was started
+     * with its ref, or with another of its recipients.
+     *
+     * @throws IllegalArgumentException if the recipient is not an actor, such as a {@link ReplyTo} or a lambda
+     * @since 0.1.0
+     */
+    default void unwatchRecipient(Recipient<?> recipient) {
+        unwatch(GeneratedRef.watchedBehind(recipient));
+    }
 
     /**
      * Sets the current message aside until {@link #unstash} or {@link #unstashAll} is called. If the message is an ask,

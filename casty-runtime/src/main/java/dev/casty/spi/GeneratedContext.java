@@ -7,6 +7,7 @@ import dev.casty.ActorSystem;
 import dev.casty.Behavior;
 import dev.casty.Cancellable;
 import dev.casty.MessageHasNoCodecException;
+import dev.casty.Recipient;
 import dev.casty.stream.EventPosition;
 import java.time.Duration;
 import java.time.Instant;
@@ -255,6 +256,11 @@ public abstract class GeneratedContext<R extends ActorRef> implements ActorConte
     /** Implements {@code watch}: sends the message when the watched actor stops. */
     protected final void watchMessage(ActorRef ref, Object message) {
         cell.watch(ref, message);
+    }
+
+    /** Implements {@code watchRecipient}: sends the message when the actor behind the recipient stops. */
+    protected final void watchRecipientMessage(Recipient<?> recipient, Object message) {
+        cell.watch(GeneratedRef.watchedBehind(recipient), message);
     }
 
     /** Implements {@code become}: pushes a behavior onto the stack. */

@@ -2,6 +2,7 @@ package dev.casty.spi;
 
 import dev.casty.ActorRef;
 import dev.casty.Recipient;
+import dev.casty.ReplyTo;
 import dev.casty.UnionRef;
 import dev.casty.stream.Emitted;
 import dev.casty.stream.EventPosition;
@@ -63,6 +64,24 @@ public abstract class GeneratedRef implements ActorRef {
             case Forwarding forwarding -> forwarding.ref();
             default -> null;
         };
+    }
+
+    /**
+     * Returns the ref to watch for a recipient. For use by the runtime.
+     *
+     * @throws IllegalArgumentException if the recipient is not backed by a ref
+     * @hidden
+     */
+    public static GeneratedRef watchedBehind(Recipient<?> recipient) {
+        var ref = behind(Objects.requireNonNull(recipient, "recipient"));
+        if (ref == null) {
+            var kind = recipient instanceof ReplyTo<?>
+                    ? "ReplyTo"
+                    : recipient.getClass().getName();
+            throw new IllegalArgumentException("a watched recipient must be an actor's ref or the result of"
+                    + " ref.as(...), but was a " + kind + ", which has no actor that could stop");
+        }
+        return ref;
     }
 
     /**

@@ -6,6 +6,7 @@ import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
+import com.palantir.javapoet.WildcardTypeName;
 import dev.casty.processor.generate.output.BehaviorNames;
 import dev.casty.processor.generate.output.MemberEmitter;
 import dev.casty.processor.generate.output.MethodModifiers;
@@ -84,6 +85,7 @@ final class ContextWriter {
             }
             context.addMethod(receiveTimeout(each.type(), modifiers));
             context.addMethod(watch(each.type(), modifiers));
+            context.addMethod(watchRecipient(each.type(), modifiers));
         });
     }
 
@@ -121,6 +123,20 @@ final class ContextWriter {
                 .addParameter(RuntimeTypes.ACTOR_REF, "ref")
                 .addParameter(type, "message")
                 .addStatement("watchMessage(ref, message)")
+                .build();
+    }
+
+    // public void watchRecipient(Recipient<?> recipient, CartMessage.AddItem message) {
+    //     watchRecipientMessage(recipient, message);
+    // }
+    /** An overload of {@code watch} would be ambiguous for a ref that is also a recipient. */
+    private static MethodSpec watchRecipient(TypeName type, Modifier[] modifiers) {
+        var recipient = ParameterizedTypeName.get(RuntimeTypes.RECIPIENT, WildcardTypeName.subtypeOf(Object.class));
+        return MethodSpec.methodBuilder("watchRecipient")
+                .addModifiers(modifiers)
+                .addParameter(recipient, "recipient")
+                .addParameter(type, "message")
+                .addStatement("watchRecipientMessage(recipient, message)")
                 .build();
     }
 
