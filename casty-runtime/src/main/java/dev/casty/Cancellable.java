@@ -9,7 +9,7 @@ package dev.casty;
 public interface Cancellable {
     /**
      * Cancels the timer, subscription or registration; further calls do nothing. If an actor cancels its own timer, the
-     * timer's message is not handled even if it is already in the mailbox.
+     * timer's message is not handled even if it is already in the mailbox or the stash.
      */
     void cancel();
 }

@@ -14,6 +14,7 @@ import dev.casty.runtime.actor.delivery.StoredReplyTo;
 import dev.casty.runtime.actor.host.CallResult;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.actor.timer.ReceiveTimeout;
+import dev.casty.runtime.actor.timer.TimerMessage;
 import dev.casty.runtime.actor.timer.Timers;
 import dev.casty.runtime.cell.spawn.SpawnRules;
 import dev.casty.runtime.durable.effects.ActorEffects;
@@ -421,6 +422,7 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
         var observed = switch (cell().element()) {
             case Ask ask -> ask.observed();
             case EffectMessage effect -> effect.observed();
+            case TimerMessage timer -> timer.observed();
             case ObservedMessage plain -> plain;
             case null, default -> null;
         };

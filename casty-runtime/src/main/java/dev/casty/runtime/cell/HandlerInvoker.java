@@ -17,8 +17,8 @@ import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.MessageCounterTable;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.actor.timer.ReceiveTimeout;
-import dev.casty.runtime.actor.timer.StashedTimerMessage;
 import dev.casty.runtime.actor.timer.Timer;
+import dev.casty.runtime.actor.timer.TimerMessage;
 import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.durable.effects.RequestMessage;
 import dev.casty.runtime.durable.effects.context.EffectMessage;
@@ -151,7 +151,7 @@ final class HandlerInvoker {
 
     private static void handlerFailed(Cell cell, Throwable thrown, Object message, @Nullable Ask ask, int marks) {
         if ((marks & (Marks.STASHED | Marks.EFFECT)) == Marks.STASHED) {
-            cell.ensureStash().remove(stashEntry(cell, message, ask, (marks & Marks.FROM_TIMER) != 0));
+            cell.ensureStash().remove(stashEntry(cell, message, ask));
         }
         Lifecycle.rollBack(cell, thrown);
         if (ask != null) {
@@ -185,18 +185,18 @@ final class HandlerInvoker {
         }
         var entry = cell.element() instanceof EffectMessage effect
                 ? effect.stash()
-                : stashEntry(cell, message, cell.currentAsk(), cell.isMarked(Marks.FROM_TIMER));
+                : stashEntry(cell, message, cell.currentAsk());
         stash.add(entry, cell.cold().wasStashed);
         cell.mark(Marks.STASHED);
     }
 
-    private static Object stashEntry(Cell cell, Object message, @Nullable Ask ask, boolean fromTimer) {
+    private static Object stashEntry(Cell cell, Object message, @Nullable Ask ask) {
         if (ask != null) {
             ask.markStashed();
             return ask;
         }
-        var content = cell.element() instanceof ObservedMessage observed ? observed : message;
-        return fromTimer ? new StashedTimerMessage(content) : content;
+        var element = cell.element();
+        return element instanceof ObservedMessage || element instanceof TimerMessage ? element : message;
     }
 
     // ---- deliveries, replies and reminders
@@ -315,13 +315,19 @@ final class HandlerInvoker {
             case DeathWatch.Notice notice -> {
                 var message = DeathWatch.consume(cell, notice);
                 if (message != null) {
-                    processContent(cell, message, 0, cell.observe(MessageInfo.Kind.NOTICE, message));
+                    var observed = cell.observe(MessageInfo.Kind.NOTICE, message);
+                    cell.cold().element = observed == null ? message : observed;
+                    process(cell, message, null, 0, observed);
                 }
             }
-            case StashedTimerMessage timer -> processContent(cell, timer.message(), Marks.FROM_TIMER, timer.observed());
+            case TimerMessage stashed -> {
+                if (!stashed.discardIfCanceled()) {
+                    handleTimer(cell, stashed);
+                }
+            }
             case Timer timer -> {
                 if (timer.consume()) {
-                    processContent(cell, timer.message(), Marks.FROM_TIMER, timer.observed());
+                    handleTimer(cell, timer.firing());
                 }
             }
             case ReceiveTimeout timeout -> {
@@ -332,16 +338,16 @@ final class HandlerInvoker {
                 if (message instanceof SystemMessage.Passivate passivate) {
                     cell.tellSystem(passivate); // must wait until the timeout itself has left the mailbox
                 } else {
-                    processContent(cell, message, Marks.FROM_TIMER, cell.observe(MessageInfo.Kind.TIMER, message));
+                    handleTimer(cell, timeout.firing(cell.observe(MessageInfo.Kind.TIMER, message)));
                 }
             }
             default -> throw new AssertionError(envelope);
         }
     }
 
-    private static void processContent(Cell cell, Object message, int marks, @Nullable ObservedMessage observed) {
-        cell.cold().element = observed == null ? message : observed;
-        process(cell, message, null, marks, observed);
+    private static void handleTimer(Cell cell, TimerMessage timer) {
+        cell.cold().element = timer;
+        process(cell, timer.message(), null, 0, timer.observed());
     }
 
     /**

@@ -6,7 +6,7 @@ import dev.casty.runtime.actor.behavior.BehaviorStack;
 import dev.casty.runtime.actor.host.ForwardingAddress;
 import dev.casty.runtime.actor.host.StateMergeRequest;
 import dev.casty.runtime.actor.jfr.JfrEvents;
-import dev.casty.runtime.actor.timer.StashedTimerMessage;
+import dev.casty.runtime.actor.timer.TimerMessage;
 import dev.casty.runtime.durable.EmptyStateType;
 import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.durable.effects.context.EffectMessage;
@@ -329,7 +329,7 @@ final class Lifecycle {
         }
         if (cold.stash != null) {
             // Timers end with their instance, and the next instance gets its effects from the state.
-            cold.stash.removeIf(each -> each instanceof StashedTimerMessage || each instanceof EffectMessage);
+            cold.stash.removeIf(each -> each instanceof TimerMessage || each instanceof EffectMessage);
             cold.stash.unstashAll();
         }
         if (cold.effects != null) {

@@ -9,12 +9,10 @@ final class Marks {
 
     static final int ANSWERED = 1 << 1;
     static final int STASHED = 1 << 2;
-    /** The message came from a timer of this instance, and must not reach the next instance. */
-    static final int FROM_TIMER = 1 << 3;
     /** The element is an {@link EffectMessage}: a delivery, a reply or a reminder of a durable actor. */
-    static final int EFFECT = 1 << 4;
+    static final int EFFECT = 1 << 3;
     /** The actor stops when the handler returns. */
-    static final int STOPS = 1 << 5;
+    static final int STOPS = 1 << 4;
 
     private Marks() {}
 }

@@ -1,8 +1,10 @@
 package dev.casty.runtime.actor.behavior;
 
+import dev.casty.runtime.actor.mailbox.Envelope;
 import java.util.ArrayDeque;
-import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Messages keep their order, even if they are stashed again after being unstashed, because such messages are older
  * than all others. The one exception arises when several messages have been unstashed one at a time: a message that is
  * stashed and unstashed again while the others still wait goes behind them.
+ *
+ * <p>A timer or a reminder may be canceled while its message is here. Such a message is dropped as soon as it would
+ * make a difference: when the stash is full, when it would prevent passivation, and when the message is next in line.
  *
  * <p>Most actors unstash and handle one message at a time. That message stays in place until it is handled, so these
  * actors need one queue instead of three. This matters when a thousand actors' stashes compete for a core's cache.
@@ -31,6 +36,13 @@ public final class Stash {
     }
 
     public boolean isFull() {
+        if (isAtCapacity()) {
+            removeIf(Stash::discardIfCanceled);
+        }
+        return isAtCapacity();
+    }
+
+    private boolean isAtCapacity() {
         return stashed.size() + sizeOf(restashed) - (firstIsUnstashed ? 1 : 0) >= capacity;
     }
 
@@ -65,16 +77,31 @@ public final class Stash {
 
     /** Unstashes the oldest message, behind any that are already unstashed. */
     public void unstashOne() {
+        dropOldestWhileCanceled();
         if (!hasUnstashed()) {
             prepend(restashed, stashed);
             firstIsUnstashed = !stashed.isEmpty();
             return;
         }
-        moveFirst();
         var oldest = sizeOf(restashed) == 0 ? stashed.pollFirst() : restashed().pollFirst();
         if (oldest != null) {
             unstashed().addLast(oldest);
         }
+    }
+
+    private void dropOldestWhileCanceled() {
+        moveFirst();
+        while (true) {
+            var oldest = sizeOf(restashed) == 0 ? stashed : restashed();
+            if (!discardIfCanceled(oldest.peekFirst())) {
+                return;
+            }
+            oldest.removeFirst();
+        }
+    }
+
+    private static boolean discardIfCanceled(@Nullable Object element) {
+        return element instanceof Envelope envelope && envelope.discardIfCanceled();
     }
 
     /** Adds an element that was never stashed behind the unstashed ones, so that it overtakes the mailbox. */
@@ -100,15 +127,24 @@ public final class Stash {
     /** Drops the matching messages, whether they are stashed or unstashed. */
     public void removeIf(Predicate<Object> filter) {
         moveFirst();
-        for (var queue : List.of(stashed, restashed(), unstashed())) {
-            queue.removeIf(filter);
-        }
+        queues().forEach(queue -> queue.removeIf(filter));
+    }
+
+    /** Returns the stashed and the unstashed messages, except the canceled ones. */
+    public Stream<Object> elements() {
+        removeIf(Stash::discardIfCanceled);
+        return queues().flatMap(ArrayDeque::stream);
+    }
+
+    private Stream<ArrayDeque<Object>> queues() {
+        return Stream.of(unstashed, restashed, stashed).filter(Objects::nonNull);
     }
 
     public boolean isEmpty() {
-        return size() == 0;
+        return elements().findAny().isEmpty();
     }
 
+    /** Returns the number of messages. It includes canceled ones that have not been dropped yet. */
     public int size() {
         return stashed.size() + sizeOf(restashed) + sizeOf(unstashed);
     }

@@ -18,6 +18,14 @@ public abstract class Envelope extends QueueNode {
     /** Returns the content, as a dead letter would show it. */
     public abstract Object message();
 
+    /**
+     * Whether the message was canceled while it was stashed, in which case the caller must drop it. Called on the actor's
+     * thread.
+     */
+    public boolean discardIfCanceled() {
+        return false;
+    }
+
     /** Returns a node for this envelope that no queue has used. */
     final QueueNode toNode() {
         if (wasEnqueued) {

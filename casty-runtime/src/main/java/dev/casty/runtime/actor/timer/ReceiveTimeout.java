@@ -2,7 +2,9 @@ package dev.casty.runtime.actor.timer;
 
 import dev.casty.Cancellable;
 import dev.casty.runtime.actor.send.ReceivingCell;
+import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.actor.time.Scheduler;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends a message to an actor whenever it has received no other message for a given time. Messages only record their
@@ -55,5 +57,10 @@ public final class ReceiveTimeout extends ScheduledMessage {
         recordActivity();
         schedule(timeoutNanos);
         return hasExpired;
+    }
+
+    /** Returns the message to handle after {@link #consume}. */
+    public TimerMessage firing(@Nullable ObservedMessage observed) {
+        return new TimerMessage(this, observed);
     }
 }

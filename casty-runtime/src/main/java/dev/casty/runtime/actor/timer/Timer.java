@@ -59,8 +59,9 @@ public final class Timer extends ScheduledMessage {
         return true;
     }
 
-    public @Nullable ObservedMessage observed() {
-        return observed;
+    /** Returns the message to handle after {@link #consume}. */
+    public TimerMessage firing() {
+        return new TimerMessage(this, observed);
     }
 
     /** Describes the timer for inspection. The due time may be one tick out of date. */

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /** The pending timers of one actor. Thread-safe, because any thread may cancel a timer. */
 public final class Timers {
@@ -48,6 +49,11 @@ public final class Timers {
                 .map(Timer::report)
                 .sorted(Comparator.comparing(ActorReport.Timer::due))
                 .toList();
+    }
+
+    /** Returns the messages of the pending timers. */
+    public Stream<Object> messages() {
+        return pending.stream().map(Timer::message);
     }
 
     public void cancelAll() {

@@ -204,6 +204,16 @@ final class ReminderRunner {
             return activation.isCurrent() && reminders.take(reminder);
         }
 
+        /** The first offer is never dropped, because the next reminder is queued only after {@link #begin}. */
+        @Override
+        public boolean discardIfCanceled() {
+            boolean isCanceled = !isFirstOffer && !reminders.contains(reminder);
+            if (isCanceled) {
+                stashed.remove(reminder);
+            }
+            return isCanceled;
+        }
+
         @Override
         public void complete(@Nullable Object result) {
             activation.hold(this);

@@ -127,10 +127,11 @@ public final class Reminders implements StatePart {
                                 : due.at(due.dueMillis() + due.intervalMillis(), ++lastNumber));
     }
 
-    /** Reverts {@link #take} for a reminder whose message was stashed, unless the handler has replaced it. */
+    /** Reverts {@link #take} for a reminder whose message was stashed, unless the handler has changed it since. */
     public void putBack(Reminder due) {
         var current = byName.get(due.name());
-        if (before.get(due.name()) == due && (current == null || current.message() == due.message())) {
+        boolean isAsTaken = current == null ? due.intervalMillis() == 0 : current.message() == due.message();
+        if (before.get(due.name()) == due && isAsTaken) {
             before.remove(due.name());
             replace(due.name(), due);
         }

@@ -40,7 +40,7 @@ final class ReminderTable {
 
     private final History history;
     private final Map<String, Entry> entries = new TreeMap<>();
-    /** A stashed reminder may still be handled after it was canceled or replaced. */
+    /** A stashed reminder is handled when it is unstashed, rather than when it is due. */
     private final Set<Integer> stashed = new HashSet<>();
 
     private final Set<Integer> fired = new HashSet<>();
@@ -100,7 +100,7 @@ final class ReminderTable {
         var entry = entries.get(remind.name());
         boolean isSet = entry != null && (entry.effect().equals(effect) || isFromStartHook(entry));
         boolean wasStashed = stashed.remove(effect.id());
-        if (!isSet && !wasStashed) {
+        if (!isSet) {
             violations.add(Violation.of(whyNotSet(effect, attempt), "%s fired in %s", effect, attempt));
             return;
         } else if (!wasStashed && !history.mayBeRepaired(effect, Remedy.FIRE, Remedy.CANCEL)) {
@@ -108,13 +108,11 @@ final class ReminderTable {
         }
         if (attempt.result() == Result.STASHED) {
             stashed.add(effect.id());
-        } else if (isSet && remind.repeats()) {
+        } else if (remind.repeats()) {
             entries.put(remind.name(), new Entry(entry.effect(), entry.dueMillis() + remind.millis()));
         } else {
             fired.add(effect.id());
-            if (isSet) {
-                entries.remove(remind.name());
-            }
+            entries.remove(remind.name());
         }
     }
 

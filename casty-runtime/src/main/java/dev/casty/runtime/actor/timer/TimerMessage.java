@@ -1,0 +1,33 @@
+package dev.casty.runtime.actor.timer;
+
+import dev.casty.runtime.actor.mailbox.Envelope;
+import dev.casty.runtime.actor.telemetry.ObservedMessage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One firing of a timer or a receive timeout, while it is handled or stashed. It refers to its timer, so that canceling
+ * the timer also reaches the stash.
+ */
+public final class TimerMessage extends Envelope {
+    private final ScheduledMessage timer;
+    private final @Nullable ObservedMessage observed;
+
+    TimerMessage(ScheduledMessage timer, @Nullable ObservedMessage observed) {
+        this.timer = timer;
+        this.observed = observed;
+    }
+
+    @Override
+    public Object message() {
+        return timer.message();
+    }
+
+    public @Nullable ObservedMessage observed() {
+        return observed;
+    }
+
+    @Override
+    public boolean discardIfCanceled() {
+        return timer.isCancelled();
+    }
+}
