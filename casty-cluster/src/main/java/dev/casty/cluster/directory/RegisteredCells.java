@@ -151,7 +151,7 @@ public final class RegisteredCells implements HostedActors {
         if (running != null && !(by.host().equals(self) && by.state() == Registration.State.ACTIVE)) {
             // It was created on both sides of a partition, and the other instance wins.
             cells.remove(by.name());
-            running.cell().requestStop();
+            running.cell().stopSuperseded();
             if (!by.host().equals(self)) {
                 ownership = new Object();
             }

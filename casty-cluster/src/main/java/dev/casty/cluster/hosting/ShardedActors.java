@@ -276,7 +276,7 @@ public final class ShardedActors implements ShardActors, HostedActors {
         if (resident != null && resident.cell() == cell) {
             cell.retire(resident.target());
         } else {
-            cell.requestStop();
+            cell.stopSuperseded();
         }
     }
 

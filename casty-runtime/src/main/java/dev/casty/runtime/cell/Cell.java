@@ -381,6 +381,12 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
     }
 
     @Override
+    public void stopSuperseded() {
+        runInTurn(() -> TimerLosses.report(this, "has been superseded by another instance"));
+        requestStop();
+    }
+
+    @Override
     public void stopSelf() {
         checkOwnThread("stop");
         if (isMarked(Marks.IN_HOOK) || hasCold() || currentElement() instanceof Envelope) {

@@ -235,6 +235,7 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
         if (cold.timers == null) {
             cold.timers = new Timers();
         }
+        TimerLosses.timerStarted(cell, message);
         return cold.timers.start(cell, message, delayNanos, intervalNanos);
     }
 
@@ -248,6 +249,7 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
         cancelReceiveTimeout();
         cell.cold().receiveTimeout =
                 ReceiveTimeout.start(cell, Objects.requireNonNull(message, "message"), Timers.nanos(timeout));
+        TimerLosses.timerStarted(cell, message);
     }
 
     @Override

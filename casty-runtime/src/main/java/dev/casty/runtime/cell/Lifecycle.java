@@ -206,6 +206,7 @@ final class Lifecycle {
 
     static void retire(Cell cell, ForwardingAddress forwarding) {
         if (!cell.isStopped()) {
+            TimerLosses.report(cell, "is moving to another node or being replaced");
             cell.cold().forwarding = forwarding;
             if (forwarding instanceof Dormancy.Replacement) {
                 cell.cold().passivated = true;

@@ -201,6 +201,7 @@ final class Supervisor {
 
     private void giveUp(ActorFailure failure, String reason) {
         cell.publish(new SystemEvent.ActorGaveUp(cell.path(), failure.cause(), reason));
+        TimerLosses.report(cell, "is being stopped after a failure");
         Lifecycle.stop(cell);
     }
 
@@ -282,6 +283,7 @@ final class Supervisor {
     }
 
     private void beginRestart(Restart next) {
+        TimerLosses.report(cell, "is restarting");
         cell.enter(CellState.RESTARTING);
         restart = next;
         // The next instance must not be notified about the children of this one.

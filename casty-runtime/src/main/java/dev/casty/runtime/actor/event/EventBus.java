@@ -26,6 +26,7 @@ public final class EventBus implements Events {
     private final Executor executor;
     private final SystemEventLog log;
     private final Outages outages;
+    private final TimerLog timers;
     private final SystemListeners listeners;
 
     /** Creates a bus for use without a system. It has no listeners, and logs every failure. */
@@ -39,6 +40,7 @@ public final class EventBus implements Events {
         this.executor = executor;
         this.listeners = listeners;
         log = new SystemEventLog(system, clock);
+        timers = new TimerLog(log, clock);
         outages = new Outages(clock, scheduler, summary -> executor.execute(() -> log(summary)));
     }
 
@@ -118,6 +120,10 @@ public final class EventBus implements Events {
     /** Notifies the listeners of a stuck effect. */
     public void publishStuck(StuckEffect effect) {
         listeners.effectStuck(effect);
+    }
+
+    public TimerLog timers() {
+        return timers;
     }
 
     /** Logs the end of a problem that was logged as a warning. */

@@ -66,6 +66,9 @@ public interface HostedActor extends Target, ActorEndpoint, Watchable {
 
     void requestStop();
 
+    /** Like {@link #requestStop}, for an actor whose name now belongs to another instance. */
+    void stopSuperseded();
+
     /**
      * Offers the spec of an application's spawn. Returns false if the actor was {@linkplain HostedSystem#reactivate
      * reactivated} and is dormant or has another spec; it must then be retired, and a new one spawned.
