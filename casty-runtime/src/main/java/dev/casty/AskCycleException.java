@@ -1,12 +1,12 @@
 package dev.casty;
 
 /**
- * Thrown when an ask would deadlock, because it completes a cycle of actors that are waiting for each other's replies.
- * The exception's message lists the actors in the cycle.
+ * Thrown when an ask is part of a deadlock: a cycle of actors that wait for each other's replies, mailbox space,
+ * supervision decisions or stops. The exception's message lists the actors in the cycle, and what each waits for.
  *
  * <p>Don't retry, because the ask would fail in the same way. Break the cycle by having one of the actors use
- * {@code send}, or {@code askAsync} with {@link ActorContext#pipeToSelf}. If the cycle is within one system, the
- * message was not delivered. If it spans several nodes, the receiver may still handle it.
+ * {@code send}, or {@code askAsync} with {@link ActorContext#pipeToSelf}. If the cycle was found only after the
+ * message had been sent, the receiver may still handle it.
  *
  * @since 0.1.0
  */
@@ -32,7 +32,7 @@ public final class AskCycleException extends AskException {
     }
 
     /**
-     * Returns {@code false} if the cycle is within one system, and {@code true} if it spans several nodes.
+     * Returns {@code false} if the cycle was found before the message was sent.
      *
      * @since 0.1.0
      */

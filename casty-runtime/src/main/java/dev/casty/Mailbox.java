@@ -47,7 +47,7 @@ public sealed interface Mailbox {
          * an actor that sends to its own full mailbox, gets a {@link MailboxFullException}.
          *
          * <p>Two actors with this policy that send to each other can deadlock, so use it only where messages flow in
-         * one direction.
+         * one direction. Within one system, such a deadlock is detected, and an ask or a send in it fails.
          */
         BLOCK
     }

@@ -3,8 +3,8 @@ package dev.casty;
 /**
  * Thrown when a message is rejected or dropped because the actor's bounded mailbox is full. With
  * {@link Mailbox.WhenFull#FAIL}, {@code send} and {@code ask} throw it. With {@link Mailbox.WhenFull#DROP_OLDEST}, a
- * dropped ask fails with it. With {@link Mailbox.WhenFull#BLOCK}, it is thrown only if the sender is interrupted or is
- * the actor itself.
+ * dropped ask fails with it. With {@link Mailbox.WhenFull#BLOCK}, it is thrown only if the sender is interrupted, or if
+ * waiting would deadlock.
  *
  * <p>The message was not handled, so it is safe to retry later.
  *

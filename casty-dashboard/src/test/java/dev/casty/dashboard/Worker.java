@@ -4,6 +4,7 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /** An actor that can hang, wait for another worker, and spawn children. */
 @Actor
@@ -23,12 +24,15 @@ final class Worker {
         order.end().await();
     }
 
-    /** Uses askAsync and join, which the runtime's deadlock detection doesn't reject. */
+    /** Limits its wait to less than the ask's timeout, so that deadlock detection leaves it alone. */
     @On
     void askOther(AskOther order) throws InterruptedException {
         order.begun().countDown();
         order.begun().await();
-        order.other().askAsync(new Ping(), order.patience()).join();
+        order.other()
+                .askAsync(new Ping(), order.patience().multipliedBy(2))
+                .orTimeout(order.patience().toMillis(), TimeUnit.MILLISECONDS)
+                .join();
     }
 
     @On

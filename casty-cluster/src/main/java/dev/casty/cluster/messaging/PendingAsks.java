@@ -6,11 +6,8 @@ import dev.casty.codec.Codec;
 import dev.casty.runtime.actor.host.PendingAsk;
 import dev.casty.runtime.durable.effects.stream.EventRequest;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -30,9 +27,6 @@ public final class PendingAsks {
 
     private final AtomicLong lastNumber = new AtomicLong();
     private volatile Table newest = new Table(INITIAL_SIZE, null);
-    private volatile int epoch;
-    /** The callback to run on the next blocking ask, or null. */
-    private final AtomicReference<@Nullable Runnable> blockingCallback = new AtomicReference<>();
 
     /**
      * A pending ask.
@@ -42,9 +36,8 @@ public final class PendingAsks {
      * @param peer the node that must reply
      * @param to the actor that was asked
      * @param reply the codec of the reply
-     * @param epoch the number of calls to {@link #advanceEpoch} before it was added
      */
-    public record Entry(long number, PendingAsk ask, Peer peer, ActorAddress to, Codec<Object> reply, int epoch) {}
+    public record Entry(long number, PendingAsk ask, Peer peer, ActorAddress to, Codec<Object> reply) {}
 
     /** An array of slots, linked to its smaller predecessor. */
     private static final class Table {
@@ -114,10 +107,7 @@ public final class PendingAsks {
                 continue;
             }
             long number = lastNumber.incrementAndGet();
-            if (table.add(new Entry(number, ask, peer, to, reply, epoch))) {
-                if (ask.isBlocking() && blockingCallback.get() != null) {
-                    runBlockingCallback();
-                }
+            if (table.add(new Entry(number, ask, peer, to, reply))) {
                 return number;
             }
         }
@@ -137,55 +127,10 @@ public final class PendingAsks {
         return entry != null && entry.peer.equals(by) && newest.remove(entry) ? entry : null;
     }
 
-    /**
-     * Advances the epoch and returns the asks that have been pending for one full epoch: those added between the two
-     * previous calls. Only one thread may call this.
-     */
-    public Map<Long, Entry> advanceEpoch() {
-        int now = epoch + 1;
-        epoch = now;
-        var aged = new HashMap<Long, Entry>();
-        newest.forEach(each -> {
-            if (each.epoch == now - 2) {
-                aged.put(each.number, each);
-            }
-        });
-        return aged;
-    }
-
-    /**
-     * Runs a callback once, as soon as there is a blocking ask that {@link #advanceEpoch} has yet to return. This avoids
-     * polling while there is none. The callback may run immediately, and on any thread.
-     */
-    public void whenAnyBlocks(Runnable callback) {
-        // Set the callback before scanning, so that a concurrent ask either sees it or is found in the table.
-        blockingCallback.set(callback);
-        int now = epoch;
-        var blocks = new boolean[1];
-        newest.forEach(each -> blocks[0] |= each.epoch > now - 2 && each.ask.isBlocking());
-        if (blocks[0]) {
-            runBlockingCallback();
-        }
-    }
-
-    private void runBlockingCallback() {
-        var callback = blockingCallback.getAndSet(null);
-        if (callback != null) {
-            callback.run();
-        }
-    }
-
     /** Returns the entry with this id, or null. */
     @Nullable
-    public Entry entry(long number) {
+    Entry entry(long number) {
         return newest.get(number);
-    }
-
-    /** Returns the ask with this id, or null. */
-    @Nullable
-    public PendingAsk ask(long number) {
-        var entry = entry(number);
-        return entry == null ? null : entry.ask;
     }
 
     /** Removes an ask that was not sent after all. */

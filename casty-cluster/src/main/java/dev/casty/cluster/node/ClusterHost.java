@@ -104,6 +104,11 @@ final class ClusterHost implements SystemHost {
     }
 
     @Override
+    public void mayWaitForOtherNode() {
+        wiring.deadlocks().checkSoon();
+    }
+
+    @Override
     public void release(HostedActor cell) {
         cell.retire(wiring.targets().target(ActorPaths.nameOf(cell), cell.actorType()));
     }

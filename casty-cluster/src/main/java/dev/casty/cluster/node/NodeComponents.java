@@ -213,7 +213,7 @@ final class NodeComponents {
         inspection = new InspectionRequests(view, links.requests(), platform.callbacks(), limits);
         admin = new AdminRequests(view, links.requests(), local, limits);
         var actors = new LocalActorLookup(exports, directory.cells(), sharding.actors(), handovers::queueFor);
-        deadlocks = new DistributedDeadlockDetector(self, loop, links, pending, actors);
+        deadlocks = new DistributedDeadlockDetector(self, loop, links, local, actors);
         items = new ItemDispatcher(
                 actors,
                 new InboundMessages(self.address(), actors, refs, replies),
@@ -337,6 +337,10 @@ final class NodeComponents {
         (target.isSharded() ? sharding.locator() : directory.lookup()).locate(target);
     }
 
+    DistributedDeadlockDetector deadlocks() {
+        return deadlocks;
+    }
+
     PendingAsks pending() {
         return pending;
     }
@@ -372,7 +376,6 @@ final class NodeComponents {
     void start() {
         view.join(contactAddresses);
         directory.antiEntropy().start();
-        deadlocks.start();
         sharding.start(discovery::whenPermitted);
         discovery.start();
         new Housekeeping(this, swim).schedule();

@@ -10,6 +10,7 @@ import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.host.PendingAsk;
+import dev.casty.runtime.actor.host.WaitEdge;
 import dev.casty.runtime.actor.host.Watchable;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.spi.ActorType;
@@ -19,7 +20,6 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,8 +61,8 @@ public abstract sealed class ClusteredTarget implements Target, ActorEndpoint, W
     /** Returns the actor's own route, or null if it has none on this node. */
     abstract @Nullable Route route();
 
-    /** Passes the actor's location, if known, to the matching callback. */
-    abstract void probe(Consumer<HostedActor> local, BiConsumer<PeerLink, ActorAddress> remote);
+    /** Passes the actor's location to the callback, if it is known to be on another node. */
+    abstract void ifRemote(BiConsumer<PeerLink, ActorAddress> remote);
 
     /** Stops the actor on whichever node hosts it. */
     public abstract void stop();
@@ -113,9 +113,9 @@ public abstract sealed class ClusteredTarget implements Target, ActorEndpoint, W
     }
 
     @Override
-    public final @Nullable PendingAsk blockingAsk() {
+    public final @Nullable WaitEdge currentWait() {
         var cell = cell();
-        return cell == null ? null : cell.blockingAsk();
+        return cell == null ? null : cell.currentWait();
     }
 
     @Override

@@ -8,31 +8,40 @@ import static dev.casty.cluster.wire.Primitives.writePeer;
 import static dev.casty.cluster.wire.Primitives.writeString;
 import static dev.casty.cluster.wire.Primitives.writeVarint;
 
-import dev.casty.AskCycleException;
 import dev.casty.cluster.link.ActorAddress;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLinks;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.messaging.LocalActorLookup;
-import dev.casty.cluster.messaging.PendingAsks;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.HostedActor;
-import dev.casty.runtime.actor.host.PendingAsk;
-import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.actor.host.HostedSystem;
+import dev.casty.runtime.actor.host.MessageWait;
+import dev.casty.runtime.actor.host.WaitEdge;
+import dev.casty.runtime.actor.host.WaitPath;
 import dev.casty.runtime.storage.StableHash;
 import io.netty.buffer.ByteBuf;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Detects cycles of blocking asks that span several nodes, by edge chasing (Chandy, Misra and Haas, "Distributed
+ * Detects cycles of waiting actors that span several nodes, by edge chasing (Chandy, Misra and Haas, "Distributed
  * Deadlock Detection", TOCS 1983). When an ask has waited for a while, a probe follows the wait-for edges from node to
  * node. If it returns to that ask, it has found a cycle.
  *
- * <p>The edges may change behind the probe, so a second probe must confirm the cycle by passing the same asks. Each of
+ * <p>The edges may change behind the probe, so a second probe must confirm the cycle by passing the same waits. Each of
  * them was then pending both times, so all were pending at once in between. Runs on the loop.
+ *
+ * <p>A cycle may be closed much later, by a wait that stays on one node. Probes are therefore repeated, at growing
+ * intervals, for as long as the ask waits.
  */
 public final class DistributedDeadlockDetector {
     private static final long INTERVAL_NANOS = 50_000_000;
+    /** The longest interval between two probes of one ask, in checks. A power of two. */
+    private static final int MAX_CHECKS_PER_PROBE = 16;
     /** A longer chain is not followed, and its asks are left to time out. */
     private static final int MAX_STEPS = 1000;
 
@@ -41,15 +50,32 @@ public final class DistributedDeadlockDetector {
     private final Peer self;
     private final Loop loop;
     private final PeerLinks links;
-    private final PendingAsks pending;
+    private final HostedSystem local;
     private final LocalActorLookup actors;
+    private final AtomicBoolean isCheckScheduled = new AtomicBoolean();
+    /** The waits for other nodes that the last check has found. */
+    private Map<WaitEdge, Origin> origins = Map.of();
+
+    private long lastNumber;
+
+    /**
+     * A wait from which probes start.
+     *
+     * @param number its ID in those probes
+     * @param checks the number of checks that have found it
+     */
+    private record Origin(long number, int checks) {
+        boolean isDue() {
+            return checks > 1 && (Integer.bitCount(checks) == 1 || checks % MAX_CHECKS_PER_PROBE == 0);
+        }
+    }
 
     public DistributedDeadlockDetector(
-            Peer self, Loop loop, PeerLinks links, PendingAsks pending, LocalActorLookup actors) {
+            Peer self, Loop loop, PeerLinks links, HostedSystem local, LocalActorLookup actors) {
         this.self = self;
         this.loop = loop;
         this.links = links;
-        this.pending = pending;
+        this.local = local;
         this.actors = actors;
     }
 
@@ -58,24 +84,32 @@ public final class DistributedDeadlockDetector {
      *
      * @param origin the node of the ask that started it
      * @param number the ID of that ask on its node
-     * @param hash a hash of the asks that it has passed
+     * @param hash a hash of the waits that it has passed
      * @param firstHash the final hash of the first probe, or 0 if this is the first
-     * @param steps the number of asks that it has passed
-     * @param text a description of those asks, for the exception
+     * @param steps the number of waits that it has passed
+     * @param text a description of those waits, for the exception
      */
     private record Probe(Peer origin, long number, long hash, long firstHash, int steps, String text) {
-        Probe pass(ActorEndpoint asker, PendingAsk ask) {
+        Probe pass(WaitEdge wait, ActorEndpoint blocker) {
             return new Probe(
                     origin,
                     number,
-                    StableHash.numbered(hash, System.identityHashCode(ask)),
+                    StableHash.numbered(hash, System.identityHashCode(wait)),
                     firstHash,
                     steps + 1,
-                    text + " " + asker.path() + describe(ask));
+                    text + describe(wait, blocker));
         }
 
-        private static String describe(PendingAsk ask) {
-            return " asks " + ask.asked().path() + " (" + Descriptions.name(ask.message()) + ").";
+        /**
+         * Whether the probe has been here before. A parent may wait for many children, so a probe that circled through
+         * it would multiply.
+         */
+        boolean hasPassed(WaitEdge wait, ActorEndpoint blocker) {
+            return !(wait instanceof MessageWait) && text.contains(describe(wait, blocker));
+        }
+
+        private static String describe(WaitEdge wait, ActorEndpoint blocker) {
+            return " " + wait.waiter().path() + " " + wait.describe(blocker) + ".";
         }
 
         void write(ByteBuf out) {
@@ -97,22 +131,37 @@ public final class DistributedDeadlockDetector {
         }
     }
 
-    /** Schedules periodic checks for as long as any remote ask is blocking. */
-    public void start() {
-        pending.whenAnyBlocks(() -> loop.schedule(INTERVAL_NANOS, this::check));
+    /** Schedules periodic checks, which go on for as long as an actor waits for another node. Thread-safe. */
+    public void checkSoon() {
+        if (!isCheckScheduled.get() && isCheckScheduled.compareAndSet(false, true)) {
+            loop.schedule(INTERVAL_NANOS, this::check);
+        }
     }
 
     private void check() {
-        pending.advanceEpoch().forEach((number, entry) -> {
-            if (entry.ask().isBlocking()) {
-                startProbe(number, entry.ask(), entry.peer(), entry.to(), 0);
+        // Before the scan, so that a wait that starts now is either found or schedules the next check.
+        isCheckScheduled.set(false);
+        var found = new HashMap<WaitEdge, Origin>();
+        for (var wait : local.messageWaits()) {
+            if (wait.isPending() && !(wait.receiver() instanceof HostedActor)) {
+                var known = origins.get(wait);
+                var origin =
+                        known == null ? new Origin(++lastNumber, 1) : new Origin(known.number(), known.checks() + 1);
+                found.put(wait, origin);
+                if (origin.isDue()) {
+                    startProbe(origin.number(), wait, 0);
+                }
             }
-        });
-        start();
+        }
+        origins = found;
+        if (!found.isEmpty()) {
+            checkSoon();
+        }
     }
 
-    private void startProbe(long number, PendingAsk ask, Peer peer, ActorAddress to, long firstHash) {
-        send(peer, to, new Probe(self, number, 1, firstHash, 0, Probe.describe(ask)));
+    private void startProbe(long number, MessageWait wait, long firstHash) {
+        var text = " " + wait.describe(wait.receiver()) + ".";
+        forward(new Probe(self, number, 1, firstHash, 0, text), wait.receiver());
     }
 
     private void send(Peer peer, ActorAddress to, Probe probe) {
@@ -128,51 +177,55 @@ public final class DistributedDeadlockDetector {
     public void onProbe(ByteBuf item) {
         var probe = Probe.read(item);
         var asked = actors.find(ActorAddress.read(item));
-        if (asked != null) {
-            follow(probe, asked);
+        // A probe doesn't identify the ask that it has followed, which may be one whose reply is deferred.
+        var first = asked == null || asked.owesRemoteReply() ? null : asked.currentWait();
+        if (first != null) {
+            follow(probe, first);
         }
     }
 
-    private void follow(Probe initial, HostedActor first) {
+    private void follow(Probe probe, WaitEdge first) {
+        for (var path : WaitPath.allFrom(first)) {
+            if (path.last() instanceof MessageWait last
+                    && !(last.receiver() instanceof HostedActor)
+                    && !path.isCycle(first)) {
+                follow(probe, path.waits(), last);
+            }
+        }
+    }
+
+    /** Passes the local waits that lead to one for another node. */
+    private void follow(Probe initial, List<WaitEdge> waits, MessageWait last) {
         var probe = initial;
-        var current = first;
-        while (probe.steps() < MAX_STEPS) {
-            var blockedOn = current.blockingAsk();
-            if (blockedOn == null || blockedOn.isDone() || blockedOn.isDeferred()) {
+        for (int at = 0; at + 1 < waits.size(); at++) {
+            var blocker = waits.get(at + 1).waiter();
+            if (probe.steps() >= MAX_STEPS || initial.hasPassed(waits.get(at), blocker)) {
                 return;
             }
-            if (probe.origin().equals(self) && blockedOn == pending.ask(probe.number())) {
-                onCycle(probe, current, blockedOn);
-                return;
-            }
-            probe = probe.pass(current, blockedOn);
-            if (!(blockedOn.asked() instanceof HostedActor next)) {
-                forward(probe, blockedOn.asked());
-                return;
-            }
-            current = next;
+            probe = probe.pass(waits.get(at), blocker);
+        }
+        var origin = probe.origin().equals(self) ? origins.get(last) : null;
+        if (origin != null && origin.number() == probe.number()) {
+            onCycle(probe, last);
+        } else {
+            forward(probe.pass(last, last.receiver()), last.receiver());
         }
     }
 
     private void forward(Probe probe, ActorEndpoint asked) {
         switch (asked) {
             case RemoteTarget remote -> send(remote.link().peer(), remote.address(), probe);
-            case ClusteredTarget named ->
-                named.probe(cell -> follow(probe, cell), (link, to) -> send(link.peer(), to, probe));
+            // If the actor is on this node, its wait is among the blockers that were followed.
+            case ClusteredTarget named -> named.ifRemote((link, to) -> send(link.peer(), to, probe));
             default -> {}
         }
     }
 
-    private void onCycle(Probe probe, HostedActor asker, PendingAsk ask) {
+    private void onCycle(Probe probe, MessageWait wait) {
         if (probe.firstHash() == 0) {
-            var entry = pending.entry(probe.number());
-            if (entry != null) {
-                startProbe(probe.number(), ask, entry.peer(), entry.to(), probe.hash());
-            }
+            startProbe(probe.number(), wait, probe.hash());
         } else if (probe.firstHash() == probe.hash()) {
-            var text = "deadlock in a cycle of actors that wait for each other: " + asker.path() + probe.text()
-                    + " Break the cycle: have one of them use send instead of ask, or askAsync with ctx.pipeToSelf";
-            ask.fail(() -> new AskCycleException(text));
+            wait.abort(MessageWait.describeDeadlock(wait.waiter().path() + probe.text()));
         }
     }
 }

@@ -3,13 +3,11 @@ package dev.casty.cluster.routing;
 import dev.casty.cluster.link.ActorAddress;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.messaging.Addressing;
-import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.host.PendingAsk;
 import dev.casty.runtime.actor.host.Watcher;
 import dev.casty.runtime.durable.effects.stream.EventRequest;
 import dev.casty.spi.ActorType;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,11 +84,11 @@ final class KeyedTarget extends ClusteredTarget {
     }
 
     @Override
-    void probe(Consumer<HostedActor> local, BiConsumer<PeerLink, ActorAddress> remote) {
+    void ifRemote(BiConsumer<PeerLink, ActorAddress> remote) {
         var own = existing();
         var owner = shard.owner();
         if (own != null && own.route().location() != null) {
-            own.probe(local, remote);
+            own.ifRemote(remote);
         } else if (owner != null) {
             remote.accept(owner, address());
         }

@@ -22,7 +22,6 @@ import dev.casty.runtime.durable.effects.stream.EventRequest;
 import dev.casty.spi.ActorType;
 import java.util.Objects;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -334,11 +333,9 @@ public final class NamedTarget extends ClusteredTarget implements ForwardingAddr
     }
 
     @Override
-    void probe(Consumer<HostedActor> local, BiConsumer<PeerLink, ActorAddress> remote) {
-        switch (route.location()) {
-            case HostedActor cell -> local.accept(cell);
-            case PeerLink link -> remote.accept(link, address());
-            case null, default -> {}
+    void ifRemote(BiConsumer<PeerLink, ActorAddress> remote) {
+        if (route.location() instanceof PeerLink link) {
+            remote.accept(link, address());
         }
     }
 

@@ -112,11 +112,6 @@ public final class RemoteTarget implements Target, ActorEndpoint, Watchable {
     }
 
     @Override
-    public @Nullable PendingAsk blockingAsk() {
-        return null;
-    }
-
-    @Override
     public void addWatcher(Watcher watcher) {
         context.watches().watch(link, address, this, watcher);
     }

@@ -6,10 +6,8 @@ import dev.casty.cluster.simulated.LinkedNode;
 import dev.casty.cluster.simulated.SimulatedThreads;
 import dev.casty.cluster.simulated.VirtualScheduler;
 import dev.casty.runtime.actor.host.ActorEndpoint;
-import dev.casty.runtime.actor.host.PendingAsk;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class RemoteBackpressureTest {
@@ -31,11 +29,6 @@ class RemoteBackpressureTest {
         @Override
         public void deadLetter(Object message, String reason) {
             throw new AssertionError();
-        }
-
-        @Override
-        public @Nullable PendingAsk blockingAsk() {
-            return null;
         }
     }
 

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -32,7 +31,7 @@ class PendingAsksTest {
 
     private final PendingAsks pending = new PendingAsks();
 
-    private static class TestAsk extends Ask {
+    private static final class TestAsk extends Ask {
         TestAsk() {
             super("?", new Asked());
         }
@@ -51,13 +50,6 @@ class PendingAsksTest {
         protected void onOutcome(@Nullable Listener listener) {}
     }
 
-    private static final class BlockingTestAsk extends TestAsk {
-        @Override
-        public boolean isBlocking() {
-            return true;
-        }
-    }
-
     private static final class Asked implements ActorEndpoint {
         @Override
         public String path() {
@@ -69,11 +61,6 @@ class PendingAsksTest {
 
         @Override
         public void deadLetter(Object message, String reason) {}
-
-        @Override
-        public @Nullable PendingAsk blockingAsk() {
-            return null;
-        }
     }
 
     private static final class NoCodec implements Codec<Object> {
@@ -88,6 +75,11 @@ class PendingAsksTest {
         }
     }
 
+    private @Nullable PendingAsk askOf(long number) {
+        var entry = pending.entry(number);
+        return entry == null ? null : entry.ask();
+    }
+
     private long add(Ask ask, Peer peer) {
         return pending.add(ask, peer, TO, new NoCodec());
     }
@@ -96,13 +88,13 @@ class PendingAsksTest {
     void anAskIsRemovedOnceAndOnlyByItsPeer() {
         var ask = new TestAsk();
         long number = add(ask, PEER);
-        assertThat(pending.ask(number)).isSameAs(ask);
+        assertThat(askOf(number)).isSameAs(ask);
         assertThat(pending.remove(number, OTHER)).isNull();
         assertThat(pending.remove(number + 1024, PEER)).isNull();
         var entry = pending.remove(number, PEER);
         assertThat(entry).isNotNull();
         assertThat(pending.remove(number, PEER)).isNull();
-        assertThat(pending.ask(number)).isNull();
+        assertThat(askOf(number)).isNull();
     }
 
     @Test
@@ -121,7 +113,7 @@ class PendingAsksTest {
                 waiting.remove(gone);
             }
         }
-        waiting.forEach((number, ask) -> assertThat(pending.ask(number)).isSameAs(ask));
+        waiting.forEach((number, ask) -> assertThat(askOf(number)).isSameAs(ask));
         assertThat(pending.removeAllOf(OTHER)).isEmpty();
         // AssertJ's order-insensitive comparison would take quadratic time.
         var removed = pending.removeAllOf(PEER);
@@ -140,33 +132,8 @@ class PendingAsksTest {
             add(ask, PEER);
             ask.complete("!");
         }
-        assertThat(pending.ask(number)).isNull();
+        assertThat(askOf(number)).isNull();
         assertThat(pending.removeAllOf(PEER)).isEmpty();
-    }
-
-    @Test
-    void aLongPendingAskIsReportedOnce() {
-        long number = add(new TestAsk(), PEER);
-        assertThat(pending.advanceEpoch()).isEmpty();
-        assertThat(pending.advanceEpoch()).containsOnlyKeys(number);
-        assertThat(pending.advanceEpoch()).isEmpty();
-    }
-
-    @Test
-    void theCallbackRunsOnlyForBlockingAsks() {
-        var called = new AtomicInteger();
-        pending.whenAnyBlocks(called::incrementAndGet);
-        add(new TestAsk(), PEER);
-        assertThat(called).hasValue(0);
-        long number = add(new BlockingTestAsk(), PEER);
-        add(new BlockingTestAsk(), PEER);
-        assertThat(called).as("once").hasValue(1);
-        pending.advanceEpoch();
-        pending.whenAnyBlocks(called::incrementAndGet);
-        assertThat(called).as("for those who wait already").hasValue(2);
-        assertThat(pending.advanceEpoch()).containsKey(number);
-        pending.whenAnyBlocks(called::incrementAndGet);
-        assertThat(called).as("not for those who were returned").hasValue(2);
     }
 
     @Test

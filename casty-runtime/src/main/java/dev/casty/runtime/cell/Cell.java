@@ -119,6 +119,7 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
 
     /** Starts the actor once the previous actor with the same name has stopped. */
     public void startAfter(Cell predecessor) {
+        LifecycleWaits.awaitPredecessor(this, predecessor);
         predecessor.tellSystem(new SystemMessage.LaunchAfter(this));
     }
 
@@ -130,7 +131,14 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
             Lifecycle.activate(this);
         } else if (hasCold() && isRunning()) {
             Lifecycle.checkOwnership(this);
+        } else if (hasCold()) {
+            LifecycleWaits.beforeResumption(this);
         }
+    }
+
+    @Override
+    void beforeSuspension() {
+        LifecycleWaits.beforeSuspension(this);
     }
 
     @Override
@@ -463,6 +471,13 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
     public void passivateAfter(Duration idle, ForwardingAddress forwarding) {
         long idleNanos = Timers.nanos(idle);
         runInTurn(() -> Passivation.enable(this, idleNanos, forwarding).startTimer());
+    }
+
+    @Override
+    public boolean owesRemoteReply() {
+        var cold = coldIfAny();
+        var owed = cold == null ? null : cold.owedReplies;
+        return owed != null && owed.hasRemoteCaller();
     }
 
     @Override

@@ -244,7 +244,7 @@ final class Children {
                 list(cell).forEach(this::visit);
                 var cold = cell.coldIfAny();
                 // A top-level actor's messages are forwarded to its successor, but a child's would be lost.
-                if (cold != null && cold.hasOutstandingCalls()
+                if (cold != null && cell.isReplaceable() && cold.hasOutstandingCalls()
                         || cell.parent() != null && (cell.hasMessages() || cell.hasUnstashed())) {
                     found = true;
                 }

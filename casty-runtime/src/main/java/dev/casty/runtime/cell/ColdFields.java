@@ -1,9 +1,9 @@
 package dev.casty.runtime.cell;
 
-import dev.casty.runtime.actor.ask.BlockingAsk;
 import dev.casty.runtime.actor.ask.TransientReceiver;
 import dev.casty.runtime.actor.behavior.Stash;
 import dev.casty.runtime.actor.host.ForwardingAddress;
+import dev.casty.runtime.actor.host.WaitEdge;
 import dev.casty.runtime.actor.mailbox.BoundedQueue;
 import dev.casty.runtime.actor.timer.ReceiveTimeout;
 import dev.casty.runtime.actor.timer.Timers;
@@ -41,8 +41,8 @@ final class ColdFields {
     @Nullable
     ReceiveTimeout receiveTimeout;
 
-    /** The ask that the running handler is blocked on. */
-    volatile @Nullable BlockingAsk blockedOn;
+    /** The actor's wait for other actors, whether it blocks the running handler or suspends the actor. */
+    volatile @Nullable WaitEdge wait;
     /** The mailbox, if it is bounded. Set only during construction. */
     @Nullable
     BoundedQueue bounded;
@@ -55,9 +55,8 @@ final class ColdFields {
 
     @Nullable
     Timers timers;
-    /** Tracked only if the cell {@link NamedCell#isReplaceable}. */
-    @Nullable
-    OwedReplies owedReplies;
+    /** Unless the cell {@link NamedCell#isReplaceable}, only asks from other nodes are tracked. */
+    volatile @Nullable OwedReplies owedReplies;
     /** The deliveries and reminders of a durable actor's current activation. */
     @Nullable
     ActorEffects effects;
@@ -96,6 +95,7 @@ final class ColdFields {
 
     /** Whether the actor owes a reply or waits for a continuation, which only this instance could complete. */
     boolean hasOutstandingCalls() {
-        return continuations > 0 || owedReplies != null && !owedReplies.isEmpty();
+        var owed = owedReplies;
+        return continuations > 0 || owed != null && !owed.isEmpty();
     }
 }

@@ -10,6 +10,7 @@ import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.ForwardingAddress;
 import dev.casty.runtime.actor.host.PendingAsk;
 import dev.casty.runtime.actor.host.StateMergeRequest;
+import dev.casty.runtime.actor.host.WaitEdge;
 import dev.casty.runtime.actor.host.Watcher;
 import dev.casty.runtime.actor.mailbox.Envelope;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
@@ -206,8 +207,8 @@ final class Dormancy {
         }
 
         @Override
-        public @Nullable PendingAsk blockingAsk() {
-            return cell.blockingAsk();
+        public @Nullable WaitEdge currentWait() {
+            return cell.currentWait();
         }
 
         @Override

@@ -66,6 +66,9 @@ public interface Environment extends SenderSystem, SpawnRules.Resources {
     /** Called by a cell that is about to replace its state by a tombstone. */
     default void leavesTombstone(Cell cell) {}
 
+    /** Called by a cell that has published a wait for an actor that may be on another node. */
+    default void mayWaitForOtherNode() {}
+
     /** Called for each entry that earlier releases would refuse. */
     default void uses(MarkedFeature feature) {}
 

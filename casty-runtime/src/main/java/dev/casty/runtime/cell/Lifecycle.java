@@ -219,9 +219,13 @@ final class Lifecycle {
     static void childStopped(Cell cell, Cell child) {
         var children = Children.of(cell);
         children.remove(child);
-        if (children.isEmpty() && cell.is(CellState.RESTARTING)) {
+        if (!children.isEmpty()) {
+            return;
+        }
+        LifecycleWaits.childrenStopped(cell);
+        if (cell.is(CellState.RESTARTING)) {
             Supervisor.of(cell).discardInstance();
-        } else if (children.isEmpty() && cell.is(CellState.STOPPING)) {
+        } else if (cell.is(CellState.STOPPING)) {
             stopInstance(cell);
         }
     }
@@ -309,16 +313,21 @@ final class Lifecycle {
         var successor = cold.successor;
         if (successor != null) {
             cold.successor = null; // otherwise an old ref would retain every later incarnation
-            successor.launch();
+            launchSuccessor(successor);
         }
     }
 
     static void launchAfterStop(Cell cell, Cell successor) {
         if (cell.isStopped()) {
-            successor.launch();
+            launchSuccessor(successor);
         } else {
             cell.cold().successor = successor;
         }
+    }
+
+    private static void launchSuccessor(Cell successor) {
+        LifecycleWaits.predecessorStopped(successor);
+        successor.launch();
     }
 
     /** Clears the behaviors, unstashes all messages and cancels the timers of an ended instance. Watches remain. */

@@ -189,6 +189,11 @@ abstract class NamedCell extends ReceivingCell implements Target, EffectHolder {
         return fields;
     }
 
+    /** Releases cold fields that hold nothing. The cell must not have been launched. */
+    final void dropColdFields() {
+        cold = null;
+    }
+
     final void shrinkForPassivation() {
         cold = cold().retainedWhilePassivated();
     }

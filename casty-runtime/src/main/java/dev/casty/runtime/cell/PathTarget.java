@@ -4,10 +4,11 @@ import dev.casty.ActorStoppedException;
 import dev.casty.ActorSystem;
 import dev.casty.SystemEvent;
 import dev.casty.runtime.actor.ask.Ask;
-import dev.casty.runtime.actor.ask.BlockingAsk;
 import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.HostedPath;
+import dev.casty.runtime.actor.host.MessageWait;
+import dev.casty.runtime.actor.host.WaitEdge;
 import dev.casty.runtime.actor.host.Watcher;
 import dev.casty.runtime.actor.send.Sending;
 import dev.casty.runtime.actor.telemetry.Descriptions;
@@ -197,9 +198,23 @@ public final class PathTarget implements HostedPath {
     }
 
     @Override
-    public @Nullable BlockingAsk blockingAsk() {
+    public @Nullable WaitEdge currentWait() {
         var cell = cell();
-        return cell == null ? null : cell.blockingAsk();
+        return cell == null ? waitOfLookup() : cell.currentWait();
+    }
+
+    /** A missing actor is looked up in the turn of its closest ancestor, unless that ancestor is the sender. */
+    private @Nullable WaitEdge waitOfLookup() {
+        Cell ancestor = null;
+        var next = environment.topLevel(names.getFirst());
+        for (int depth = 1; next != null && depth < names.size(); depth++) {
+            ancestor = next;
+            next = Children.named(ancestor, names.get(depth));
+        }
+        if (next != null || ancestor == null || buffered == null && ancestor.isOnOwnThread()) {
+            return null;
+        }
+        return ancestor.currentWait() instanceof MessageWait blocked ? blocked : null;
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.DeferredReply;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
 import dev.casty.runtime.actor.ask.FailureReply;
+import dev.casty.runtime.actor.ask.ReceivedAsk;
 import dev.casty.runtime.actor.ask.RefusalReply;
 import dev.casty.runtime.actor.ask.SuccessReply;
 import dev.casty.runtime.actor.event.EventBus;
@@ -225,12 +226,13 @@ final class Replier {
 
     private static void defer(Cell cell, Ask ask) {
         ask.defer();
-        if (cell.isReplaceable()) {
-            var cold = cell.cold();
-            if (cold.owedReplies == null) {
-                cold.owedReplies = new OwedReplies();
+        if (cell.isReplaceable() || ask instanceof ReceivedAsk) {
+            var owed = cell.cold().owedReplies;
+            if (owed == null) {
+                owed = new OwedReplies();
+                cell.cold().owedReplies = owed;
             }
-            cold.owedReplies.add(ask);
+            owed.add(ask);
         }
         if (cell.isHolding()) {
             cell.hold(new DeferredReply(ask));

@@ -4,6 +4,7 @@ import dev.casty.ActorSpec;
 import dev.casty.Mailbox;
 import dev.casty.Mailbox.WhenFull;
 import dev.casty.SystemEvent;
+import dev.casty.runtime.actor.ask.AskWait;
 import dev.casty.runtime.actor.ask.BlockingAsk;
 import dev.casty.runtime.actor.ask.LocalDeadlockDetector;
 import dev.casty.runtime.actor.dispatch.Runner;
@@ -12,6 +13,8 @@ import dev.casty.runtime.actor.dispatch.WakeUpBatch;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.EffectHolder;
 import dev.casty.runtime.actor.host.HostedActor;
+import dev.casty.runtime.actor.host.MessageWait;
+import dev.casty.runtime.actor.host.WaitEdge;
 import dev.casty.runtime.actor.jfr.JfrEvents;
 import dev.casty.runtime.actor.mailbox.BoundedQueue;
 import dev.casty.runtime.actor.mailbox.Envelope;
@@ -96,6 +99,8 @@ abstract class ScheduledCell extends NamedCell implements Task {
     abstract void enterHook();
 
     abstract void leaveHook();
+
+    abstract void beforeSuspension();
 
     abstract void completePassivation();
 
@@ -372,6 +377,7 @@ abstract class ScheduledCell extends NamedCell implements Task {
     }
 
     private boolean trySuspend() {
+        beforeSuspension();
         suspended = true;
         return systemMail == null || !SUSPENDED.compareAndSet(this, true, false);
     }
@@ -448,27 +454,50 @@ abstract class ScheduledCell extends NamedCell implements Task {
         }
     }
 
-    // ---- blocking asks: the handler waits within its turn
+    // ---- waiting for other actors
 
     @Override
     public final @Nullable Object awaitReply(BlockingAsk ask, ActorEndpoint asked) {
-        var cold = cold();
-        cold.blockedOn = ask;
+        var previous = currentWait();
         try {
-            LocalDeadlockDetector.check(this, ask);
+            // First, because it releases the replies of earlier handlers, whose callers then no longer wait.
             beforeBlocking();
+            var wait = new AskWait(this, ask, false);
+            beginWait(wait);
+            LocalDeadlockDetector.checkBeforeSending(wait);
             asked.deliver(ask);
             return ask.await();
         } finally {
-            cold.blockedOn = null;
+            endWait(previous);
             afterBlocking();
         }
     }
 
     @Override
-    public final @Nullable BlockingAsk blockingAsk() {
+    public final @Nullable WaitEdge beginWait(MessageWait wait) {
+        var cold = cold();
+        var previous = cold.wait;
+        cold.wait = wait;
+        if (!(wait.receiver() instanceof ScheduledCell)) {
+            environment().mayWaitForOtherNode();
+        }
+        return previous;
+    }
+
+    @Override
+    public final void endWait(@Nullable WaitEdge previous) {
+        cold().wait = previous;
+    }
+
+    @Override
+    public final @Nullable WaitEdge currentWait() {
         var cold = coldIfAny();
-        return cold == null ? null : cold.blockedOn;
+        return cold == null ? null : cold.wait;
+    }
+
+    /** Thread-safe. */
+    final boolean hasSystemMail() {
+        return systemMail != null;
     }
 
     // ---- backlog

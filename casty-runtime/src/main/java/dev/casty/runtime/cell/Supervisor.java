@@ -65,6 +65,12 @@ final class Supervisor {
         return supervisor == null ? null : supervisor.lastFailure;
     }
 
+    /** Whether the actor has failed and its parent decides what follows. Called between two turns. */
+    static boolean awaitsVerdict(Cell cell) {
+        var failure = lastFailure(cell);
+        return cell.is(CellState.FAILED) && failure != null && !(failure.cause() instanceof StateLostException);
+    }
+
     static void clearFailure(Cell cell) {
         var supervisor = ifAny(cell);
         if (supervisor != null) {
@@ -212,7 +218,7 @@ final class Supervisor {
         var child = report.child();
         var cause = report.failure().cause();
         // If the parent isn't running, its own stop or failure stops the children.
-        if (!parent.is(CellState.RUNNING) || !Children.of(parent).contains(child)) {
+        if (!parent.isRunning() || !Children.of(parent).contains(child)) {
             return;
         }
         Directive directive;

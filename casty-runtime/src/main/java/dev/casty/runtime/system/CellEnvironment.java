@@ -399,6 +399,13 @@ final class CellEnvironment implements Environment {
     }
 
     @Override
+    public void mayWaitForOtherNode() {
+        if (host != null) {
+            host.mayWaitForOtherNode();
+        }
+    }
+
+    @Override
     public void release(Cell cell) {
         Objects.requireNonNull(host, "host").release(cell);
     }

@@ -3,7 +3,7 @@ package dev.casty.runtime.system;
 import dev.casty.inspect.RunningHandler;
 import dev.casty.inspect.RunningHandler.Wait;
 import dev.casty.runtime.actor.ask.Ask;
-import dev.casty.runtime.actor.ask.FutureAsk;
+import dev.casty.runtime.actor.ask.AskWait;
 import dev.casty.runtime.actor.dispatch.Dispatcher;
 import dev.casty.runtime.actor.dispatch.RunningTask;
 import dev.casty.runtime.actor.telemetry.Descriptions;
@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,23 +34,12 @@ record HandlerSnapshot(Map<Cell, RunningTask> running, Map<String, Ask> asks) {
         for (var each : dispatcher.runningTasks()) {
             if (each.task() instanceof Cell cell) {
                 running.put(cell, each);
-                var ask = askOf(cell, each.thread());
-                if (ask != null && !ask.isDone()) {
-                    asks.put(cell.path(), ask);
+                if (cell.currentWait() instanceof AskWait wait && !wait.ask().isDone()) {
+                    asks.put(cell.path(), wait.ask());
                 }
             }
         }
         return new HandlerSnapshot(running, asks);
-    }
-
-    /** An actor that is blocked on an ask's future is recognized by its thread's park blocker. */
-    private static @Nullable Ask askOf(Cell cell, @Nullable Thread thread) {
-        var ask = cell.blockingAsk();
-        return ask != null
-                ? ask
-                : thread != null && LockSupport.getBlocker(thread) instanceof FutureAsk.Reply reply
-                        ? reply.ask()
-                        : null;
     }
 
     Set<Cell> cells() {

@@ -16,6 +16,7 @@ import dev.casty.runtime.actor.host.AskFailure;
 import dev.casty.runtime.actor.host.AsyncFailure;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.HostedSystem;
+import dev.casty.runtime.actor.host.MessageWait;
 import dev.casty.runtime.actor.host.PendingAsk;
 import dev.casty.runtime.actor.host.PermanentFailure;
 import dev.casty.runtime.actor.host.Platform;
@@ -32,6 +33,8 @@ import dev.casty.runtime.durable.effects.wakeup.WakeUpPoller;
 import dev.casty.runtime.durable.spec.StoredSpec;
 import dev.casty.spi.ActorType;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -193,6 +196,17 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
     @Override
     public long wallMillis() {
         return environment.clock().wallMillis();
+    }
+
+    @Override
+    public List<MessageWait> messageWaits() {
+        var waits = new ArrayList<MessageWait>();
+        for (var task : environment.dispatcher().running()) {
+            if (task instanceof Cell cell && cell.currentWait() instanceof MessageWait wait) {
+                waits.add(wait);
+            }
+        }
+        return waits;
     }
 
     @Override

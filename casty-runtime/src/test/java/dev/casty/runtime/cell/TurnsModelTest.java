@@ -141,6 +141,9 @@ public class TurnsModelTest {
         }
 
         @Override
+        void beforeSuspension() {}
+
+        @Override
         void completePassivation() {}
 
         @Override

@@ -5,6 +5,8 @@ import dev.casty.annotation.On;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** An actor with blocking handlers, used to cause a stuck handler and a deadlock. */
 @Actor
@@ -24,12 +26,13 @@ final class Clerk {
     }
 
     /**
-     * Asks another clerk repeatedly, until all clerks happen to wait at the same time and deadlock. With {@code ask},
-     * Casty would detect the cycle and fail immediately, but it can't tell which actor is blocked on a future.
+     * Asks another clerk repeatedly, until all clerks happen to wait at the same time and deadlock. Casty doesn't
+     * break this cycle, because each wait has a limit that is shorter than its ask's timeout.
      */
     @On
-    void checkWith(CheckWith order, ClerkContext ctx) throws InterruptedException, ExecutionException {
-        order.other().askAsync(new GetAnswer(), Duration.ofHours(12)).get();
+    void checkWith(CheckWith order, ClerkContext ctx)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        order.other().askAsync(new GetAnswer(), Duration.ofHours(24)).get(12, TimeUnit.HOURS);
         ctx.self().send(order);
     }
 

@@ -4,6 +4,7 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /** An actor that blocks, spawns, schedules or fails on request. */
 @Actor
@@ -35,7 +36,11 @@ final class Clerk {
     void waitFor(WaitFor message) throws InterruptedException {
         message.all().countDown();
         message.all().await();
-        message.other().askAsync(new Ping(), Duration.ofSeconds(10)).join();
+        // Deadlock detection leaves a wait alone that ends before the ask's timeout.
+        message.other()
+                .askAsync(new Ping(), Duration.ofSeconds(20))
+                .orTimeout(10, TimeUnit.SECONDS)
+                .join();
     }
 
     @On

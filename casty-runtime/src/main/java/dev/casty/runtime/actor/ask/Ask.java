@@ -100,11 +100,6 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
         return asked;
     }
 
-    @Override
-    public boolean isBlocking() {
-        return false;
-    }
-
     /** Records that the reply may follow after the handler returns, so the caller no longer waits for that handler. */
     public final void defer() {
         setFlag(DEFERRED);

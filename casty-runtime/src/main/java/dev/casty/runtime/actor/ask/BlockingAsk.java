@@ -68,11 +68,6 @@ public final class BlockingAsk extends TimedAsk implements BooleanSupplier {
         return result();
     }
 
-    @Override
-    public boolean isBlocking() {
-        return true;
-    }
-
     /** Whether the ask is done. */
     @Override
     public boolean getAsBoolean() {
@@ -82,7 +77,8 @@ public final class BlockingAsk extends TimedAsk implements BooleanSupplier {
     static String timeoutMessage(Ask ask, Duration timeout) {
         return ask.asked().path() + " did not answer " + Descriptions.name(ask.message()) + " within "
                 + timeout.toMillis()
-                + " ms. It may still be handling this message or an earlier one; use a longer timeout, or askAsync";
+                + " ms. It may be slow, may have put off its reply, or may be in a deadlock that Casty can't see, such"
+                + " as one through a lock or CompletableFuture.allOf. Take a thread dump before you raise the timeout";
     }
 
     static long saturatedNanos(Duration timeout) {

@@ -27,13 +27,17 @@ import org.jspecify.annotations.Nullable;
  * to the ask directly.
  *
  * <p>To make this decision atomic, it shares one field with the outcome. Before a callback is attached,
- * {@link #OBSERVED} is stored in that field. If the outcome is already there, the future is completed first, and the
+ * {@link Observed} is stored in that field. If the outcome is already there, the future is completed first, and the
  * callback runs on the thread that attaches it. One gap remains: if {@code CompletableFuture.allOf} or {@code anyOf}
  * races with the reply, a worker may complete the combined future.
  */
 public final class FutureAsk extends TimedAsk implements BooleanSupplier, Runnable {
     /** Marks a future that has, or may have, callbacks. */
-    private static final Listener OBSERVED = new Listener() {};
+    private enum Observed implements Listener {
+        PLAIN,
+        /** The future or a derived stage also has a timeout that is shorter than the ask's. */
+        WITH_SHORTER_LIMIT
+    }
 
     private final Reply future = new Reply();
     private Duration timeout = Duration.ZERO;
@@ -100,6 +104,15 @@ public final class FutureAsk extends TimedAsk implements BooleanSupplier, Runnab
         return future;
     }
 
+    void markShorterLimit() {
+        future.observe();
+        listen(Observed.PLAIN, Observed.WITH_SHORTER_LIMIT);
+    }
+
+    boolean hasShorterLimit() {
+        return listener() == Observed.WITH_SHORTER_LIMIT;
+    }
+
     /** Whether the future is done. */
     @Override
     public boolean getAsBoolean() {
@@ -119,7 +132,7 @@ public final class FutureAsk extends TimedAsk implements BooleanSupplier, Runnab
             notifyListeners(observed);
         }
         // A timeout also uses the executor, to keep the scheduler's thread free.
-        if (listener == OBSERVED || hasCallerGivenUp() || future.getNumberOfDependents() > 0) {
+        if (listener instanceof Observed || hasCallerGivenUp() || future.getNumberOfDependents() > 0) {
             runOnExecutor(listener instanceof InlineListener ? () -> completeFuture(listener, false) : this);
         } else {
             completeFuture(listener, true);
@@ -184,10 +197,11 @@ public final class FutureAsk extends TimedAsk implements BooleanSupplier, Runnab
     }
 
     /** The future that the caller holds. Cancelling it ends the wait, but does not recall the message. */
-    public final class Reply extends FlushingFuture<@Nullable Object> {
+    public final class Reply extends AskFuture<@Nullable Object> {
         private Reply() {}
 
-        public Ask ask() {
+        @Override
+        FutureAsk source() {
             return FutureAsk.this;
         }
 
@@ -200,6 +214,10 @@ public final class FutureAsk extends TimedAsk implements BooleanSupplier, Runnab
         @Override
         void beforeWait() {
             if (isDone()) {
+                return;
+            }
+            if (hasCallerGivenUp()) {
+                observe(); // completes the future now, rather than on the executor
                 return;
             }
             var dispatcher = system().dispatcher();
@@ -224,7 +242,7 @@ public final class FutureAsk extends TimedAsk implements BooleanSupplier, Runnab
         private void observe() {
             while (!isDone()) {
                 var before = listener();
-                if (before == OBSERVED) {
+                if (before instanceof Observed) {
                     return;
                 }
                 if (FutureAsk.this.isDone()) {
@@ -236,7 +254,7 @@ public final class FutureAsk extends TimedAsk implements BooleanSupplier, Runnab
                     }
                     break;
                 }
-                if (listen(before, OBSERVED)) {
+                if (listen(before, Observed.PLAIN)) {
                     if (before instanceof InlineListener inlineListener) {
                         var unused = whenComplete(inlineListener::onOutcome);
                     }

@@ -1,66 +1,87 @@
 package dev.casty.runtime.actor.ask;
 
 import dev.casty.AskCycleException;
-import dev.casty.runtime.actor.host.ActorEndpoint;
-import dev.casty.runtime.actor.host.PendingAsk;
-import dev.casty.runtime.actor.telemetry.Descriptions;
-import java.util.ArrayList;
+import dev.casty.runtime.actor.host.MessageWait;
+import dev.casty.runtime.actor.host.WaitEdge;
+import dev.casty.runtime.actor.host.WaitPath;
+import java.util.Collections;
 import java.util.List;
+import java.util.StringJoiner;
 
 /**
- * Detects cycles of local actors that are blocked on asks to each other. In the wait-for graph, a blocked actor points
- * to the receiver of its ask for as long as the ask has no outcome and its reply is not deferred.
+ * Detects cycles in the wait-for graph of the local actors. Each actor publishes its {@link WaitEdge} and then checks
+ * it, so the wait that starts last finds the cycle.
  *
  * <p>The graph is not locked, so a single walk may see edges that never existed at the same time. A second walk over
- * the same asks confirms the cycle: an edge that both walks see existed between them, so all edges existed together. If
- * two actors close a cycle concurrently, both asks may fail.
+ * the same waits confirms the cycle: an edge that both walks see existed between them, so all edges existed together.
+ * If two actors close a cycle concurrently, both of their asks may fail.
  */
 public final class LocalDeadlockDetector {
-    /** A longer chain is assumed not to be a cycle; its asks end by timing out. */
-    private static final int MAX_LENGTH = 10_000;
-
     private LocalDeadlockDetector() {}
 
     /**
-     * Checks an ask on which {@code asker} is about to block. It must already be the asker's {@code blockingAsk}.
+     * Checks the published wait for an ask that has not been sent yet.
      *
      * @throws AskCycleException if the receiver is waiting for the asker, directly or indirectly
      */
-    public static void check(ActorEndpoint asker, BlockingAsk ask) {
-        var cycle = walk(asker, ask);
-        if (!cycle.isEmpty() && cycle.equals(walk(asker, ask))) {
-            throw new AskCycleException(describe(asker, cycle), false);
+    public static void checkBeforeSending(AskWait wait) {
+        var cycle = confirmedCycle(wait);
+        if (!cycle.isEmpty()) {
+            throw new AskCycleException(describe(cycle), false);
         }
     }
 
-    /** Returns the asks that lead from the asker back to itself, or an empty list if there is no cycle. */
-    private static List<PendingAsk> walk(ActorEndpoint asker, BlockingAsk first) {
-        var asks = new ArrayList<PendingAsk>();
-        for (PendingAsk ask = first; asks.size() < MAX_LENGTH; ) {
-            asks.add(ask);
-            if (ask.asked().equals(asker)) { // not ==, because the receiver may be a handle that resolves a path
-                return asks;
+    /** Breaks the cycles through a published wait, by aborting an ask in each, or a send if there is no ask. */
+    public static void breakCycles(WaitEdge wait) {
+        for (var cycle = confirmedCycle(wait); !cycle.isEmpty(); cycle = confirmedCycle(wait)) {
+            var victim = victimOf(cycle);
+            Collections.rotate(cycle, -cycle.indexOf(victim));
+            victim.abort(describe(cycle));
+        }
+    }
+
+    private static MessageWait victimOf(List<WaitEdge> cycle) {
+        var candidates = cycle.stream()
+                .filter(MessageWait.class::isInstance)
+                .map(MessageWait.class::cast)
+                .toList();
+        return candidates.stream().filter(MessageWait::isAsk).findFirst().orElseGet(candidates::getFirst);
+    }
+
+    private static List<WaitEdge> confirmedCycle(WaitEdge first) {
+        if (first.blockers().isEmpty()) {
+            return List.of(); // the common case, which allocates nothing
+        }
+        // If the walks differ, another actor has broken one of several cycles, or has just closed one.
+        List<WaitEdge> previous = List.of();
+        var cycle = cycle(first);
+        while (!cycle.isEmpty() && !cycle.equals(previous)) {
+            previous = cycle;
+            cycle = cycle(first);
+        }
+        return cycle;
+    }
+
+    /** Returns the waits that lead from the first back to itself, or an empty list if there is no cycle. */
+    private static List<WaitEdge> cycle(WaitEdge first) {
+        for (var path : WaitPath.allFrom(first)) {
+            if (path.isCycle(first)) {
+                var waits = path.waits();
+                waits.removeLast();
+                return waits;
             }
-            var next = ask.asked().blockingAsk();
-            if (next == null || next.isDone() || next.isDeferred()) {
-                return List.of();
-            }
-            ask = next;
         }
         return List.of();
     }
 
-    private static String describe(ActorEndpoint asker, List<PendingAsk> cycle) {
-        var text = new StringBuilder("deadlock in a cycle of actors that wait for each other: ").append(asker.path());
-        for (var ask : cycle) {
-            text.append(" asks ")
-                    .append(ask.asked().path())
-                    .append(" (")
-                    .append(Descriptions.name(ask.message()))
-                    .append(')');
+    private static String describe(List<WaitEdge> cycle) {
+        boolean hasOnlyAsks =
+                cycle.stream().allMatch(each -> each instanceof AskWait wait && wait.ask() instanceof BlockingAsk);
+        var text = new StringJoiner(
+                hasOnlyAsks ? " " : ", which ", cycle.getFirst().waiter().path() + " ", ".");
+        for (int at = 0; at < cycle.size(); at++) {
+            text.add(cycle.get(at).describe(cycle.get((at + 1) % cycle.size()).waiter()));
         }
-        return text.append(". Break the cycle: have one of them use send instead of ask, or askAsync with"
-                        + " ctx.pipeToSelf")
-                .toString();
+        return MessageWait.describeDeadlock(text.toString());
     }
 }

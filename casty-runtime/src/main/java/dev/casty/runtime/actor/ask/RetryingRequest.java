@@ -12,7 +12,6 @@ import dev.casty.journal.JournalException;
 import dev.casty.runtime.actor.delivery.RequestStatus;
 import dev.casty.runtime.actor.delivery.RequestTag;
 import dev.casty.runtime.actor.host.ActorEndpoint;
-import dev.casty.runtime.actor.host.PendingAsk;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.spi.OnceKey;
@@ -40,6 +39,9 @@ public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Call
     private final long timeoutMillis;
     private final long deadline;
 
+    /** Read by deadlock detection, on any thread. */
+    private volatile @Nullable RequestAttempt latest;
+
     // Each attempt happens-before the next, so these need no lock.
     private @Nullable Ask ask;
     private long backoffNanos = MIN_BACKOFF_NANOS;
@@ -61,6 +63,16 @@ public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Call
         attempt();
     }
 
+    ActorEndpoint receiver() {
+        return receiver;
+    }
+
+    /** Whether the receiver has handled the request, and will reply later. */
+    boolean isDeferred() {
+        var attempt = latest;
+        return attempt != null && attempt.isDeferred();
+    }
+
     private Ask ask() {
         return Objects.requireNonNull(ask, "ask");
     }
@@ -75,6 +87,7 @@ public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Call
                 ? new RequestTag(tag.kind(), tag.name(), timeoutMillis)
                 : tag;
         var attempt = new RequestAttempt(content, receiver, sent, system.eventBus(), this);
+        latest = attempt;
         try {
             receiver.deliver(attempt);
         } catch (AskException rejected) {
@@ -170,12 +183,6 @@ public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Call
     @Override
     public void deadLetter(Object message, String reason) {
         receiver.deadLetter(message, reason);
-    }
-
-    /** Returns null, because a stored reply may come from any later handler, so waiting for it proves no deadlock. */
-    @Override
-    public @Nullable PendingAsk blockingAsk() {
-        return null;
     }
 
     @Override

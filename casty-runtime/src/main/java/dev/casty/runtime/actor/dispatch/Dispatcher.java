@@ -28,7 +28,7 @@ public interface Dispatcher {
     /**
      * Blocks on an ask's future as on any other future, without immediately replacing the worker.
      *
-     * @param future the park blocker, from which inspection learns what the thread is waiting for
+     * @param future the park blocker, which a thread dump shows
      */
     default void parkInFuture(Object future) {
         LockSupport.park(future);

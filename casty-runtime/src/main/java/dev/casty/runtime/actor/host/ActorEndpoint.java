@@ -46,9 +46,10 @@ public interface ActorEndpoint extends ActorInfo {
     /** Publishes an undeliverable message as a dead letter. */
     void deadLetter(Object message, String reason);
 
-    /** Returns the ask on which this actor's handler is blocked, or null. */
-    @Nullable
-    PendingAsk blockingAsk();
+    /** Returns the wait that keeps this actor from taking messages, or null if it has none on this node. */
+    default @Nullable WaitEdge currentWait() {
+        return null;
+    }
 
     /**
      * Releases an effect of this actor once its earlier changes are durable, along with those of the actor whose

@@ -69,6 +69,9 @@ public interface HostedActor extends Target, ActorEndpoint, Watchable {
     /** Like {@link #requestStop}, for an actor whose name now belongs to another instance. */
     void stopSuperseded();
 
+    /** Whether the actor has deferred its reply to an ask from another node, which that node can't know. */
+    boolean owesRemoteReply();
+
     /**
      * Offers the spec of an application's spawn. Returns false if the actor was {@linkplain HostedSystem#reactivate
      * reactivated} and is dormant or has another spec; it must then be retired, and a new one spawned.

@@ -13,6 +13,7 @@ import dev.casty.runtime.system.HostedLocalSystem;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.EventSource;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -135,6 +136,9 @@ public interface HostedSystem extends ActorSystem, EventSource, HealthChecks {
 
     /** Returns the wall-clock time in epoch milliseconds. It may jump, so never use it for waiting. */
     long wallMillis();
+
+    /** Returns the waits of the handlers and hooks that are blocked on another actor. */
+    List<MessageWait> messageWaits();
 
     /** Blocks the current thread until {@link #unpark}, an interrupt or the timeout. May also return spuriously. */
     void park(long nanos);

@@ -39,9 +39,6 @@ public interface PendingAsk extends ReplyTo<Object> {
     /** Whether the ask has an outcome. */
     boolean isDone();
 
-    /** Whether the caller's thread is blocked until the reply arrives. */
-    boolean isBlocking();
-
     /** Whether the handler has returned, or may return, before the reply is sent. */
     boolean isDeferred();
 

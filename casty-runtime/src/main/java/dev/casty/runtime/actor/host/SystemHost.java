@@ -55,6 +55,9 @@ public interface SystemHost {
     /** Called on the thread of a reactivated actor without an instance, when it is done and can be retired. */
     void release(HostedActor actor);
 
+    /** Called on an actor's thread when it has added to the {@link HostedSystem#messageWaits}. Must be fast. */
+    void mayWaitForOtherNode();
+
     /** Called on an actor's thread before it replaces its state with a tombstone and releases its reply. */
     void leavesTombstone(HostedActor actor);
 

@@ -1,16 +1,21 @@
 package dev.casty.runtime.actor.send;
 
+import dev.casty.AskCycleException;
 import dev.casty.Mailbox;
 import dev.casty.MailboxFullException;
 import dev.casty.runtime.actor.ask.Ask;
+import dev.casty.runtime.actor.ask.AskWait;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
+import dev.casty.runtime.actor.ask.LocalDeadlockDetector;
 import dev.casty.runtime.actor.ask.RuntimeRequest;
+import dev.casty.runtime.actor.ask.WaitingActor;
 import dev.casty.runtime.actor.dispatch.Dispatcher;
 import dev.casty.runtime.actor.dispatch.Runner;
 import dev.casty.runtime.actor.mailbox.BoundedQueue;
 import dev.casty.runtime.actor.mailbox.Envelope;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies a bounded mailbox's overflow policy to an incoming message: it fails the send, drops the oldest message, or
@@ -101,7 +106,7 @@ public final class Admission {
             if (queue.offerOrWait(element, waiter)) {
                 return true;
             }
-            if (!awaitSpace(element, waiter)) {
+            if (!awaitSpaceAsActor(element, waiter)) {
                 return false;
             }
             if (waiter.signaled && cell.isStopped()) {
@@ -112,9 +117,30 @@ public final class Admission {
         return false;
     }
 
-    /** Returns false if the ask times out before there is space. */
-    private boolean awaitSpace(Object element, SpaceWaiter waiter) {
+    /** Publishes the wait if the sender is an actor, unless it is part of the wait for a blocking ask's reply. */
+    private boolean awaitSpaceAsActor(Object element, SpaceWaiter waiter) {
+        if (!(Runner.currentTask() instanceof WaitingActor sender) || sender.currentWait() instanceof AskWait) {
+            return awaitSpace(element, waiter, null);
+        }
+        var wait = new SpaceWait(sender, cell, queue, element);
+        var previous = sender.beginWait(wait);
+        try {
+            return awaitSpace(element, waiter, wait);
+        } finally {
+            wait.end();
+            sender.endWait(previous);
+        }
+    }
+
+    /** Returns false if the ask times out or fails before there is space. */
+    private boolean awaitSpace(Object element, SpaceWaiter waiter, @Nullable SpaceWait wait) {
         while (!waiter.signaled && !cell.isStopped()) {
+            var deadlock = wait == null ? null : findDeadlock(wait);
+            if (deadlock != null) {
+                queue.cancelWait(waiter);
+                rejectAsDeadlocked(element, deadlock);
+                return false;
+            }
             long remaining = element instanceof Ask ask ? ask.nanosLeft() : Long.MAX_VALUE;
             if (remaining <= 0) {
                 queue.cancelWait(waiter);
@@ -131,6 +157,19 @@ public final class Admission {
             queue.cancelWait(waiter);
         }
         return true;
+    }
+
+    /** Repeated while the sender waits, because another sender may refill the mailbox and thereby close a cycle. */
+    private static @Nullable String findDeadlock(SpaceWait wait) {
+        LocalDeadlockDetector.breakCycles(wait);
+        return wait.deadlock();
+    }
+
+    private void rejectAsDeadlocked(Object element, String deadlock) {
+        if (!(element instanceof Ask ask)) {
+            throw new MailboxFullException(fullMessage(element) + "; " + deadlock);
+        }
+        ask.fail(() -> new AskCycleException(deadlock, false));
     }
 
     private Dispatcher dispatcher() {

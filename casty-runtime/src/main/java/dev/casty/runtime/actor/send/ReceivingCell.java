@@ -3,6 +3,7 @@ package dev.casty.runtime.actor.send;
 import dev.casty.ActorSpec;
 import dev.casty.Mailbox;
 import dev.casty.runtime.actor.ask.BlockingAsk;
+import dev.casty.runtime.actor.ask.WaitingActor;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.mailbox.LinkedQueue;
 import dev.casty.runtime.actor.telemetry.ListenerEpoch;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * which places them next to the queue's tail. Senders write the tail anyway, whereas sharing a cache line with the
  * actor's thread would cost more than the rest of the send.
  */
-public abstract class ReceivingCell extends LinkedQueue implements ActorEndpoint {
+public abstract class ReceivingCell extends LinkedQueue implements WaitingActor {
     /** The {@link ListenerEpoch} value at which no listener wanted this actor's messages. Rarely written. */
     private short unobservedEpoch;
 

@@ -202,6 +202,9 @@ final class RequestReceiver {
     /** The delivery of a call is confirmed at once, so that the messages behind it proceed. */
     private void awaitReply(RequestMessage request, Request pending, Consumer<DeferredEffect> afterCommit) {
         var ask = request.ask;
+        if (!request.isCall()) {
+            ask.defer();
+        }
         boolean polls = !request.isCall() || RequestTag.INQUIRY.equals(ask.tag());
         if (polls && waiting.add(pending.stamp(), ask, request.bytes())) {
             poll.setWithin(POLL_NANOS);

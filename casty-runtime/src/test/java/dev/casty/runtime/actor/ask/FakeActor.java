@@ -6,14 +6,15 @@ import org.jspecify.annotations.Nullable;
 /** A receiver of asks that can itself be blocked on an ask. */
 final class FakeActor implements ActorEndpoint {
     private final String path;
-    private @Nullable BlockingAsk waitsIn;
+    private @Nullable AskWait wait;
 
     FakeActor(String path) {
         this.path = path;
     }
 
-    void waitIn(BlockingAsk ask) {
-        waitsIn = ask;
+    AskWait waitIn(BlockingAsk ask) {
+        wait = new AskWait(this, ask, false);
+        return wait;
     }
 
     @Override
@@ -28,7 +29,7 @@ final class FakeActor implements ActorEndpoint {
     public void deadLetter(Object message, String reason) {}
 
     @Override
-    public @Nullable BlockingAsk blockingAsk() {
-        return waitsIn;
+    public @Nullable AskWait currentWait() {
+        return wait;
     }
 }

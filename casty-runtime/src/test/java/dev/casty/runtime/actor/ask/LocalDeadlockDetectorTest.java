@@ -100,8 +100,7 @@ class LocalDeadlockDetectorTest {
 
     private BlockingAsk asks(FakeActor asker, FakeActor asked) {
         var ask = ask(asked);
-        asker.waitIn(ask);
-        LocalDeadlockDetector.check(asker, ask);
+        LocalDeadlockDetector.checkBeforeSending(asker.waitIn(ask));
         return ask;
     }
 

@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.runtime.actor.delivery.DeliveryPosition;
 import dev.casty.runtime.actor.event.EventBus;
 import dev.casty.runtime.actor.host.ActorEndpoint;
-import dev.casty.runtime.actor.host.PendingAsk;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class TransientReceiverTest {
@@ -28,11 +26,6 @@ class TransientReceiverTest {
 
         @Override
         public void deadLetter(Object message, String reason) {}
-
-        @Override
-        public @Nullable PendingAsk blockingAsk() {
-            return null;
-        }
     }
 
     private DeliveredMessage delivery(long sequence, long number, long previous) {

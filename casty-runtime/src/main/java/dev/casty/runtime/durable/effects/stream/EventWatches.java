@@ -156,9 +156,4 @@ public final class EventWatches implements ActorEndpoint {
     /** Never called, because only asks are delivered here. */
     @Override
     public void deadLetter(Object message, String reason) {}
-
-    @Override
-    public @Nullable PendingAsk blockingAsk() {
-        return null;
-    }
 }
