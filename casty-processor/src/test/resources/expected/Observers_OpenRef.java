@@ -1,6 +1,7 @@
 package u;
 
 import dev.casty.ActorRef;
+import dev.casty.Recipient;
 import dev.casty.codec.Codec;
 import dev.casty.spi.Generated;
 import dev.casty.spi.GeneratedUnion;
@@ -113,5 +114,12 @@ public final class Observers_OpenRef extends GeneratedUnion {
 
     public CompletableFuture<Integer> askAsync(Counter.Count message, Duration timeout) {
         return counter.askAsync(message, timeout);
+    }
+
+    /**
+     * Narrows this union to one of its messages, or to a sealed type that it accepts completely.
+     */
+    public <M> Recipient<M> as(Class<M> type) {
+        return narrow(type);
     }
 }

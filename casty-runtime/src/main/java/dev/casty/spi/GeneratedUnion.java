@@ -1,8 +1,10 @@
 package dev.casty.spi;
 
 import dev.casty.ActorRef;
+import dev.casty.Recipient;
 import dev.casty.UnionRef;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +53,24 @@ public abstract class GeneratedUnion {
         return UnionRef.of(members());
     }
 
+    /**
+     * Implements {@code as}.
+     *
+     * @param spanning the sealed types whose messages are divided among several members
+     */
+    protected final <M> Recipient<M> narrow(Class<M> type, Class<?>... spanning) {
+        Objects.requireNonNull(type, "type");
+        for (var member : members()) {
+            if (GeneratedRef.of(member).actorType().messages().takesAll(type)) {
+                return member.as(type);
+            }
+        }
+        if (!List.of(spanning).contains(type)) {
+            throw new IllegalArgumentException(this + " does not accept every " + type.getName());
+        }
+        return new NarrowedUnion<>(untyped());
+    }
+
     @Override
     public final boolean equals(@Nullable Object other) {
         return other instanceof GeneratedUnion that && members().equals(that.members());
@@ -64,5 +84,18 @@ public abstract class GeneratedUnion {
     @Override
     public final String toString() {
         return untyped().toString();
+    }
+
+    /** A union narrowed to a sealed type that no single member accepts. */
+    private record NarrowedUnion<M>(UnionRef union) implements Recipient<M> {
+        @Override
+        public void send(M message) {
+            union.send(message);
+        }
+
+        @Override
+        public String toString() {
+            return union.toString();
+        }
     }
 }

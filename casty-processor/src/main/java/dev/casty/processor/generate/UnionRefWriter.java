@@ -8,6 +8,7 @@ import com.palantir.javapoet.NameAllocator;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
+import com.palantir.javapoet.TypeVariableName;
 import dev.casty.processor.generate.output.Erasure;
 import dev.casty.processor.generate.output.MethodModifiers;
 import dev.casty.processor.generate.output.RuntimeTypes;
@@ -62,6 +63,7 @@ final class UnionRefWriter {
         writer.addMembers(type);
         writer.addWithMembers(type);
         writer.addMessages(type);
+        writer.addSpanning(type);
         return file.build(type);
     }
 
@@ -230,6 +232,36 @@ final class UnionRefWriter {
                 messages(actor, seen).forEach(each -> addMessage(field, each, type));
             }
         }
+    }
+
+    // public void send(Event message) {
+    //     untyped().send(message);
+    // }
+    //
+    // public <M> Recipient<M> as(Class<M> type) {
+    //     return narrow(type, Event.class);
+    // }
+    private void addSpanning(TypeSpec.Builder type) {
+        var visibility = union.declaration().effectiveVisibility();
+        var arguments = CodeBlock.builder().add("type");
+        for (var each : union.spanning()) {
+            arguments.add(", $T.class", each.name());
+            type.addMethod(MethodSpec.methodBuilder("send")
+                    .addModifiers(MethodModifiers.method(visibility, each.visibility()))
+                    .addParameter(each.type(), "message")
+                    .addStatement("untyped().send(message)")
+                    .build());
+        }
+        var message = TypeVariableName.get("M");
+        type.addMethod(MethodSpec.methodBuilder("as")
+                .addJavadoc(
+                        "Narrows this union to one of its messages, or to a sealed type that it accepts completely.\n")
+                .addModifiers(Modifier.PUBLIC)
+                .addTypeVariable(message)
+                .returns(ParameterizedTypeName.get(RuntimeTypes.RECIPIENT, message))
+                .addParameter(ParameterizedTypeName.get(ClassName.get(Class.class), message), "type")
+                .addStatement("return narrow($L)", arguments.build())
+                .build());
     }
 
     private Stream<SealedSupertype> supertypes(ActorModel actor, Set<ClassName> seen) {

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
  * Describes a {@code @Union} interface and its members.
  *
  * @param members the values of {@code @Union}, in order
+ * @param spanning the sealed types whose instances are all messages, but not of the same actor; sorted by name
  * @param resolved whether the compiler resolved all members; if not, it reports the error itself
  * @param javaLangNames the {@code java.lang} names that are shadowed by a class in the union's package
  * @param warnings the warnings that generated code must suppress
@@ -21,12 +22,14 @@ public record UnionModel(
         Declaration declaration,
         GeneratedName ref,
         List<Member> members,
+        List<SealedSupertype> spanning,
         boolean resolved,
         Set<String> javaLangNames,
         Set<String> warnings,
         Origin origin) {
     public UnionModel {
         members = List.copyOf(members);
+        spanning = List.copyOf(spanning);
         javaLangNames = Set.copyOf(javaLangNames);
         warnings = Set.copyOf(warnings);
     }

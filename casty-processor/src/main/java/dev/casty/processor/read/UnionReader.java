@@ -1,6 +1,8 @@
 package dev.casty.processor.read;
 
 import com.palantir.javapoet.ClassName;
+import dev.casty.processor.model.ActorModel;
+import dev.casty.processor.model.SealedSupertype;
 import dev.casty.processor.model.UnionModel;
 import dev.casty.processor.model.UnionModel.ActorMember;
 import dev.casty.processor.model.UnionModel.Circular;
@@ -14,6 +16,7 @@ import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.GeneratedNames;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.ShadowedNames;
+import dev.casty.processor.read.handler.MessageCollector;
 import dev.casty.processor.read.type.TypeReader;
 import dev.casty.processor.read.type.TypeUse;
 import java.util.ArrayList;
@@ -21,6 +24,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.TypeElement;
@@ -56,15 +60,30 @@ public final class UnionReader {
         for (var value : Annotations.values(annotation, "value")) {
             members.addAll(member(annotation, value));
         }
+        var spanning = spanning(members.stream().flatMap(Member::actors).toList());
         warnings.addAll(types.warnings());
         return new UnionModel(
                 Declarations.read(union, types.origin(union)),
                 compilation.generatedName(union, GeneratedNames.Role.REF),
                 members,
+                spanning,
                 types.isResolved(),
                 ShadowedNames.in(compilation.elements(), union),
                 warnings,
                 Origin.of(union, annotation));
+    }
+
+    private List<SealedSupertype> spanning(List<ActorModel> actors) {
+        var messages = new MessageCollector(types);
+        actors.stream()
+                .flatMap(each -> each.protocol().messages().stream())
+                .flatMap(each -> Stream.ofNullable(
+                        compilation.elements().getTypeElement(each.name().canonicalName())))
+                .forEach(each -> messages.add(each, Origin.of(union)));
+        return messages.supertypes().stream()
+                .filter(type ->
+                        actors.stream().noneMatch(each -> each.protocol().contains(type.name())))
+                .toList();
     }
 
     /** Returns the member, or nothing if the code is erroneous. */
