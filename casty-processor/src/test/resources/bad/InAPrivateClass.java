@@ -1,4 +1,4 @@
-// expect: CASTY-0405 | class Worker | is nested in a private class
+// expect: CASTY-0405 | class Worker | is in a private class
 package bad;
 
 import dev.casty.annotation.Actor;

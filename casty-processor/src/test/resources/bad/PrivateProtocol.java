@@ -1,4 +1,4 @@
-// expect: CASTY-0509 | void any(Message msg) | each of the messages Message.Add and Message.Remove is private
+// expect: CASTY-0509 | void any(Message msg) | each of the messages Message.Add and Message.Remove is not accessible
 package bad;
 
 import dev.casty.annotation.Actor;

@@ -1,4 +1,4 @@
-// expect: CASTY-0509 | Total total(GetTotal msg) | the reply Total to GetTotal is private
+// expect: CASTY-0509 | Total total(GetTotal msg) | the reply Total to GetTotal is not accessible
 // expect: CASTY-0509 | PrivateTypes(Settings settings) | constructor
 package bad;
 

@@ -30,8 +30,7 @@ public final class CastyLint implements Plugin {
                 new RealTimeCheck(),
                 new DeliveryAskCheck(),
                 new NonDurableDeliveryCheck(),
-                new EscapingStateCheck(task.getElements()),
-                new LostOrderingCheck());
+                new EscapingStateCheck(task.getElements()));
         task.addTaskListener(new CheckRunner(Trees.instance(task), checks));
     }
 }

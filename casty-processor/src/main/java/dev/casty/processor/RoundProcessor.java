@@ -220,6 +220,7 @@ final class RoundProcessor {
             var isValid = actor.resolved() && violations.isEmpty();
             if (isValid) {
                 reportNotes(actor);
+                ActorWarnings.reportForValid(compilation, type, actor, reporter);
                 reporter.warn(actorValidator.warnings(actor));
             }
             // Schema violations don't affect code generation.
@@ -272,7 +273,7 @@ final class RoundProcessor {
     /** The notes have no position, because tools would show a positioned note as a problem in the class. */
     private void reportNotes(ActorModel actor) {
         reporter.warn(KotlinWarnings.of(actor));
-        Generator.hint(actor).ifPresent(this::note);
+        Generator.hints(actor).forEach(this::note);
         diagramActors.put(actor.declaration().name().canonicalName(), actor);
         if (prints("state")) {
             Generator.state(actor).ifPresent(this::note);

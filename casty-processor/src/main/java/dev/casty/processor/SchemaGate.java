@@ -38,7 +38,6 @@ final class SchemaGate {
     /** The option that updates the file. */
     static final String UPDATE = "casty.schema.update";
 
-    private static final String CLUSTER = "dev.casty.cluster.ClusterScope";
     private static final Set<String> ON = Set.of("", "true", "yes", "on", "1");
     private static final Set<String> OFF = Set.of("false", "no", "off", "0");
 
@@ -149,7 +148,7 @@ final class SchemaGate {
     }
 
     private List<Violation> check(ActorModel actor, Compilation compilation, SchemaFile file, Baseline baseline) {
-        boolean isClustered = compilation.elements().getTypeElement(CLUSTER) != null;
+        boolean isClustered = compilation.isClustered();
         var now = ActorFacts.of(actor, isClustered);
         var evolution = new Evolution(
                 actor, baseline.schema(), now, isClustered, new SourceDeclarationLookup(compilation), file.name());

@@ -335,11 +335,11 @@ public final class Codecs {
                 in -> Sequences.readSorted(in, element, TreeSet::new));
     }
 
-    /** Returns a codec that encodes the collection as an array of its elements. */
+    /** Returns a codec that reads the elements into a {@code LinkedHashSet}, in case the original was one. */
     public static <E> Codec<HashSet<E>> hashSet(Codec<E> element) {
         return of(
                 (out, value) -> Sequences.write(out, value, element),
-                in -> Sequences.read(in, element, HashSet::newHashSet));
+                in -> Sequences.read(in, element, LinkedHashSet::newLinkedHashSet));
     }
 
     /** Returns a codec that encodes the collection as an array of its elements. */
@@ -417,11 +417,11 @@ public final class Codecs {
         return of((out, map) -> Entries.writeSorted(out, map, key, value), in -> Entries.readSorted(in, key, value));
     }
 
-    /** Returns a codec that encodes the entries as a MessagePack map. */
+    /** Returns a codec that reads the entries into a {@code LinkedHashMap}, in case the original was one. */
     public static <K, V> Codec<HashMap<K, V>> hashMap(Codec<K> key, Codec<V> value) {
         return of(
                 (out, map) -> Entries.write(out, map, key, value),
-                in -> Entries.read(in, key, value, HashMap::newHashMap));
+                in -> Entries.read(in, key, value, LinkedHashMap::newLinkedHashMap));
     }
 
     /** Returns a codec that encodes the entries as a MessagePack map. */

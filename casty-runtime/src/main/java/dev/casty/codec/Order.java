@@ -123,9 +123,9 @@ final class Order {
 
     private static CodecException lost(Object collection) {
         return new CodecException("a " + collection.getClass().getSimpleName()
-                + " with a comparator is not serializable, because the comparator is code. Use natural order or"
-                + " CASE_INSENSITIVE_ORDER; or keep it in a final field of the actor, whose"
-                + " elements are restored in place");
+                + " with a comparator is not serializable, because the comparator is code. Use natural order"
+                + " or CASE_INSENSITIVE_ORDER; or keep it directly in a field of the actor, and create it in"
+                + " the constructor");
     }
 
     /** Returns the comparator of a marked collection, or null for natural order. */

@@ -2,6 +2,7 @@ package dev.casty.spi;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -9,13 +10,16 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedList;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,11 +28,62 @@ import org.jspecify.annotations.Nullable;
  * similar collection instead of modifying that one.
  */
 final class Alike {
+    /** The JDK's views of another collection. Clearing one would remove the elements of that collection. */
+    private static final Pattern VIEW = Pattern.compile(
+            "java\\.util\\.\\w+\\$\\w*(KeySet|Values|EntrySet|SubList|SubMap)|java\\.util\\.Reverse\\w+View.*");
+
+    private static final Class<?> FIXED_SIZE = Arrays.asList().getClass();
+
     private Alike() {}
+
+    /** Like {@link #filled}, but returns {@code read} itself if {@code kept} is not suitable. */
+    static <C> C filledOr(C kept, C read, boolean inPlace) {
+        boolean isSuitable = !isEmptyForever(kept) && !isView(kept) && !hasOrderOfItsOwn(read, kept);
+        return Objects.requireNonNullElse(isSuitable ? filled(kept, read, inPlace) : null, read);
+    }
+
+    private static boolean isView(Object collection) {
+        var name = collection.getClass().getName();
+        return (name.contains("$") || name.endsWith("View"))
+                && VIEW.matcher(name).matches();
+    }
+
+    /** Returns a collection or map like {@code kept} with the contents of {@code read}, or null if it can't hold them. */
+    @SuppressWarnings("unchecked") // both are values of the same field
+    static <C> @Nullable C filled(C kept, Object read, boolean inPlace) {
+        try {
+            if (kept instanceof Map<?, ?> map) {
+                var own = (Map<Object, Object>) (inPlace ? map : emptyLike(map));
+                own.clear();
+                own.putAll((Map<?, ?>) read);
+                return own.size() == ((Map<?, ?>) read).size() ? (C) own : null;
+            }
+            var own = (Collection<Object>) (inPlace ? kept : emptyLike((Collection<?>) kept));
+            replace(own, (Collection<?>) read);
+            return own.size() == ((Collection<?>) read).size() ? (C) own : null;
+        } catch (RuntimeException e) { // unmodifiable, or rejects some elements
+            return null;
+        }
+    }
+
+    /** Replaces the elements. A list that keeps its size isn't modified structurally, so its sublists stay valid. */
+    static <E extends @Nullable Object> void replace(Collection<E> kept, Collection<? extends E> read) {
+        boolean isSettable = kept instanceof ArrayList || kept instanceof LinkedList || kept.getClass() == FIXED_SIZE;
+        if (isSettable && kept instanceof List<E> list && list.size() == read.size()) {
+            var positions = list.listIterator();
+            for (E each : read) {
+                positions.next();
+                positions.set(each);
+            }
+        } else {
+            kept.clear();
+            kept.addAll(read);
+        }
+    }
 
     /** Returns an empty copy. If the class is not a known JDK collection, clears and returns the collection itself. */
     @SuppressWarnings("unchecked") // a clone has the same class as the original
-    static <C extends Collection<?>> C emptyLike(C collection) {
+    private static <C extends Collection<?>> C emptyLike(C collection) {
         var alike = (C)
                 switch (collection) {
                     case ArrayList<?> list -> list.clone();
@@ -47,7 +102,7 @@ final class Alike {
 
     /** Like {@link #emptyLike(Collection)}, for a map. */
     @SuppressWarnings("unchecked")
-    static <M extends Map<?, ?>> M emptyLike(M map) {
+    private static <M extends Map<?, ?>> M emptyLike(M map) {
         var alike = (M)
                 switch (map) {
                     case HashMap<?, ?> hash -> hash.clone();
@@ -72,7 +127,7 @@ final class Alike {
      * Returns whether the recovered collection has an ordering that the constructor's collection lacks, which means
      * that the actor assigned it to the field later.
      */
-    static boolean hasOrderOfItsOwn(Object collection, Object kept) {
+    private static boolean hasOrderOfItsOwn(Object collection, Object kept) {
         return isSorted(collection)
                 && (!isSorted(kept) || (comparator(kept) == null && comparator(collection) != null));
     }
@@ -81,10 +136,11 @@ final class Alike {
         return collection instanceof SortedMap<?, ?> || collection instanceof SortedSet<?>;
     }
 
-    private static @Nullable Comparator<?> comparator(Object collection) {
+    static @Nullable Comparator<?> comparator(Object collection) {
         return switch (collection) {
             case SortedMap<?, ?> map -> map.comparator();
             case SortedSet<?> set -> set.comparator();
+            case PriorityQueue<?> queue -> queue.comparator();
             default -> null;
         };
     }
@@ -93,7 +149,7 @@ final class Alike {
      * Detects {@code Collections.emptyList()} and its relatives, which accept {@code clear()} and an empty
      * {@code addAll} but reject any element.
      */
-    static boolean isEmptyForever(Object collection) {
+    private static boolean isEmptyForever(Object collection) {
         return collection.getClass().getName().startsWith("java.util.Collections$Empty");
     }
 }

@@ -8,10 +8,13 @@ import dev.casty.codec.Key;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -146,6 +149,14 @@ public abstract class StateType<A> {
                         + " Restore its type, and move its contents to a new field");
     }
 
+    /**
+     * Returns whether the current value of a field has an order that is not stored, so that it can be recovered only
+     * into a sorted collection that the constructor has created.
+     */
+    public boolean dependsOnInitialOrder(A actor, int field) {
+        return false;
+    }
+
     /** Writes the value of a field. */
     public abstract void write(A actor, int field, Packer out);
 
@@ -199,31 +210,54 @@ public abstract class StateType<A> {
      */
     public static <E extends @Nullable Object, C extends Collection<E>> @Nullable C refilled(
             @Nullable C kept, @Nullable C read) {
-        if (kept == null || read == null || Alike.isEmptyForever(kept) || Alike.hasOrderOfItsOwn(read, kept)) {
-            return read;
-        }
-        try {
-            var own = Alike.emptyLike(kept);
-            own.addAll(read);
-            return own.size() == read.size() ? own : read;
-        } catch (RuntimeException e) { // unmodifiable, or rejects some elements
-            return read;
-        }
+        return kept == null || read == null ? read : Alike.filledOr(kept, read, false);
     }
 
     /** Like {@link #refilled(Collection, Collection)}, for a map. */
     public static <K extends @Nullable Object, V extends @Nullable Object, M extends Map<K, V>> @Nullable M refilled(
             @Nullable M kept, @Nullable M read) {
-        if (kept == null || read == null || Alike.isEmptyForever(kept) || Alike.hasOrderOfItsOwn(read, kept)) {
-            return read;
+        return kept == null || read == null ? read : Alike.filledOr(kept, read, false);
+    }
+
+    /** Like {@link #refilled(Collection, Collection)}, but fills {@code kept} itself, which other objects refer to. */
+    protected static <C> @Nullable C refilledInPlace(@Nullable C kept, @Nullable C read) {
+        return kept == null || read == null ? read : Alike.filledOr(kept, read, true);
+    }
+
+    /**
+     * Returns the recovered elements in a collection or map that has the comparator of {@code kept}.
+     *
+     * @param inPlace whether to fill {@code kept} itself, because other objects refer to it
+     * @throws CodecException if that comparator rejects an element, or considers two of them equal
+     */
+    protected static <C> @Nullable C sortedLike(C kept, @Nullable Object read, boolean inPlace) {
+        if (read == null) {
+            return null;
         }
-        try {
-            var own = Alike.emptyLike(kept);
-            own.putAll(read);
-            return own.size() == read.size() ? own : read;
-        } catch (RuntimeException e) { // unmodifiable, or rejects some elements
-            return read;
+        var sorted = Alike.filled(kept, read, inPlace);
+        if (sorted == null) {
+            throw new CodecException(
+                    "the comparator of the constructor's collection does not accept all stored elements as distinct");
         }
+        return sorted;
+    }
+
+    /** Writes a value with the codec of its declared type or of a supertype. */
+    protected static <T> void writeAs(Packer out, @Nullable T value, Codec<? super T> codec) {
+        out.packNullable(value, codec);
+    }
+
+    /** Returns whether a value is a sorted collection or map whose comparator can't be stored with it. */
+    protected static boolean hasComparator(@Nullable Object value) {
+        var comparator = value == null ? null : Alike.comparator(value);
+        return comparator != null
+                && !comparator.equals(Comparator.naturalOrder())
+                && !comparator.equals(String.CASE_INSENSITIVE_ORDER);
+    }
+
+    /** Returns whether a queue is ordered by priority, which its declared type doesn't reveal. */
+    protected static boolean isPriorityQueue(@Nullable Queue<?> value) {
+        return value instanceof PriorityQueue;
     }
 
     /** Refills a collection in place, because its field is final or its comparator can't be serialized. */
@@ -234,10 +268,7 @@ public abstract class StateType<A> {
             return;
         }
         try {
-            kept.clear();
-            if (read != null) {
-                kept.addAll(read);
-            }
+            Alike.replace(kept, read == null ? List.of() : read);
         } catch (UnsupportedOperationException e) {
             requireConstant(read != null && Alike.holdsSame(kept, read), e);
         }

@@ -218,7 +218,7 @@ class CodecsTest {
         var set = new TreeSet<>(byLength);
         var map = new TreeMap<String, String>(byLength);
 
-        assertRefused(Codecs.treeSet(text), set, "TreeSet", "comparator", "final field");
+        assertRefused(Codecs.treeSet(text), set, "TreeSet", "comparator", "field of the actor");
         assertRefused(Codecs.sortedSet(text), set, "TreeSet", "comparator");
         assertRefused(Codecs.navigableSet(text), set, "TreeSet", "comparator");
         assertRefused(Codecs.set(text), set, "TreeSet", "comparator");

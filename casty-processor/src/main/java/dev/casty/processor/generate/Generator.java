@@ -11,10 +11,13 @@ import dev.casty.processor.model.Durability.Field;
 import dev.casty.processor.model.UnionModel;
 import dev.casty.processor.model.declaration.Declaration;
 import dev.casty.processor.model.declaration.Visibility;
+import dev.casty.processor.model.type.TypeTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 
 /**
  * The entry point of code generation, which returns the files for an actor or union. It skips any class whose name is
@@ -55,20 +58,31 @@ public final class Generator {
         return Optional.of(SchemaDescriptionWriter.writeState(actor)).filter(each -> !each.isEmpty());
     }
 
-    /** Returns a performance hint for a durable actor, if there is one. */
-    public static Optional<String> hint(ActorModel actor) {
+    /** Returns the performance hints for a durable actor. */
+    public static Stream<String> hints(ActorModel actor) {
+        return Stream.concat(
+                hint(actor, Detection::isUntrackedBecauseFinal, "are final", "Remove final"),
+                hint(
+                        actor,
+                        Detection::isUntrackedBecauseShared,
+                        "are shared with a field that is not persisted",
+                        "Pass them as arguments instead"));
+    }
+
+    private static Stream<String> hint(
+            ActorModel actor, BiPredicate<TypeTable, Field> isCostly, String reason, String remedy) {
         if (!(actor.durability() instanceof Durable durable)) {
-            return Optional.empty();
+            return Stream.empty();
         }
         var costly = durable.persisted().stream()
-                .filter(each -> Detection.isUntrackedBecauseFinal(actor.types(), each))
+                .filter(each -> isCostly.test(actor.types(), each))
                 .map(Field::name)
                 .toList();
         return costly.isEmpty()
-                ? Optional.empty()
-                : Optional.of("these collections in " + actor.declaration().label()
-                        + " are final, so they are serialized after each message: " + String.join(", ", costly)
-                        + ". Remove final to persist only their changes");
+                ? Stream.empty()
+                : Stream.of("these collections in " + actor.declaration().label() + " " + reason
+                        + ", so they are serialized after each message: " + String.join(", ", costly)
+                        + ". " + remedy + " to persist only their changes");
     }
 
     /**

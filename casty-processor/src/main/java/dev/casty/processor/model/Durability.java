@@ -10,6 +10,7 @@ import dev.casty.processor.model.declaration.Visibility;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Describes whether an actor is {@code @Durable} and, if so, which state it persists. */
 public sealed interface Durability {
@@ -27,6 +28,7 @@ public sealed interface Durability {
      * @param version the version of the stored state
      * @param migrations the {@code @Migrate} methods, oldest first
      * @param isQueryable whether the whole state is {@code @Queryable}
+     * @param hazards what recovery can't restore faithfully
      * @param origin the annotation
      */
     record Durable(
@@ -40,6 +42,7 @@ public sealed interface Durability {
             List<Migration> migrations,
             List<Migration> reverts,
             boolean isQueryable,
+            List<RecoveryHazard> hazards,
             Origin origin)
             implements Durability {
         public Durable {
@@ -49,6 +52,26 @@ public sealed interface Durability {
             loads = List.copyOf(loads);
             behaviors = List.copyOf(behaviors);
             migrations = List.copyOf(migrations);
+            hazards = List.copyOf(hazards);
+        }
+
+        /** Returns a copy with the results of analyzing the actor's code. */
+        public Durable with(Function<Field, Sharing> sharing, List<RecoveryHazard> found) {
+            var analyzed =
+                    fields.stream().map(each -> each.with(sharing.apply(each))).toList();
+            return new Durable(
+                    stableName,
+                    excludes,
+                    analyzed,
+                    saves,
+                    loads,
+                    behaviors,
+                    version,
+                    migrations,
+                    reverts,
+                    isQueryable,
+                    found,
+                    origin);
         }
 
         /** Returns the migration that reads a version. */
@@ -67,25 +90,22 @@ public sealed interface Durability {
                     ? List.of()
                     : fields.stream().filter(Field::isPersisted).toList();
         }
-
-        /** Returns the persisted fields that generated code can't access because a subclass field hides them. */
-        public List<Field> hidden() {
-            var names = fields.stream().map(Field::name).toList();
-            return persisted().stream()
-                    .filter(each -> fields.indexOf(each) != names.indexOf(each.name()))
-                    .toList();
-        }
     }
 
     /**
      * The information needed to restore a behavior. The behavior stack is part of the persisted state.
      *
      * @param stableName the name under which the behavior is stored
+     * @param supertypes the number of its supertypes, which is larger than that of any behavior that it extends
      * @param constructors all constructors, including private ones
      * @param fields the instance fields, declared ones before inherited ones
      */
     record BehaviorState(
-            Declaration declaration, String stableName, List<Constructor> constructors, List<Field> fields) {
+            Declaration declaration,
+            String stableName,
+            int supertypes,
+            List<Constructor> constructors,
+            List<Field> fields) {
         public BehaviorState {
             constructors = List.copyOf(constructors);
             fields = List.copyOf(fields);
@@ -151,6 +171,7 @@ public sealed interface Durability {
      *
      * @param stableName the name under which the field is stored
      * @param accessible whether code in the actor's package can access it
+     * @param isHidden whether a subclass has a field of the same name
      * @param isExcluded whether {@code @Durable} excludes it
      * @param fromConstructor whether it is final and matches the name and type of a parameter of a non-private
      *     constructor (of every such constructor, if it is a collection). Such a field is not persisted
@@ -164,6 +185,7 @@ public sealed interface Durability {
             TypeName type,
             Visibility visibility,
             boolean accessible,
+            boolean isHidden,
             boolean isFinal,
             boolean isTransient,
             boolean isExcluded,
@@ -171,10 +193,39 @@ public sealed interface Durability {
             boolean isDeclaredState,
             boolean isQueryable,
             boolean rejectsNull,
+            Sharing sharing,
             Origin origin) {
         /** Returns whether the field is persisted, assuming that the actor has no {@code @SaveState} method. */
         public boolean isPersisted() {
             return !isTransient && !isExcluded && !fromConstructor;
         }
+
+        private Field with(Sharing found) {
+            return new Field(
+                    name,
+                    stableName,
+                    type,
+                    visibility,
+                    accessible,
+                    isHidden,
+                    isFinal,
+                    isTransient,
+                    isExcluded,
+                    fromConstructor,
+                    isDeclaredState,
+                    isQueryable,
+                    rejectsNull,
+                    found,
+                    origin);
+        }
+    }
+
+    /** Whether an object that is not persisted, such as a helper, refers to the collection in a persisted field. */
+    enum Sharing {
+        NONE,
+        /** It may have the collection itself instead of the wrapper that tracks edits, so edits can't be tracked. */
+        UNTRACKED,
+        /** It gets the collection from the constructor, so recovery must also refill that collection in place. */
+        FROM_CONSTRUCTOR
     }
 }

@@ -3,6 +3,7 @@ package dev.casty.processor.read;
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.CallModel;
+import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.EventModel;
 import dev.casty.processor.model.Protocol;
 import dev.casty.processor.model.Protocol.Member;
@@ -10,7 +11,6 @@ import dev.casty.processor.model.declaration.MessageKind;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
-import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.GeneratedNames;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.Members;
@@ -28,6 +28,7 @@ import dev.casty.processor.read.handler.MessageCollector;
 import dev.casty.processor.read.handler.MethodReader;
 import dev.casty.processor.read.handler.ReplyResolver;
 import dev.casty.processor.read.handler.RetryReader;
+import dev.casty.processor.read.recovery.RecoveryAnalysis;
 import dev.casty.processor.read.type.ExceptionReader;
 import dev.casty.processor.read.type.TypeReader;
 import dev.casty.processor.read.type.TypeTableReader;
@@ -108,6 +109,12 @@ public final class ActorReader {
         var events = new EventReader(compilation, types, table, actor);
         var views = new ViewReader(compilation, types, methods).read(members);
         var shapes = table.read();
+        if (withPeers
+                && durability instanceof Durable durable
+                && types.isResolved()
+                && Sagas.behind(actor).isEmpty()) {
+            durability = RecoveryAnalysis.apply(compilation, actor, durable, shapes);
+        }
         var followers = new FollowerReader(
                 compilation,
                 types,
@@ -116,7 +123,7 @@ public final class ActorReader {
                 constructors,
                 each -> new ActorReader(compilation, each).read(false));
         return new ActorModel(
-                Declarations.read(actor, types.origin(actor)),
+                types.declaration(actor),
                 StableNames.of(actor, name.reflectionName()),
                 compilation.generatedName(actor, GeneratedNames.Role.REF),
                 compilation.generatedName(actor, GeneratedNames.Role.CONTEXT),
@@ -149,7 +156,7 @@ public final class ActorReader {
     private List<HandlerMatcher.HandlerClass> handlerClasses(MethodReader methods, List<Members.Member> members) {
         var handlerClasses = new ArrayList<HandlerMatcher.HandlerClass>();
         var handlers = new HandlerReader(compilation, types, methods, retries).read(members);
-        handlerClasses.add(new HandlerMatcher.HandlerClass(Declarations.read(actor, types.origin(actor)), handlers));
+        handlerClasses.add(new HandlerMatcher.HandlerClass(types.declaration(actor), handlers));
         behaviors.forEach(each -> handlerClasses.add(behavior(each)));
         return handlerClasses;
     }
@@ -163,7 +170,7 @@ public final class ActorReader {
         var methods = new MethodReader(compilation, types, type, context);
         var members = Members.of(compilation.elements(), type, ancestors);
         var handlers = new HandlerReader(compilation, types, methods, retries).read(members);
-        return new HandlerMatcher.HandlerClass(Declarations.read(type, types.origin(type)), handlers);
+        return new HandlerMatcher.HandlerClass(types.declaration(type), handlers);
     }
 
     private List<Member> values() {

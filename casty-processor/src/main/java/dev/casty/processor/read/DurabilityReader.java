@@ -25,6 +25,7 @@ import dev.casty.processor.read.type.TypeReader;
 import dev.casty.processor.read.type.TypeTableReader;
 import dev.casty.processor.read.type.TypeUse;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -89,6 +90,7 @@ final class DurabilityReader {
                 migrations.readReverts(
                         actor, !methods.saves().isEmpty() || !methods.loads().isEmpty()),
                 Annotations.has(actor, KnownTypes.QUERYABLE),
+                List.of(),
                 Origin.of(actor, annotation));
     }
 
@@ -114,25 +116,28 @@ final class DurabilityReader {
 
     private BehaviorState state(TypeElement behavior) {
         return new BehaviorState(
-                Declarations.read(behavior, types.origin(behavior)),
+                types.declaration(behavior),
                 StableNames.of(behavior),
+                TypeHierarchy.of(behavior).size(),
                 new ConstructorReader(types, table).read(behavior),
                 fields(behavior, TypeHierarchy.of(behavior), Set.of()));
     }
 
     private List<Field> fields(TypeElement holder, TypeHierarchy hierarchy, Set<String> excluded) {
         var fields = new ArrayList<Field>();
+        var names = new HashSet<String>();
         for (var type : hierarchy.classes()) {
             for (var each : ElementFilter.fieldsIn(type.getEnclosedElements())) {
+                boolean isHidden = !names.add(each.getSimpleName().toString());
                 if (!each.getModifiers().contains(Modifier.STATIC)) {
-                    fields.add(field(holder, each, excluded));
+                    fields.add(field(holder, each, isHidden, excluded));
                 }
             }
         }
         return fields;
     }
 
-    private Field field(TypeElement holder, VariableElement field, Set<String> excluded) {
+    private Field field(TypeElement holder, VariableElement field, boolean isHidden, Set<String> excluded) {
         var name = field.getSimpleName().toString();
         var type = compilation.types().asMemberOf((DeclaredType) holder.asType(), field);
         var use = types.read(type, field);
@@ -142,7 +147,8 @@ final class DurabilityReader {
                 StableNames.of(field),
                 use.name(),
                 Declarations.visibility(field),
-                compilation.isMemberVisible(field, actor),
+                compilation.isMemberVisible(field, holder),
+                isHidden,
                 isFinal,
                 field.getModifiers().contains(Modifier.TRANSIENT),
                 excluded.contains(name),
@@ -150,6 +156,7 @@ final class DurabilityReader {
                 Annotations.suppresses(field, PROVIDED_STATE),
                 Annotations.has(field, KnownTypes.QUERYABLE),
                 KotlinClass.nullability(field).rejectsNull(),
+                Durability.Sharing.NONE,
                 types.origin(field));
         if (read.isPersisted()) {
             table.add(type, field);

@@ -6,7 +6,6 @@ import dev.casty.processor.model.declaration.Method;
 import dev.casty.processor.model.declaration.Parameter;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
-import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.Members;
 import dev.casty.processor.read.element.Sagas;
@@ -76,7 +75,7 @@ public final class ProjectionReader {
                 .toList();
         var name = ClassName.get(type);
         return new ProjectionModel(
-                Declarations.read(type, types.origin(type)),
+                types.declaration(type),
                 ClassName.get(name.packageName(), String.join("_", name.simpleNames()) + "Projector"),
                 Annotations.value(annotation, "value")
                         .flatMap(each -> Annotations.text(each.getValue()))

@@ -8,7 +8,6 @@ import dev.casty.processor.model.declaration.Parameter;
 import dev.casty.processor.model.declaration.ProvidedParameter;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
-import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.DurationParser;
 import dev.casty.processor.read.element.GeneratedNames;
 import dev.casty.processor.read.element.KnownTypes;
@@ -76,7 +75,7 @@ public final class SagaReader {
             }
         }
         return new SagaModel(
-                Declarations.read(saga, types.origin(saga)),
+                types.declaration(saga),
                 Sagas.actorName(saga),
                 Sagas.stableName(saga),
                 GeneratedNames.name(saga, GeneratedNames.Role.CONTEXT),

@@ -12,7 +12,6 @@ import dev.casty.processor.model.UnionModel.NestedUnion;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
-import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.GeneratedNames;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.ShadowedNames;
@@ -63,7 +62,7 @@ public final class UnionReader {
         var spanning = spanning(members.stream().flatMap(Member::actors).toList());
         warnings.addAll(types.warnings());
         return new UnionModel(
-                Declarations.read(union, types.origin(union)),
+                types.declaration(union),
                 compilation.generatedName(union, GeneratedNames.Role.REF),
                 members,
                 spanning,

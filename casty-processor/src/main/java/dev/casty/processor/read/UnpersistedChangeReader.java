@@ -8,10 +8,10 @@ import dev.casty.processor.model.UnpersistedChange;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.Suppressions;
 import dev.casty.processor.read.element.TypeHierarchy;
+import dev.casty.processor.read.source.ClassSource;
 import dev.casty.processor.read.source.FieldUses;
 import dev.casty.processor.read.source.SourceFiles;
 import dev.casty.processor.read.source.SourceMember;
-import dev.casty.processor.read.source.Tokens;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
@@ -42,16 +42,13 @@ public final class UnpersistedChangeReader {
 
     private final Compilation compilation;
     private final TypeElement type;
-    private final List<SourceMember> members = new ArrayList<>();
+    private final ClassSource source;
 
     private UnpersistedChangeReader(Compilation compilation, TypeElement type) {
         this.compilation = compilation;
         this.type = type;
-        var files = new SourceFiles(compilation.elements());
-        for (var each : TypeHierarchy.of(type).classes()) {
-            members.addAll(SourceMember.ofClass(
-                    Tokens.of(files.textOf(each)), ClassName.get(each).simpleNames()));
-        }
+        source = new ClassSource(
+                new SourceFiles(compilation.elements()), TypeHierarchy.of(type).classes());
     }
 
     /** Returns the changes whose warning is not suppressed, at most one per field. */
@@ -75,9 +72,8 @@ public final class UnpersistedChangeReader {
     private Optional<UnpersistedChange> change(ActorModel actor, Field field) {
         return declaredType(field).flatMap(this::shape).flatMap(shape -> {
             var uses = new FieldUses(field.name(), shape);
-            var handlerCode = calledByHandlers(methods(members, uses));
-            boolean isCopy = members.stream()
-                    .filter(each -> each.kind() == SourceMember.Kind.OTHER || isConstructor(each))
+            var handlerCode = calledByHandlers(source.methods(List.of(field.name())));
+            boolean isCopy = Stream.concat(source.initializers().stream(), source.constructors().stream())
                     .anyMatch(each -> uses.isCreatedIn(each.tokens()));
             return handlerCode.stream()
                     .filter(each -> (isCopy || !isMeantToBeShared(actor, field)) && uses.isModifiedIn(each.tokens()))
@@ -97,11 +93,6 @@ public final class UnpersistedChangeReader {
 
     private Stream<TypeElement> classes() {
         return StreamSupport.stream(TypeHierarchy.of(type).classes().spliterator(), false);
-    }
-
-    private boolean isConstructor(SourceMember member) {
-        return member.kind() == SourceMember.Kind.METHOD
-                && classes().anyMatch(each -> each.getSimpleName().contentEquals(member.name()));
     }
 
     /** Any other interface is a service rather than state. */
@@ -127,29 +118,6 @@ public final class UnpersistedChangeReader {
                 || actor.constructors().stream()
                         .flatMap(each -> each.providedParameters().stream())
                         .anyMatch(each -> each.parameter().name().equals(field.name()));
-    }
-
-    /** Includes the methods of inner classes, unless the class has its own field of the same name. */
-    private static List<SourceMember> methods(List<SourceMember> members, FieldUses uses) {
-        var methods = new ArrayList<SourceMember>();
-        for (var each : members) {
-            if (each.kind() == SourceMember.Kind.METHOD) {
-                methods.add(each);
-            } else if (each.kind() == SourceMember.Kind.TYPE && seesField(each, uses)) {
-                methods.addAll(methods(each.members(), uses));
-            }
-        }
-        return methods;
-    }
-
-    private static boolean seesField(SourceMember nested, FieldUses uses) {
-        var header = nested.tokens().list().stream()
-                .takeWhile(each -> !each.equals("{"))
-                .toList();
-        return header.contains("class")
-                && !header.contains("static")
-                && nested.members().stream()
-                        .noneMatch(each -> each.kind() == SourceMember.Kind.OTHER && uses.isDeclaredIn(each.tokens()));
     }
 
     /** Constructors and start hooks run again on recovery, so their changes aren't lost. */

@@ -2,7 +2,8 @@ package dev.casty.processor.report;
 
 /**
  * The catalog of diagnostic codes, each with a page under {@code docs/errors}. 01xx covers handlers, 02xx state and
- * serialization, 03xx unions, 04xx actor and behavior classes, and 05xx everything else. Codes are never reused.
+ * serialization, 03xx unions, 04xx actor and behavior classes, 05xx other declarations, and 07xx the features
+ * of durable services. 06xx covers method bodies, most of which {@code casty-lint} checks. Codes are never reused.
  */
 public enum Code {
     UNHANDLED_MESSAGE("0101", "A message has no handler"),
@@ -35,6 +36,8 @@ public enum Code {
     LOST_BEHAVIOR_STATE("0210", "A field of a durable behavior would not be persisted"),
     PROVIDED_STATE("0211", "A durable field holds an injected dependency"),
     UNPERSISTED_CHANGE("0212", "A handler modifies a field that is not persisted"),
+    SHARED_STATE("0213", "Recovery separates objects that share a value"),
+    CHANGED_BEHAVIOR("0214", "Recovery would change a behavior"),
     UNREADABLE_TYPE("0221", "A type has changed incompatibly"),
     REMOVED("0222", "A removed element may still be in stored data"),
     SCHEMA_OUT_OF_DATE("0223", "The schema file is out of date"),
@@ -69,6 +72,7 @@ public enum Code {
     UNPROVIDABLE("0415", "A @Provided parameter uses a type parameter"),
     IGNORED_ANNOTATION("0416", "An annotation works only on a bean"),
     IGNORED_INJECTION("0417", "A field, setter or parameter is not injected"),
+    NOT_INHERITED("0418", "An actor doesn't inherit an annotation"),
     UNUSABLE_KOTLIN("0421", "A Kotlin declaration is not usable from Java"),
     UNRESOLVED_BY_KAPT("0422", "kapt cannot resolve a generated type"),
 
@@ -84,11 +88,14 @@ public enum Code {
     INDEX_NOT_PROVIDED("0510", "A named module doesn't provide its actor index"),
     INVALID_PREFIX("0511", "A @Prefix is not a valid class name"),
     RETRY_OUT_OF_RANGE("0512", "A value of @Retry is out of range"),
+    LOST_ORDER("0609", "A durable field loses its order"),
+
     UNSUPPORTED_KEY("0701", "A key type has no stable text form"),
     KEYED_CONSTRUCTORS("0702", "A keyed actor has several constructors"),
     INVALID_KEYED("0703", "A value of @Keyed is invalid"),
     PREFIX_COLLISION("0704", "Two keyed actors have overlapping prefixes"),
     CHANGED_KEY("0705", "A prefix or key type has changed"),
+    LOCAL_MESSAGE("0706", "A message of a keyed actor is not serializable"),
 
     CALLS_NEED_STATE("0721", "An actor that uses calls is not durable"),
     INVALID_RESULT_HANDLER("0722", "An @OnResult method has an invalid signature"),

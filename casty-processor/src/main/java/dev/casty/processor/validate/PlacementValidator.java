@@ -106,7 +106,9 @@ public final class PlacementValidator {
                         misplaced.origin(),
                         "@" + misplaced.annotation() + " has no effect on " + holder + ", which is not an actor")
                 .because("it applies only to the actor class itself, and is not inherited")
-                .help("annotate " + holder + " with @Actor too, or move @" + misplaced.annotation() + " to the actor");
+                .help(
+                        "move @" + misplaced.annotation() + " to each actor that extends " + holder + ";",
+                        "or, if " + holder + " is meant to be an actor itself, annotate it with @Actor too");
     }
 
     private static Violation retry(MisplacedRetry misplaced) {

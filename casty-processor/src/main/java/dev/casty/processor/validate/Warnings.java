@@ -1,14 +1,16 @@
 package dev.casty.processor.validate;
 
 import dev.casty.processor.model.IgnoredAnnotation;
+import dev.casty.processor.model.UninheritedAnnotations;
 import dev.casty.processor.model.UnpersistedChange;
 import dev.casty.processor.report.Code;
+import dev.casty.processor.report.NameList;
 import dev.casty.processor.report.Violation;
 
 /**
- * Creates the warnings for ignored container annotations and for changes to unpersisted fields. They are not errors,
- * because such code can be correct: AspectJ weaving makes Spring's annotations work on any object, and a field may be a
- * cache that is meant to be lost.
+ * Creates the warnings for annotations that have no effect and for changes to unpersisted fields. They are not errors,
+ * because such code can be correct: AspectJ weaving makes Spring's annotations work on any object, a subclass may be a
+ * test double that needs no journal, and a field may be a cache that is meant to be lost.
  */
 public final class Warnings {
     private Warnings() {}
@@ -45,6 +47,22 @@ public final class Warnings {
                 "use a constructor parameter with @Provided, and store it in a final field of the same name";
             case PROPERTY -> "use a constructor parameter with both @Provided and @Value";
         };
+    }
+
+    /** Describes the annotations that a subclass has to repeat. */
+    public static Violation describe(UninheritedAnnotations missing) {
+        var names = NameList.format(
+                missing.annotations().stream().map(each -> "@" + each).toList());
+        var violation = Violation.of(
+                        Code.NOT_INHERITED,
+                        missing.origin(),
+                        missing.actor() + " does not inherit " + names + " from " + missing.superclass())
+                .help(
+                        "repeat " + names + " on " + missing.actor() + ";",
+                        "if the difference is intended, add @SuppressWarnings(\"" + Code.NOT_INHERITED + "\")");
+        return missing.annotations().contains("Durable")
+                ? violation.because(missing.actor() + " is not durable, so a restart loses its whole state")
+                : violation;
     }
 
     /** Describes a change that a restart would undo. */

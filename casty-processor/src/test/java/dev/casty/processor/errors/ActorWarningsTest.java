@@ -25,7 +25,9 @@ class ActorWarningsTest {
     private static UserCode code() throws IOException {
         return new UserCode(List.of(
                 Files.readString(FOLDER.resolve("SpringActor.java")),
-                Files.readString(FOLDER.resolve("LostChanges.java"))));
+                Files.readString(FOLDER.resolve("LostChanges.java")),
+                Files.readString(FOLDER.resolve("Recovery.java")),
+                Files.readString(FOLDER.resolve("Orderings.java"))));
     }
 
     private static List<String> markedLines() throws IOException {

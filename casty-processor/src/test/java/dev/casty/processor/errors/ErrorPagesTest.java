@@ -63,9 +63,11 @@ class ErrorPagesTest {
     @MethodSource("compiled")
     void theFailingExampleProducesExactlyTheMessageOnThePage(Code code) {
         var page = ErrorPage.of(code);
-        var diagnostics = code == Code.AMBIGUOUS_NAME
-                ? page.failing().withoutSources(folder)
-                : page.failing().javac(folder);
+        var diagnostics = switch (code) {
+            case AMBIGUOUS_NAME -> page.failing().withoutSources(folder);
+            case LOCAL_MESSAGE -> page.failing().withCluster().javac(folder);
+            default -> page.failing().javac(folder);
+        };
         var errors = UserCode.errors(diagnostics).isEmpty() ? diagnostics : UserCode.errors(diagnostics);
         assertThat(errors).as(UserCode.format(diagnostics)).hasSize(1);
         var printed = errors.get(0).message().lines().map(String::stripTrailing).collect(joining("\n"));

@@ -53,6 +53,12 @@ record UserCode(List<String> files, Optional<String> schema) {
         return new UserCode(files, Optional.of(text));
     }
 
+    /** Adds the class by which the processor recognizes {@code casty-cluster}. */
+    UserCode withCluster() {
+        var marker = "package dev.casty.cluster;\npublic interface ClusterScope {}";
+        return new UserCode(Stream.concat(files.stream(), Stream.of(marker)).toList(), schema);
+    }
+
     /** Compiles with javac and additional options such as {@code -Xlint:all}. */
     List<CompilerMessage> javac(Path folder, String... options) {
         return compile(JAVAC, each -> each, folder, options);

@@ -22,7 +22,9 @@ class Gallery {
 
     record Look() {}
 
+    @SuppressWarnings("CASTY-0213")
     List<Picture> pictures = new ArrayList<>();
+
     List<? extends Work> works = List.of();
 
     @On

@@ -19,7 +19,7 @@ import java.util.TreeSet;
 /** Starts with collections that can't track their edits, and later replaces them with ones that can. */
 @Actor
 @Durable
-@SuppressWarnings("JdkObsolete") // users have linked lists
+@SuppressWarnings({"JdkObsolete", "CASTY-0609"}) // users have linked lists, and replace sorted sets
 class Rack {
     record Clear() {}
 

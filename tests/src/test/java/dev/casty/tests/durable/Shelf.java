@@ -46,7 +46,10 @@ class Shelf {
     List<Book> row = new ArrayList<>();
     Set<Integer> years = new LinkedHashSet<>();
     Deque<String> visitors = new ArrayDeque<>();
+
+    @SuppressWarnings("CASTY-0213")
     List<String> first = new ArrayList<>();
+
     List<String> second = new ArrayList<>();
 
     @On

@@ -17,6 +17,7 @@ import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Durability.Field;
 import dev.casty.processor.model.declaration.Declaration;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -30,7 +31,8 @@ final class BehaviorStateWriter {
     private final String signature;
 
     /** A behavior with its stable name, its persisted fields and the constant that holds its handlers. */
-    private record PersistedBehavior(Declaration declaration, String label, List<Field> fields, String handlers) {}
+    private record PersistedBehavior(
+            Declaration declaration, String label, int supertypes, List<Field> fields, String handlers) {}
 
     BehaviorStateWriter(ActorModel actor, Durable durable, CodecTable codecs) {
         this.actor = actor;
@@ -47,7 +49,8 @@ final class BehaviorStateWriter {
                 .filter(each -> each.declaration().name().equals(declaration.name()))
                 .findFirst()
                 .orElseThrow();
-        return new PersistedBehavior(declaration, state.stableName(), state.restoredFields(), names.constant());
+        return new PersistedBehavior(
+                declaration, state.stableName(), state.supertypes(), state.restoredFields(), names.constant());
     }
 
     void emit(TypeSpec.Builder state) {
@@ -83,8 +86,11 @@ final class BehaviorStateWriter {
         ValueCode.suppressCasts(
                 method,
                 persisted.stream().flatMap(each -> each.fields().stream()).map(Field::type));
-        for (int number = 0; number < persisted.size(); number++) {
-            var each = persisted.get(number);
+        var subclassesFirst = persisted.stream()
+                .sorted(Comparator.comparingInt(PersistedBehavior::supertypes).reversed())
+                .toList();
+        for (int number = 0; number < subclassesFirst.size(); number++) {
+            var each = subclassesFirst.get(number);
             var fields = each.fields();
             var condition = fields.isEmpty()
                     ? CodeBlock.of(

@@ -1,6 +1,8 @@
 package dev.casty.processor.generate.state;
 
 import dev.casty.processor.model.Durability.Field;
+import dev.casty.processor.model.Durability.Sharing;
+import dev.casty.processor.model.type.Immutability;
 import dev.casty.processor.model.type.JdkTypes;
 import dev.casty.processor.model.type.TypeShape.Plain;
 import dev.casty.processor.model.type.TypeTable;
@@ -33,7 +35,7 @@ public enum Detection {
         if (Immutability.isImmutable(types, field.type())) {
             return IDENTITY;
         }
-        return !field.isFinal() && isTrackable(types, field) ? EDITS : ENCODING;
+        return !field.isFinal() && field.sharing() == Sharing.NONE && isTrackable(types, field) ? EDITS : ENCODING;
     }
 
     /**
@@ -41,7 +43,12 @@ public enum Detection {
      * tracked collection.
      */
     public static boolean isUntrackedBecauseFinal(TypeTable types, Field field) {
-        return field.isFinal() && isTrackable(types, field);
+        return field.isFinal() && field.sharing() == Sharing.NONE && isTrackable(types, field);
+    }
+
+    /** Returns whether a field is encoded after each message only because another object could bypass the tracking. */
+    public static boolean isUntrackedBecauseShared(TypeTable types, Field field) {
+        return !field.isFinal() && field.sharing() != Sharing.NONE && isTrackable(types, field);
     }
 
     /** Elements must be immutable, because a tracked collection doesn't see changes inside them. */

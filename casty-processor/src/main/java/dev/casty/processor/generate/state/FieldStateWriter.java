@@ -11,6 +11,8 @@ import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability.Field;
+import dev.casty.processor.model.Durability.Sharing;
+import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.type.JdkTypes;
 import dev.casty.processor.model.type.TypeShape.Plain;
 import java.util.ArrayList;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.function.Function;
 
 /** Generates the code that detects changes to a durable actor's fields, and that serializes and restores them. */
@@ -51,6 +54,9 @@ final class FieldStateWriter {
         }
         if (fields.stream().anyMatch(each -> trackedAs(each).isPresent())) {
             state.addMethod(recorded());
+        }
+        if (fields.stream().anyMatch(this::mayNeedComparator)) {
+            state.addMethod(dependsOnInitialOrder());
         }
         state.addMethod(each(perField("write", TypeName.VOID).addParameter(RuntimeTypes.PACKER, "out"), this::writeOf));
         state.addMethod(rejectingNull(
@@ -202,9 +208,45 @@ final class FieldStateWriter {
 
     private CodeBlock writeOf(Field field) {
         var value = fieldAccess(field);
-        return isRefilled(field)
-                ? CodeBlock.of("out.packNullable($L, $L)", ValueCode.asPlain(field.type(), value), refillCodec(field))
+        var plain = ValueCode.asPlain(field.type(), value);
+        if (isRefilled(field)) {
+            return CodeBlock.of("out.packNullable($L, $L)", plain, refillCodec(field));
+        }
+        return mayNeedComparator(field)
+                ? CodeBlock.of("writeAs(out, $L, $L)", plain, sortedCodec(field))
                 : values.write(field.type(), value);
+    }
+
+    // dependsOnInitialOrder(actor, field) ? Encoding.MAP_OF_LONG_TO_BID : Encoding.SORTED_MAP_OF_LONG_TO_BID
+    private CodeBlock sortedCodec(Field field) {
+        return CodeBlock.of(
+                "dependsOnInitialOrder(actor, field) ? $L : $L", refillCodec(field), codecs.codec(field.type()));
+    }
+
+    // @Override
+    // public boolean dependsOnInitialOrder(Book actor, int field) {
+    //     return switch (field) {
+    //         case 0 -> hasComparator(actor.bids);
+    //         case 1 -> isPriorityQueue(actor.tasks);
+    //         default -> false;
+    //     };
+    private MethodSpec dependsOnInitialOrder() {
+        var method = perField("dependsOnInitialOrder", TypeName.BOOLEAN).addCode("return switch (field) {\n$>");
+        for (int number = 0; number < fields.size(); number++) {
+            var field = fields.get(number);
+            if (mayNeedComparator(field)) {
+                boolean isQueue = TypeNames.erased(field.type()).equals(ClassName.get(Queue.class));
+                method.addStatement(
+                        "case $L -> $L($L)", number, isQueue ? "isPriorityQueue" : "hasComparator", fieldAccess(field));
+            }
+        }
+        return method.addStatement("default -> false").addCode("$<};\n").build();
+    }
+
+    private boolean mayNeedComparator(Field field) {
+        return !field.isFinal()
+                && codecs.types().shape(field.type()) instanceof Plain plain
+                && JdkTypes.mayNeedComparator(plain.name());
     }
 
     // @Override
@@ -222,7 +264,16 @@ final class FieldStateWriter {
         if (!isCollection(field)) {
             return CodeBlock.of("$L = $L", value, values.read(field.type()));
         }
-        var refilled = CodeBlock.of("refilled($L, in.unpackNullable($L))", kept, codecs.codec(field.type()));
+        var inPlace = field.sharing() == Sharing.FROM_CONSTRUCTOR ? "InPlace" : "";
+        var refilled = CodeBlock.of("refilled$L($L, in.unpackNullable($L))", inPlace, kept, codecs.codec(field.type()));
+        if (mayNeedComparator(field)) {
+            refilled = CodeBlock.of(
+                    "(dependsOnInitialOrder(actor, field)$W? sortedLike($L, in.unpackNullable($L), $L)$W: $L)",
+                    kept,
+                    refillCodec(field),
+                    !inPlace.isEmpty(),
+                    refilled);
+        }
         return CodeBlock.of("$L = $L", value, ValueCode.fromPlain(field.type(), refilled));
     }
 

@@ -106,6 +106,11 @@ public final class JdkTypes {
         return COLLECTIONS.contains(name) || MAPS.contains(name) || name.equals(OPTIONAL);
     }
 
+    /** Returns whether a variable of this type can have a comparator that its codec doesn't store. */
+    public static boolean mayNeedComparator(ClassName name) {
+        return isCollection(name) && name.simpleName().matches("(Sorted|Navigable|Tree)(Map|Set)|(Priority)?Queue");
+    }
+
     public static boolean isMap(ClassName name) {
         return MAPS.contains(name);
     }

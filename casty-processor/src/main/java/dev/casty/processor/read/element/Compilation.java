@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import javax.lang.model.SourceVersion;
 import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeMirror;
@@ -37,12 +38,48 @@ public record Compilation(Elements elements, Types types, GeneratedNames names, 
 
     /** Returns whether code in the package of {@code from} can access a field, method or constructor. */
     public boolean isMemberVisible(Element member, Element from) {
-        return isVisible(member, Declarations.visibility(member), from);
+        return isVisible(member, Declarations.visibility(member), from)
+                && !(from instanceof TypeElement subclass && isCutOff(member, subclass));
+    }
+
+    /** A package-private member is not inherited through a class in another package (JLS 8.2). */
+    private boolean isCutOff(Element member, TypeElement subclass) {
+        if (Declarations.visibility(member) != Visibility.PACKAGE) {
+            return false;
+        }
+        boolean hasLeftPackage = false;
+        for (var each : TypeHierarchy.of(subclass).classes()) {
+            if (each.equals(member.getEnclosingElement())) {
+                return hasLeftPackage && member.getKind() != ElementKind.CONSTRUCTOR;
+            }
+            hasLeftPackage |= !elements.getPackageOf(each).equals(elements.getPackageOf(member));
+        }
+        return false;
     }
 
     /** Returns whether code in the package of {@code from} can access a class and its enclosing classes. */
     public boolean isTypeVisible(TypeElement type, Element from) {
-        return isVisible(type, Declarations.effectiveVisibility(type), from);
+        return isVisible(type, Declarations.effectiveVisibility(type), from) && !isInCompactFile(type);
+    }
+
+    /** Returns a class's effective visibility, or private if code in the package of {@code from} can't access it. */
+    public Visibility visibility(TypeElement type, Element from) {
+        return isTypeVisible(type, from) ? Declarations.effectiveVisibility(type) : Visibility.PRIVATE;
+    }
+
+    /** The implicit class of a compact source file has no name by which other files could refer to it (JLS 8.1.8). */
+    private boolean isInCompactFile(TypeElement type) {
+        if (type.getEnclosingElement() instanceof TypeElement enclosing) {
+            return isInCompactFile(enclosing);
+        }
+        return elements.getPackageOf(type).isUnnamed()
+                && isSource(type)
+                && elements.getTypeElement(type.getQualifiedName()) == null;
+    }
+
+    /** Returns whether the application has {@code casty-cluster}, so that its actors may run on several nodes. */
+    public boolean isClustered() {
+        return elements.getTypeElement("dev.casty.cluster.ClusterScope") != null;
     }
 
     private boolean isVisible(Element element, Visibility visibility, Element from) {

@@ -16,15 +16,15 @@ public final class Declarations {
     private Declarations() {}
 
     public static Declaration read(TypeElement type) {
-        return read(type, Origin.of(type));
+        return read(type, effectiveVisibility(type), Origin.of(type));
     }
 
-    public static Declaration read(TypeElement type, Origin origin) {
+    public static Declaration read(TypeElement type, Visibility effectiveVisibility, Origin origin) {
         return new Declaration(
                 ClassName.get(type),
                 kind(type),
                 visibility(type),
-                effectiveVisibility(type),
+                effectiveVisibility,
                 type.getKind().isInterface() || type.getModifiers().contains(Modifier.ABSTRACT),
                 isInner(type),
                 type.getTypeParameters().stream()

@@ -58,6 +58,10 @@ public final class TypeHierarchy {
         return classes.values();
     }
 
+    public int size() {
+        return classes.size();
+    }
+
     /** Returns whether {@code type} is the class or one of its supertypes. */
     public boolean contains(ClassName type) {
         return classes.containsKey(type);

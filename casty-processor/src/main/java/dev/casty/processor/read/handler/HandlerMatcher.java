@@ -11,7 +11,6 @@ import dev.casty.processor.model.FollowedType;
 import dev.casty.processor.model.Handler;
 import dev.casty.processor.model.Message;
 import dev.casty.processor.model.declaration.Declaration;
-import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.StableNames;
 import dev.casty.processor.read.handler.HandlerReader.DeclaredHandler;
 import java.util.List;
@@ -64,7 +63,7 @@ public final class HandlerMatcher {
                 events,
                 reply.type(),
                 reply.source(),
-                Declarations.effectiveVisibility(entry.element()),
+                messages.visibility(entry),
                 reply.visibility(),
                 entry.origin());
         return new ResolvedMessage(entry, reply, message);

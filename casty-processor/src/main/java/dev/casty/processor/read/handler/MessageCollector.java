@@ -7,7 +7,6 @@ import com.palantir.javapoet.WildcardTypeName;
 import dev.casty.processor.model.SealedSupertype;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.declaration.Visibility;
-import dev.casty.processor.read.element.Declarations;
 import dev.casty.processor.read.element.SealedTypes;
 import dev.casty.processor.read.element.TypeHierarchy;
 import dev.casty.processor.read.type.TypeReader;
@@ -123,8 +122,14 @@ public final class MessageCollector {
 
     private SealedSupertype supertype(TypeElement element) {
         types.recordUse(element);
-        return new SealedSupertype(
-                ClassName.get(element), wildcards(element), Declarations.effectiveVisibility(element));
+        return new SealedSupertype(ClassName.get(element), wildcards(element), types.visibility(element));
+    }
+
+    /** Returns the visibility of a message's class, or private if generated code can't access a type argument. */
+    Visibility visibility(Entry message) {
+        return types.read(message.mirror(), message.element()).visibility() == Visibility.PRIVATE
+                ? Visibility.PRIVATE
+                : types.visibility(message.element());
     }
 
     private boolean isCovered(TypeElement type) {

@@ -21,8 +21,8 @@ public record FieldUses(String name, Shape shape) {
 
     private static final Pattern ASSIGNMENT = Pattern.compile("[-+*/%&|^]?=|\\+\\+|--");
 
-    /** Returns whether code declares a field, variable or parameter with the same name. */
-    public boolean isDeclaredIn(Tokens code) {
+    /** Returns whether code declares a field, variable or parameter with this name. */
+    static boolean isDeclaredIn(String name, Tokens code) {
         return code.indexesOf(name).anyMatch(each -> {
             boolean followsType = code.is(each - 1, ">", "]")
                     || (code.isWord(each - 1) && !code.is(each - 1, "return", "yield", "else", "assert"));
@@ -47,7 +47,7 @@ public record FieldUses(String name, Shape shape) {
 
     /** Returns whether a method modifies the object in the field. */
     public boolean isModifiedIn(Tokens method) {
-        boolean isShadowed = isDeclaredIn(method);
+        boolean isShadowed = isDeclaredIn(name, method);
         return method.indexesOf(name)
                 .filter(each -> method.is(each - 1, ".", "::") ? method.is(each - 2, "this") : !isShadowed)
                 .anyMatch(each -> isModifiedAt(method, each));

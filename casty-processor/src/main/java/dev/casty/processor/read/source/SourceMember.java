@@ -31,11 +31,28 @@ public record SourceMember(Kind kind, String name, Tokens tokens) {
 
     /** Returns the members of this type. */
     public List<SourceMember> members() {
-        int open = 0;
-        while (open < tokens.size() && !tokens.is(open, "{")) {
-            open = tokens.after(open);
-        }
+        int open = tokens.find("{");
         return open < tokens.size() ? split(tokens.slice(open + 1, tokens.size() - 1)) : List.of();
+    }
+
+    /** Returns whether a keyword, such as {@code static}, occurs before the body or the initializer. */
+    public boolean hasKeyword(String keyword) {
+        return tokens.find(keyword) < tokens.find("{", "=");
+    }
+
+    /** Returns the names of this method's parameters. */
+    public List<String> parameters() {
+        var code = tokens.simplified();
+        return code.inside(code.find("(")).splitAtCommas().stream()
+                .map(each -> each.at(each.size() - 1))
+                .toList();
+    }
+
+    /** Returns the {@linkplain Tokens#simplified simplified} statements of this method; none if it is abstract. */
+    public Tokens body() {
+        var code = tokens.simplified();
+        int open = code.find("{");
+        return open < code.size() ? code.inside(open) : code.slice(0, 0);
     }
 
     public boolean hasAnnotation(String simpleName) {
@@ -77,13 +94,6 @@ public record SourceMember(Kind kind, String name, Tokens tokens) {
 
     /** Advances by one token, or by a whole annotation. */
     private static int next(Tokens tokens, int index) {
-        if (!tokens.is(index, "@") || tokens.is(index + 1, "interface")) {
-            return index + 1;
-        }
-        int end = index + 2;
-        while (tokens.is(end, ".")) {
-            end += 2;
-        }
-        return tokens.is(end, "(") ? tokens.after(end) : end;
+        return tokens.is(index, "@") && !tokens.is(index + 1, "interface") ? tokens.afterAnnotation(index) : index + 1;
     }
 }

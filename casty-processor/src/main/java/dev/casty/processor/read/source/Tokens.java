@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 public record Tokens(List<String> list) {
     private static final Set<String> PAIRS =
             Set.of("->", "::", "++", "--", "==", "!=", "+=", "-=", "*=", "/=", "%=", "&=", "|=", "^=");
+    private static final String[] TYPE_SYMBOLS = {"<", ">", ",", ".", "?", "[", "]", "@"};
 
     public static Tokens of(CharSequence source) {
         var text = source.toString();
@@ -58,29 +59,29 @@ public record Tokens(List<String> list) {
         return end + quote.length();
     }
 
-    int size() {
+    public int size() {
         return list.size();
     }
 
     /** Returns a token, or an empty string if the index is out of range. */
-    String at(int index) {
+    public String at(int index) {
         return index < 0 || index >= list.size() ? "" : list.get(index);
     }
 
-    boolean is(int index, String... alternatives) {
+    public boolean is(int index, String... alternatives) {
         return List.of(alternatives).contains(at(index));
     }
 
-    boolean isWord(int index) {
+    public boolean isWord(int index) {
         return !at(index).isEmpty() && Character.isJavaIdentifierStart(at(index).charAt(0));
     }
 
-    IntStream indexesOf(String token) {
+    public IntStream indexesOf(String token) {
         return IntStream.range(0, size()).filter(each -> at(each).equals(token));
     }
 
     /** Returns the index after a token or, if it is an opening bracket, after the matching closing bracket. */
-    int after(int index) {
+    public int after(int index) {
         int depth = 0;
         int next = index;
         do {
@@ -90,7 +91,70 @@ public record Tokens(List<String> list) {
         return next;
     }
 
-    Tokens slice(int from, int to) {
+    public Tokens slice(int from, int to) {
         return new Tokens(list.subList(from, Math.max(from, to)));
+    }
+
+    /** Returns the tokens between an opening bracket and its closing bracket. */
+    public Tokens inside(int open) {
+        return slice(open + 1, after(open) - 1);
+    }
+
+    /** Returns the index of the first of these tokens that is outside all brackets, or the size if there is none. */
+    public int find(String... alternatives) {
+        int index = 0;
+        while (index < size() && !is(index, alternatives)) {
+            index = after(index);
+        }
+        return index;
+    }
+
+    /** Splits a list of arguments, parameters or declarators, whose type arguments must have been removed. */
+    public List<Tokens> splitAtCommas() {
+        var parts = new ArrayList<Tokens>();
+        for (var rest = this; rest.size() > 0; ) {
+            int comma = rest.find(",");
+            parts.add(rest.slice(0, comma));
+            rest = rest.slice(Math.min(comma + 1, rest.size()), rest.size());
+        }
+        return parts;
+    }
+
+    /** Removes annotations, type arguments, and the class name in {@code Cart.this}. */
+    public Tokens simplified() {
+        var kept = new ArrayList<String>();
+        for (int index = 0; index < size(); ) {
+            int next = afterDecoration(index);
+            if (next == index) {
+                kept.add(at(next++));
+            }
+            index = next;
+        }
+        return new Tokens(kept);
+    }
+
+    private int afterDecoration(int index) {
+        if (is(index, "@") && !is(index + 1, "interface")) {
+            return afterAnnotation(index);
+        }
+        if (isWord(index) && is(index + 1, ".") && is(index + 2, "this")) {
+            return index + 2;
+        }
+        for (int end = index, depth = 0; is(index, "<") && (isWord(end) || is(end, TYPE_SYMBOLS)); end++) {
+            depth += is(end, "<") ? 1 : is(end, ">") ? -1 : 0;
+            if (depth == 0) {
+                return end + 1;
+            }
+        }
+        return index;
+    }
+
+    /** Returns the index after the annotation that starts at this index. */
+    int afterAnnotation(int index) {
+        int end = index + 2;
+        while (is(end, ".")) {
+            end += 2;
+        }
+        return is(end, "(") ? after(end) : end;
     }
 }

@@ -7,6 +7,7 @@ import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeVariableName;
 import com.palantir.javapoet.WildcardTypeName;
 import dev.casty.processor.model.declaration.AmbiguousName;
+import dev.casty.processor.model.declaration.Declaration;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.declaration.Visibility;
 import dev.casty.processor.read.element.Annotations;
@@ -72,6 +73,16 @@ public final class TypeReader {
         return variable.getUpperBound() instanceof IntersectionType several
                 ? several.getBounds()
                 : List.of(variable.getUpperBound());
+    }
+
+    /** Returns the effective visibility of a class, which counts as private if generated code can't access it. */
+    public Visibility visibility(TypeElement type) {
+        return compilation.visibility(type, owner);
+    }
+
+    /** Reads the declaration of the actor or union, or of a class that is nested in it. */
+    public Declaration declaration(TypeElement type) {
+        return Declarations.read(type, visibility(type), origin(type));
     }
 
     /** Records that the code has an error that the compiler will report. */
@@ -157,7 +168,7 @@ public final class TypeReader {
         private TypeName declared(DeclaredType type) {
             var element = (TypeElement) type.asElement();
             recordUse(element);
-            visibility = visibility.narrower(Declarations.visibility(element));
+            visibility = visibility.narrower(visibility(element));
             var outer = enclosingType(type, element);
             if (outer instanceof ParameterizedTypeName generic) {
                 return generic.nestedClass(element.getSimpleName().toString(), arguments(type));
@@ -171,10 +182,6 @@ public final class TypeReader {
 
         /** Returns the enclosing type of an inner class, with its type arguments, or else {@code Object}. */
         private TypeName enclosingType(DeclaredType type, TypeElement element) {
-            if (!(element.getEnclosingElement() instanceof TypeElement enclosing)) {
-                return ClassName.OBJECT;
-            }
-            visibility = visibility.narrower(Declarations.effectiveVisibility(enclosing));
             return element.getModifiers().contains(Modifier.STATIC)
                             || type.getEnclosingType().getKind() != TypeKind.DECLARED
                     ? ClassName.OBJECT
@@ -227,14 +234,16 @@ public final class TypeReader {
             var known = compilation.classOf(type);
             if (known.isPresent()) {
                 recordUse(known.get());
-                visibility = visibility.narrower(Declarations.effectiveVisibility(known.get()));
+                visibility = visibility.narrower(visibility(known.get()));
                 var arguments =
                         type.getTypeArguments().stream().map(this::argument).toArray(TypeName[]::new);
                 return ParameterizedTypeName.get(ClassName.get(known.get()), arguments);
             }
             return switch (compilation.names().resolve(qualifiedName, packageOf(where), where)) {
                 case Resolved(var entry) -> {
-                    visibility = visibility.narrower(entry.visibility());
+                    boolean isVisible = entry.visibility() == Visibility.PUBLIC
+                            || entry.name().packageName().equals(packageOf(owner));
+                    visibility = visibility.narrower(isVisible ? entry.visibility() : Visibility.PRIVATE);
                     yield entry.name();
                 }
                 case Ambiguous(var candidates) -> {

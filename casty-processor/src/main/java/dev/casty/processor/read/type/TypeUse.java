@@ -8,6 +8,6 @@ import dev.casty.processor.model.declaration.Visibility;
  *
  * @param name the type, with generated names resolved
  * @param resolved whether all of its parts are resolved
- * @param visibility the narrowest visibility of its parts
+ * @param visibility the narrowest visibility of its parts; private if generated code can't access one of them
  */
 public record TypeUse(TypeName name, boolean resolved, Visibility visibility) {}

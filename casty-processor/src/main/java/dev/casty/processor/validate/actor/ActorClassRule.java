@@ -81,9 +81,13 @@ public final class ActorClassRule implements Rule<ActorModel> {
         return Violation.of(
                         Code.PRIVATE_ACTOR,
                         declared.origin(),
-                        declared.label() + (own ? " is private" : " is nested in a private class")
+                        declared.label() + (own ? " is private" : " is in a private class or a compact source file")
                                 + ", so generated code cannot access it")
-                .help("remove private" + (own ? "" : " from the enclosing class"));
+                .help(
+                        own
+                                ? "remove private"
+                                : "remove private from the enclosing class, or move " + simpleName(declared)
+                                        + " to a file of its own");
     }
 
     private static String article(String kind) {

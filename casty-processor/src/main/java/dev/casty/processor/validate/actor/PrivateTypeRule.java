@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Checks that the message, reply and constructor argument types in a generated ref are not private. */
+/** Checks that a generated ref can access the types of its messages, replies and constructor arguments. */
 public final class PrivateTypeRule implements Rule<ActorModel> {
     @Override
     public Stream<Violation> check(ActorModel actor) {
@@ -72,8 +72,11 @@ public final class PrivateTypeRule implements Rule<ActorModel> {
     }
 
     private static Violation hidden(Origin origin, String what, String methods, ActorModel actor) {
-        return Violation.of(Code.PRIVATE_TYPE, origin, what + " is private, so generated code cannot refer to it")
-                .because(actor.ref().name().simpleName() + " uses it in " + methods)
-                .help("remove private from the type and its enclosing classes");
+        return Violation.of(Code.PRIVATE_TYPE, origin, what + " is not accessible to generated code")
+                .because(actor.ref().name().simpleName() + " uses it in " + methods
+                        + ", and is a separate class in the package of "
+                        + actor.declaration().label())
+                .help("remove private from the type and its enclosing classes, or make them public if they are in"
+                        + " another package");
     }
 }

@@ -64,13 +64,17 @@ public final class ReplyTypeRule implements Rule<ActorModel> {
         var formatter = actor.formatter();
         var name = formatter.label(message.name());
         var reply = formatter.label(message.reply().box());
-        return Violation.of(
+        var violation = Violation.of(
                         Code.REPLY_DIFFERS_FROM_REQUEST,
                         handler.method().origin(),
                         MethodLabel.of(handler) + " replies " + replyLabel(handler, formatter) + " to " + name
                                 + ", which is a Request<" + reply + ">")
                 .help(suggestion(handler.reply(), message.reply(), reply) + ", or let " + name + " implement Request<"
                         + formatter.label(handler.reply().type().box()) + ">");
+        return handler.reply() instanceof Reply.Acknowledgement
+                ? violation.because(
+                        "only a fallback handler, whose messages may have different replies, can use ctx.reply")
+                : violation;
     }
 
     /** Suggests the corrected signature, keeping the handler's way of replying. */

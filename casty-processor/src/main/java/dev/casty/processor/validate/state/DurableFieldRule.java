@@ -22,9 +22,8 @@ public final class DurableFieldRule implements Rule<ActorModel> {
         }
         var rules = new PersistedFieldCheck(actor);
         var provided = new ProvidedFieldCheck(actor);
-        var hidden = durable.hidden();
         return durable.persisted().stream()
-                .flatMap(field -> (hidden.contains(field) ? Optional.of(isHidden(field)) : provided.check(field))
+                .flatMap(field -> (field.isHidden() ? Optional.of(isHidden(field)) : provided.check(field))
                                 .or(() -> rules.check(field, false))
                                 .or(() -> isSettable(field) ? Optional.empty() : Optional.of(isFinal(field, actor)))
                                 .stream());

@@ -28,9 +28,8 @@ public final class StableNameRule implements Rule<ActorModel> {
     }
 
     private static Stream<Violation> fields(Durable durable) {
-        var hidden = durable.hidden(); // hidden fields get a different error
         return check(named(durable.persisted().stream()
-                .filter(each -> !hidden.contains(each))
+                .filter(each -> !each.isHidden()) // a hidden field gets a different error
                 .toList()));
     }
 

@@ -29,6 +29,9 @@ abstract class FieldTracker<A> {
     /** The stored edits that follow {@link #encoding}, until the field is restored. */
     private @Nullable List<byte[]> edits;
 
+    /** Whether the constructor has given the field a collection with an order that is not stored. */
+    private boolean hasInitialOrder;
+
     /** An immutable copy of a field's value. */
     interface Copy {
         /** May be called on any thread. */
@@ -89,6 +92,7 @@ abstract class FieldTracker<A> {
     /** Sets the field of a new instance to the loaded value, and starts tracking it. */
     final void restore(A actor) {
         checkSignature();
+        hasInitialOrder = type.dependsOnInitialOrder(actor, field);
         try {
             if (edits != null) {
                 replay(actor, edits);
@@ -164,7 +168,13 @@ abstract class FieldTracker<A> {
     /** Like {@link #detect}, but names the field if encoding fails. */
     final @Nullable FieldChange change(A actor) {
         try {
-            return detect(actor);
+            var change = detect(actor);
+            if (!hasInitialOrder && type.dependsOnInitialOrder(actor, field)) {
+                throw new CodecException(
+                        "its order is not stored, and the constructor creates no collection from which recovery could"
+                                + " take it. Create the collection with its comparator in the field's initializer");
+            }
+            return change;
         } catch (CodecException e) {
             throw unwritable(e);
         }

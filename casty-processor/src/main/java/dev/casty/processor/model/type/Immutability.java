@@ -1,8 +1,7 @@
-package dev.casty.processor.generate.state;
+package dev.casty.processor.model.type;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
-import dev.casty.processor.model.type.JdkTypes;
 import dev.casty.processor.model.type.KotlinType.DataClass;
 import dev.casty.processor.model.type.KotlinType.Property;
 import dev.casty.processor.model.type.TypeShape.AnyReference;
@@ -14,7 +13,6 @@ import dev.casty.processor.model.type.TypeShape.Reference;
 import dev.casty.processor.model.type.TypeShape.Singleton;
 import dev.casty.processor.model.type.TypeShape.Sum;
 import dev.casty.processor.model.type.TypeShape.TypedRecipient;
-import dev.casty.processor.model.type.TypeTable;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -26,7 +24,7 @@ import java.util.Set;
  * <p>Refs don't qualify as keys of tracked collections. A ref is serialized as an address, which a stopped actor shares
  * with its successor at the same path, so replaying the removal of one would remove the other.
  */
-final class Immutability {
+public final class Immutability {
     private final TypeTable types;
     private final boolean withRefs;
     private final Set<TypeName> seen = new HashSet<>();
@@ -36,12 +34,12 @@ final class Immutability {
         this.withRefs = withRefs;
     }
 
-    static boolean isImmutable(TypeTable types, TypeName type) {
+    public static boolean isImmutable(TypeTable types, TypeName type) {
         return new Immutability(types, true).holds(type);
     }
 
     /** Returns whether values are immutable and distinct values have distinct encodings. */
-    static boolean isKey(TypeTable types, TypeName type) {
+    public static boolean isKey(TypeTable types, TypeName type) {
         return new Immutability(types, false).holds(type);
     }
 

@@ -1,0 +1,74 @@
+package dev.casty.processor.read.flow;
+
+import java.util.Arrays;
+import java.util.regex.Pattern;
+
+/** What a call does with its receiver and arguments, judging by the name of the method. The first match applies. */
+enum Call {
+    /** Returns a live view of the receiver. */
+    VIEW(
+            "(navigable|descending|sequenced)?([kK]eySet|[vV]alues|[eE]ntrySet)|(sub|head|tail|descending)(List|Map|Set)|reversed"),
+    /** Returns its argument, or a live view of it. */
+    WRAP("(unmodifiable|synchronized|checked|requireNonNull|new\\w*SetFromMap|asLifoQueue)\\w*"),
+    /** Returns a new container of its arguments. */
+    CONTAIN("of|ofNullable|ofEntries|entry|asList|singleton\\w*"),
+    COPY("copyOf\\w*|clone"),
+    /** Returns the collection that a collector or a supplier among its arguments creates. */
+    COLLECT("collect|toCollection|toMap"),
+    /** Like {@link #COLLECT}, but the arguments may create both a map and its values. */
+    GROUP("groupingBy"),
+    ADD_ALL("addAll|putAll"),
+    /** Adds an argument to the receiver, and returns an element. */
+    COMPUTE("compute(IfAbsent|IfPresent)?|merge"),
+    ADD("(add|offer|put)(First|Last|IfAbsent)?|push|set"),
+    /** Returns an element, which stays in the receiver. */
+    GET("(get|peek)(First|Last|OrDefault|Value)?|orElse\\w*|(first|last|floor|ceiling|lower|higher)(Entry)?"),
+    /** Keeps no argument, and returns nothing that is still part of the receiver. */
+    READ("(contains|remove|retain|poll|is|to|has)([A-Z]\\w*)?|pop|size|length|equals|indexOf|stream|forEach|sort|fill"
+            + "|comparator|join|format(ted)?|valueOf|print(ln|f)?|trace|debug|info|warn|error"),
+    /** May keep its arguments, and may return anything that the receiver has kept. */
+    OTHER(".*");
+
+    private final Pattern names;
+
+    Call(String names) {
+        this.names = Pattern.compile(names);
+    }
+
+    static Call of(String method) {
+        return Arrays.stream(values())
+                .filter(each -> each.names.matcher(method).matches())
+                .findFirst()
+                .orElse(OTHER);
+    }
+
+    /** Returns what becomes reachable from the receiver. */
+    Reach gain(Reach arguments) {
+        return switch (this) {
+            case ADD, COMPUTE -> arguments.asElement();
+            case ADD_ALL -> arguments.copied();
+            case OTHER -> arguments.asKept();
+            default -> Reach.NOTHING;
+        };
+    }
+
+    Reach result(Reach receiver, Reach arguments) {
+        return switch (this) {
+            case VIEW -> receiver;
+            case WRAP -> arguments;
+            case CONTAIN -> arguments.asElement();
+            case COPY -> receiver.or(arguments).copied();
+            case COLLECT -> arguments.created();
+            case GROUP ->
+                arguments
+                        .select(Site::createsMap)
+                        .or(arguments
+                                .select(each -> each.isCreation() && !each.createsMap())
+                                .asElement());
+            case COMPUTE -> receiver.or(gain(arguments)).element();
+            case GET -> receiver.element();
+            case OTHER -> receiver.exposed().or(arguments.asKept());
+            case ADD, ADD_ALL, READ -> Reach.NOTHING;
+        };
+    }
+}

@@ -1,0 +1,77 @@
+package dev.casty.processor.read.recovery;
+
+import dev.casty.processor.model.Durability.Field;
+import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.KotlinClass;
+import dev.casty.processor.read.element.TypeHierarchy;
+import dev.casty.processor.read.source.SourceFiles;
+import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.element.VariableElement;
+import javax.lang.model.type.DeclaredType;
+import javax.lang.model.type.TypeKind;
+import javax.lang.model.type.TypeMirror;
+import javax.lang.model.util.ElementFilter;
+
+/** Answers questions about an actor's fields from their declarations, where the code that uses them is out of sight. */
+record FieldTypes(Compilation compilation, SourceFiles files, TypeElement actor) {
+    private static final int MAX_DEPTH = 3;
+
+    /** Returns whether the source of the class that declares a field can be read. Kotlin's stubs have no code. */
+    boolean hasSource(Field field) {
+        return element(field)
+                .map(each -> (TypeElement) each.getEnclosingElement())
+                .filter(each ->
+                        !KotlinClass.isKotlin(each) && !files.textOf(each).isEmpty())
+                .isPresent();
+    }
+
+    /** Returns whether the object in {@code holder} has a field or an element that can refer to the value of {@code field}. */
+    boolean canHold(Field holder, Field field) {
+        return type(holder)
+                .flatMap(outer -> type(field).map(value -> canHold(outer, value, MAX_DEPTH)))
+                .orElse(false);
+    }
+
+    private boolean canHold(TypeMirror holder, TypeMirror value, int depth) {
+        if (depth == 0 || holder.getKind() != TypeKind.DECLARED) {
+            return false;
+        }
+        var declared = (DeclaredType) holder;
+        var parts =
+                Compilation.qualifiedName((TypeElement) declared.asElement()).startsWith("java.")
+                        ? declared.getTypeArguments().stream()
+                        : fields((TypeElement) declared.asElement())
+                                .map(each -> compilation.types().asMemberOf(declared, each));
+        return parts.anyMatch(each -> accepts(each, value) || canHold(each, value, depth - 1));
+    }
+
+    /** A slot of type {@code Object} doesn't count, because nearly every library class has one. */
+    private boolean accepts(TypeMirror slot, TypeMirror value) {
+        return (slot.getKind() == TypeKind.ARRAY || slot.getKind() == TypeKind.DECLARED)
+                && compilation
+                        .classOf(slot)
+                        .filter(each -> Compilation.qualifiedName(each).equals("java.lang.Object"))
+                        .isEmpty()
+                && compilation.types().isAssignable(value, slot);
+    }
+
+    private Optional<TypeMirror> type(Field field) {
+        return element(field).map(each -> compilation.types().asMemberOf((DeclaredType) actor.asType(), each));
+    }
+
+    private Optional<VariableElement> element(Field field) {
+        return fields(actor)
+                .filter(each -> each.getSimpleName().contentEquals(field.name()))
+                .findFirst();
+    }
+
+    private static Stream<VariableElement> fields(TypeElement type) {
+        return StreamSupport.stream(TypeHierarchy.of(type).classes().spliterator(), false)
+                .flatMap(each -> ElementFilter.fieldsIn(each.getEnclosedElements()).stream())
+                .filter(each -> !each.getModifiers().contains(Modifier.STATIC));
+    }
+}

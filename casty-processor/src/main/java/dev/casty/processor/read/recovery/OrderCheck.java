@@ -1,0 +1,142 @@
+package dev.casty.processor.read.recovery;
+
+import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.TypeName;
+import dev.casty.processor.model.Durability.Field;
+import dev.casty.processor.model.RecoveryHazard;
+import dev.casty.processor.model.RecoveryHazard.LostOrder;
+import dev.casty.processor.model.declaration.Origin;
+import dev.casty.processor.model.declaration.TypeFormatter;
+import dev.casty.processor.model.type.JdkTypes;
+import dev.casty.processor.model.type.SerializabilityCheck;
+import dev.casty.processor.model.type.TypeShape.Plain;
+import dev.casty.processor.read.flow.Fields;
+import dev.casty.processor.read.flow.Site;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Finds collections whose order recovery can't restore. Only the elements are stored. The collection in a field gets
+ * its class and comparator from the one that the constructor creates, and any other gets them from its declared type.
+ */
+final class OrderCheck {
+    private static final Pattern SORTED_TYPE = Pattern.compile("(Sorted|Navigable|Tree|Enum)(Map|Set)|PriorityQueue");
+
+    /** The expressions that give a field no collection to take the order from. */
+    private static final Pattern UNMODIFIABLE = Pattern.compile("null|(.* )?(of|copyOf|empty\\w+) \\(.*");
+
+    private final ActorCode code;
+
+    OrderCheck(ActorCode code) {
+        this.code = code;
+    }
+
+    Stream<RecoveryHazard> hazards() {
+        var inFields = code.mutable().stream()
+                .flatMap(field -> Stream.concat(
+                                assigned(field),
+                                nested(
+                                        field.name(),
+                                        field.name(),
+                                        collectionsIn(field.type())
+                                                .filter(each -> !each.equals(
+                                                        code.types().shape(field.type())))
+                                                .toList(),
+                                        field.origin()))
+                        .limit(1));
+        var inBehaviors = code.durable().behaviors().stream()
+                .flatMap(each -> each.restoredFields().stream())
+                .flatMap(each -> collectionsIn(each.type()))
+                .toList();
+        return Stream.concat(
+                inFields,
+                nested(Fields.BEHAVIORS, "", inBehaviors, code.durable().origin())
+                        .limit(1));
+    }
+
+    private Stream<RecoveryHazard> assigned(Field field) {
+        if (!(code.types().shape(field.type()) instanceof Plain declared) || !JdkTypes.isCollection(declared.name())) {
+            return Stream.empty();
+        }
+        var initial = code.flow().construction().assigned(field.name()).stream()
+                .filter(each -> each.isCreation()
+                        || !UNMODIFIABLE
+                                .matcher(String.join(" ", each.code().list()))
+                                .matches())
+                .toList();
+        if (!initial.stream().allMatch(Site::isCreation)) {
+            return Stream.empty(); // it may have any order
+        }
+        var templates = initial.stream().map(Ordering::of).toList();
+        return code.flow().handlers().stream()
+                .flatMap(run -> run.assigned(field.name()).stream()
+                        .filter(Site::isCreation)
+                        .map(Ordering::of)
+                        .filter(each -> fits(each, declared) && !each.isBorrowed())
+                        .filter(each -> templates.isEmpty()
+                                ? isRefused(each, declared) || !isStored(each, declared) && code.isModified(field)
+                                : templates.stream().noneMatch(template -> isKept(each, template, declared)))
+                        .map(each -> new LostOrder(
+                                field.name(), each.collectionClass(), run.method(), false, field.origin())));
+    }
+
+    /** Checks the collections inside a value, which may be in any of the {@code slots}. */
+    private Stream<RecoveryHazard> nested(String variable, String field, List<Plain> slots, Origin origin) {
+        return code.runs()
+                .flatMap(run -> run.ever(variable).elements().stream()
+                        .filter(Site::isCreation)
+                        .map(Ordering::of)
+                        .filter(each -> slots.stream().anyMatch(slot -> fits(each, slot)))
+                        .filter(each -> slots.stream().noneMatch(slot -> fits(each, slot) && isStored(each, slot)))
+                        .map(each -> new LostOrder(field, each.collectionClass(), run.method(), true, origin)));
+    }
+
+    private Stream<Plain> collectionsIn(TypeName type) {
+        return new SerializabilityCheck(code.types(), new TypeFormatter(ClassName.OBJECT))
+                .serializedTypes(type).stream()
+                        .map(code.types()::shape)
+                        .flatMap(each -> each instanceof Plain plain && JdkTypes.isCollection(plain.name())
+                                ? Stream.of(plain)
+                                : Stream.empty());
+    }
+
+    /** Returns whether a variable of the declared type can hold the collection, as far as its order matters. */
+    private static boolean fits(Ordering collection, Plain declared) {
+        var name = declared.name().simpleName();
+        return collection.isMap()
+                ? name.endsWith("Map")
+                : name.endsWith("Collection") || name.endsWith(collection.isSet() ? "Set" : "Queue");
+    }
+
+    /** Returns whether the declared type and the stored value are enough to restore the order. */
+    private static boolean isStored(Ordering collection, Plain declared) {
+        var name = declared.name().simpleName();
+        if (!collection.isSorted()) {
+            return !collection.isSet() || name.endsWith("Set");
+        }
+        boolean isNatural = collection.comparator().isEmpty();
+        if (SORTED_TYPE.matcher(name).matches()) {
+            return isNatural || collection.ignoresCase();
+        }
+        boolean hasDecimals = declared.arguments().stream().limit(1).anyMatch(ClassName.get(BigDecimal.class)::equals);
+        return !collection.isHeap() && (collection.ignoresCase() || isNatural && hasDecimals);
+    }
+
+    /** Returns whether the runtime refuses to store the collection, unless the constructor creates one like it. */
+    private static boolean isRefused(Ordering collection, Plain declared) {
+        var name = declared.name().simpleName();
+        return !isStored(collection, declared) && (SORTED_TYPE.matcher(name).matches() || name.equals("Queue"));
+    }
+
+    /** Returns whether a collection is the same after it has been recovered into one like the template. */
+    private static boolean isKept(Ordering collection, Ordering template, Plain declared) {
+        if (collection.isSorted()) {
+            return collection.sortsLike(template) || isStored(collection, declared) && !template.isSorted();
+        }
+        return collection.isSet() == template.isSet()
+                && !template.isHeap()
+                && !(collection.isLinked() && (template.isHashed() || template.isSorted()));
+    }
+}

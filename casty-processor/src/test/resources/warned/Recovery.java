@@ -1,0 +1,146 @@
+import dev.casty.Behavior;
+import dev.casty.annotation.*;
+import java.util.*;
+
+final class Recovery {
+    record Go(String name, boolean flag) {}
+
+    record Order(String id, List<String> lines) {}
+
+    record Helper(List<String> inside) {}
+
+    record Counter(int[] counts) {}
+
+    interface Client {
+        List<String> load();
+    }
+
+    @Actor
+    @Durable
+    static final class Shared {
+        List<String> first = new ArrayList<>(); // CASTY-0213 first and second share
+        List<String> second = first;
+        List<String> selected = new ArrayList<>(); // CASTY-0213 select leaves both
+        Map<String, List<String>> groups = new HashMap<>();
+        int[] counts = new int[3]; // CASTY-0213 counter gets the value of counts
+        transient Counter counter = new Counter(counts);
+        List<String> replaced = new ArrayList<>(); // CASTY-0213 helper gets the value of replaced
+        transient Helper helper = new Helper(replaced);
+        List<String> passed = new ArrayList<>(); // CASTY-0213 passed and a behavior
+
+        @On
+        void select(Go go, Recovery_SharedContext ctx) {
+            first.add(go.name());
+            selected = groups.computeIfAbsent(go.name(), any -> new ArrayList<>());
+            selected.add(go.name());
+            replaced = new ArrayList<>();
+            ctx.become(new Busy(passed));
+        }
+
+        record Busy(List<String> held) implements Behavior {
+            @On
+            void go(Go go) {}
+        }
+    }
+
+    /** Everything here is recovered correctly. */
+    @Actor
+    @Durable
+    static final class Harmless {
+        final Client client;
+        List<String> current = new ArrayList<>();
+        List<String> previous = new ArrayList<>();
+        List<String> loaded;
+        List<List<String>> archive = new ArrayList<>();
+        Map<String, Order> byId = new HashMap<>();
+        Map<String, Order> byCustomer = new HashMap<>();
+        List<String> members = new ArrayList<>();
+        transient Helper doorman = new Helper(members);
+        List<String> relinked = new ArrayList<>();
+        transient Helper helper = new Helper(relinked);
+
+        Harmless(@Provided Client client) {
+            this.client = client;
+            loaded = client.load();
+        }
+
+        @On
+        void go(Go go, Recovery_HarmlessContext ctx) {
+            current.add(go.name());
+            swap();
+            if (go.flag()) {
+                archive.add(current);
+            }
+            current = new ArrayList<>(previous);
+            loaded = client.load();
+            var order = new Order(go.name(), List.copyOf(current));
+            byId.put(order.id(), order);
+            byCustomer.put(go.name(), order);
+            relinked = new ArrayList<>();
+            helper = new Helper(relinked);
+            ctx.become(new Copying(current));
+        }
+
+        private void swap() {
+            var old = previous;
+            previous = current;
+            current = old;
+        }
+
+        record Copying(List<String> held) implements Behavior {
+            Copying {
+                held = List.copyOf(held);
+            }
+
+            @On
+            void go(Go go) {}
+        }
+    }
+
+    @Actor
+    @Durable
+    static final class Behaviors {
+        @On
+        void go(Go go, Recovery_BehaviorsContext ctx) {
+            ctx.become(new Playing(1) {
+                @Override
+                void go(Go go) {}
+            });
+        }
+
+        static class Playing implements Behavior { // CASTY-0214 subclass of Playing
+            final int turn; // CASTY-0214 Playing.turn would change
+
+            Playing(int turn) {
+                this.turn = turn + 1;
+            }
+
+            @On
+            void go(Go go) {}
+        }
+    }
+
+    @Actor
+    @Durable
+    @Supervised(maxRestarts = 10)
+    static class Player {
+        int points;
+
+        @On
+        void go(Go go) {
+            points++;
+        }
+    }
+
+    @Actor
+    static final class Vip extends Player {} // CASTY-0418 does not inherit @Durable and @Supervised from Player
+
+    @Actor
+    @Durable
+    @Supervised(maxRestarts = 1)
+    static final class Repeats extends Player {}
+
+    @Actor
+    @SuppressWarnings("CASTY-0418")
+    static final class TestDouble extends Player {}
+}

@@ -1,0 +1,195 @@
+package dev.casty.tests.durable;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.casty.ActorSystem;
+import dev.casty.Behavior;
+import dev.casty.annotation.Actor;
+import dev.casty.annotation.Durable;
+import dev.casty.annotation.On;
+import dev.casty.annotation.Prefix;
+import dev.casty.journal.MemoryJournal;
+import dev.casty.tests.patience.PatientSystem;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+/** Ordinary Java idioms keep their state. The package {@code classes} generates many more of them. */
+class PlainJavaTest {
+    private final MemoryJournal journal = new MemoryJournal();
+
+    record Add(String name, int number) {}
+
+    record Replace() {}
+
+    /** Runs one step in a new system, so that every step follows a restart. */
+    private <T> T afterRestart(Function<ActorSystem, T> step) {
+        try (var system = PatientSystem.builder().journal(journal).build()) {
+            return step.apply(system);
+        }
+    }
+
+    record Cashier(Map<String, Integer> balances) {
+        void credit(String name, int cents) {
+            balances.merge(name, cents, Integer::sum);
+        }
+    }
+
+    @Actor
+    @Durable
+    @Prefix("HelpedBank")
+    static final class HelpedBank {
+        Map<String, Integer> balances = new TreeMap<>();
+        transient Cashier cashier = new Cashier(balances);
+        transient Set<String> customers = balances.keySet();
+
+        @On
+        String add(Add add) {
+            cashier.credit(add.name(), add.number());
+            return balances + " " + customers;
+        }
+
+        @On
+        String replace(Replace replace) {
+            balances = new TreeMap<>(balances);
+            cashier = new Cashier(balances);
+            customers = balances.keySet();
+            return "";
+        }
+    }
+
+    @Test
+    void aHelperAndAViewShareTheRecoveredCollection() {
+        afterRestart(system -> system.actor("bank", HelpedBankRef.spec()).ask(new Add("ada", 5)));
+        afterRestart(system -> {
+            var bank = system.actor("bank", HelpedBankRef.spec());
+            bank.ask(new Replace());
+            return bank.ask(new Add("ada", 2));
+        });
+
+        String seen = afterRestart(
+                system -> system.actor("bank", HelpedBankRef.spec()).ask(new Add("bob", 1)));
+
+        assertThat(seen).isEqualTo("{ada=7, bob=1} [ada, bob]");
+    }
+
+    @Actor
+    @Durable
+    @Prefix("Ranked")
+    static final class Ranked {
+        NavigableMap<Integer, String> best = new TreeMap<>(Comparator.reverseOrder());
+        SortedSet<Add> byName = new TreeSet<>(Comparator.comparing(Add::name));
+        Queue<Integer> lowest = new PriorityQueue<>();
+        HashMap<String, Integer> arrivals = new LinkedHashMap<>();
+
+        @SuppressWarnings("CASTY-0609")
+        SortedSet<Integer> natural = new TreeSet<>();
+
+        @On
+        String add(Add add) {
+            best.put(add.number(), add.name());
+            byName.add(add);
+            lowest.add(add.number());
+            arrivals.put(add.name(), add.number());
+            return best.values() + " " + byName.first().name() + " " + lowest.peek() + " " + arrivals.keySet();
+        }
+
+        @On
+        String replace(Replace replace) {
+            natural = new TreeSet<>(Comparator.reverseOrder());
+            return "";
+        }
+    }
+
+    @Test
+    void sortedFieldsKeepTheOrderOfTheirInitializers() {
+        afterRestart(system -> system.actor("ranked", RankedRef.spec()).ask(new Add("c", 20)));
+        afterRestart(system -> system.actor("ranked", RankedRef.spec()).ask(new Add("b", 30)));
+
+        String seen =
+                afterRestart(system -> system.actor("ranked", RankedRef.spec()).ask(new Add("a", 10)));
+
+        assertThat(seen).isEqualTo("[b, c, a] a 10 [c, b, a]");
+    }
+
+    @Test
+    void aComparatorThatRecoveryCouldNotRestoreFailsTheHandler() {
+        assertThatThrownBy(() -> afterRestart(
+                        system -> system.actor("ranked", RankedRef.spec()).ask(new Replace())))
+                .hasMessageContaining("the field natural")
+                .hasMessageContaining("its order is not stored");
+    }
+
+    @Actor
+    @Durable
+    @Prefix("Viewed")
+    static final class Viewed {
+        @SuppressWarnings("CASTY-0213")
+        final Map<String, Integer> balances = new TreeMap<>();
+
+        Collection<String> customers = balances.keySet();
+
+        @On
+        String add(Add add) {
+            balances.put(add.name(), add.number());
+            return balances.toString();
+        }
+    }
+
+    @Test
+    void recoveringAPersistedViewDoesNotClearItsMap() {
+        afterRestart(system -> system.actor("viewed", ViewedRef.spec()).ask(new Add("ada", 1)));
+
+        String seen =
+                afterRestart(system -> system.actor("viewed", ViewedRef.spec()).ask(new Add("bob", 2)));
+
+        assertThat(seen).isEqualTo("{ada=1, bob=2}");
+    }
+
+    @Actor
+    @Durable
+    @Prefix("Promoted")
+    static final class Promoted {
+        @On
+        String replace(Replace replace, PromotedContext ctx) {
+            ctx.become(new Vip());
+            return "";
+        }
+
+        static class Member implements Behavior {
+            @On
+            String add(Add add) {
+                return "member";
+            }
+        }
+
+        static final class Vip extends Member {
+            @Override
+            String add(Add add) {
+                return "vip";
+            }
+        }
+    }
+
+    @Test
+    void aBehaviorThatExtendsAnotherIsRecoveredAsItself() {
+        afterRestart(system -> system.actor("promoted", PromotedRef.spec()).ask(new Replace()));
+
+        String seen = afterRestart(
+                system -> system.actor("promoted", PromotedRef.spec()).ask(new Add("", 0)));
+
+        assertThat(seen).isEqualTo("vip");
+    }
+}
