@@ -1,0 +1,163 @@
+package dev.casty.tests.classes;
+
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toCollection;
+
+import dev.casty.tests.classes.Verdict.Kind;
+import dev.casty.tests.classes.Verdict.Violation;
+import dev.casty.tests.docs.Compiled;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * Compiles generated actors, and runs a {@link Comparison} for each that gets no diagnostic.
+ *
+ * <p>Many actors share one javac task. An error keeps javac from generating any class, so the actors without an error
+ * are then compiled again.
+ */
+final class Checker {
+    private static final int BATCH_SIZE = 50;
+    private static final String NO_LIMIT = "1000000";
+
+    private final Path scratch;
+
+    Checker(Path scratch) {
+        this.scratch = scratch;
+    }
+
+    /** Reports one verdict for each blueprint, in any order. */
+    void check(List<Blueprint> blueprints, Consumer<Verdict> verdicts) throws IOException {
+        // This gathers the actors that get errors in a few batches, so that the others are compiled only once.
+        var sorted = blueprints.stream()
+                .sorted(Comparator.comparing(each -> each.riskyFeatures().toString()))
+                .toList();
+        for (int i = 0; i < sorted.size(); i += BATCH_SIZE) {
+            var batch = sorted.subList(i, Math.min(sorted.size(), i + BATCH_SIZE));
+            checkBatch(batch.stream().map(Blueprint::write).toList(), verdicts);
+        }
+    }
+
+    /** Drops features for as long as the same kind of violation remains. */
+    Violation shrink(Violation violation) throws IOException {
+        var blueprint = violation.program().blueprint();
+        if (blueprint.features().size() == 1) {
+            return violation;
+        }
+        var smaller = new ArrayList<Violation>();
+        check(blueprint.features().stream().map(blueprint::without).toList(), verdict -> {
+            if (verdict instanceof Violation found && found.kind() == violation.kind()) {
+                smaller.add(found);
+            }
+        });
+        return smaller.isEmpty() ? violation : shrink(smaller.getFirst());
+    }
+
+    private void checkBatch(List<Program> programs, Consumer<Verdict> verdicts) throws IOException {
+        if (programs.isEmpty()) {
+            return;
+        }
+        var folder = Files.createTempDirectory(scratch, "classes");
+        try {
+            var compiled = compile(programs, folder);
+            if (compiled.succeeded()) {
+                run(programs, compiled, verdicts);
+            } else {
+                retryWithoutErrors(programs, compiled, verdicts);
+            }
+        } finally {
+            delete(folder);
+        }
+    }
+
+    private static Compiled compile(List<Program> programs, Path folder) {
+        var sources = new TreeMap<String, String>();
+        programs.forEach(each -> sources.putAll(each.sources()));
+        try {
+            return Compiled.withCasty(folder, sources, "-proc:full", "-Xmaxerrs", NO_LIMIT, "-Xmaxwarns", NO_LIMIT);
+        } catch (RuntimeException e) {
+            var trace = new StringWriter();
+            e.printStackTrace(new PrintWriter(trace));
+            return new Compiled(false, trace.toString(), folder);
+        }
+    }
+
+    private static void run(List<Program> programs, Compiled compiled, Consumer<Verdict> verdicts) throws IOException {
+        var diagnostics = Diagnostic.parse(compiled.output());
+        var classPath = new URL[] {compiled.folder().toUri().toURL()};
+        try (var loader = new URLClassLoader(classPath, Checker.class.getClassLoader())) {
+            for (var each : programs) {
+                verdicts.accept(judge(each, diagnostics).orElseGet(() -> Comparison.run(each, loader)));
+            }
+        }
+    }
+
+    private void retryWithoutErrors(List<Program> programs, Compiled compiled, Consumer<Verdict> verdicts)
+            throws IOException {
+        var diagnostics = Diagnostic.parse(compiled.output());
+        var errors = diagnostics.stream().filter(Diagnostic::isError).toList();
+        // An error from the processor ends the compilation early, which may cause errors in unrelated actors.
+        var coded = errors.stream().filter(each -> each.code().isPresent()).toList();
+        var decisive = coded.isEmpty() ? errors : coded;
+        var remaining = new ArrayList<Program>();
+        for (var program : programs) {
+            if (decisive.stream().anyMatch(each -> each.belongsTo(program))) {
+                verdicts.accept(judge(program, diagnostics).orElseThrow());
+            } else {
+                remaining.add(program);
+            }
+        }
+        if (remaining.size() < programs.size()) {
+            checkBatch(remaining, verdicts);
+        } else if (programs.size() == 1) {
+            verdicts.accept(new Violation(programs.getFirst(), Kind.PROCESSOR_CRASH, compiled.output()));
+        } else {
+            checkBatch(programs.subList(0, programs.size() / 2), verdicts);
+            checkBatch(programs.subList(programs.size() / 2, programs.size()), verdicts);
+        }
+    }
+
+    /** Returns the verdict that the diagnostics imply, or nothing if the actor must be run. */
+    private static Optional<Verdict> judge(Program program, List<Diagnostic> all) {
+        var diagnostics = all.stream()
+                .filter(each -> each.belongsTo(program))
+                .filter(each -> each.isError() || (each.code().isPresent() && each.isInSourceOf(program)))
+                .toList();
+        if (diagnostics.isEmpty()) {
+            return Optional.empty();
+        }
+        var text = diagnostics.stream().map(Diagnostic::toString).distinct().collect(joining("\n"));
+        if (diagnostics.stream().anyMatch(each -> !each.isInSourceOf(program))) {
+            return Optional.of(new Violation(program, Kind.ERROR_IN_GENERATED_FILE, text));
+        }
+        if (diagnostics.stream().anyMatch(each -> each.code().isEmpty())) {
+            return Optional.of(new Violation(program, Kind.ERROR_WITHOUT_CODE, text));
+        }
+        if (!program.blueprint().isRisky()) {
+            return Optional.of(new Violation(program, Kind.CLEAN_CLASS_REJECTED, text));
+        }
+        var codes = diagnostics.stream()
+                .map(each -> each.severity() + " " + each.code().orElseThrow())
+                .collect(toCollection(TreeSet::new));
+        return Optional.of(new Verdict.Rejected(program, codes));
+    }
+
+    private static void delete(Path folder) throws IOException {
+        try (var files = Files.walk(folder)) {
+            for (var each : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(each);
+            }
+        }
+    }
+}
