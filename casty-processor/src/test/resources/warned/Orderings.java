@@ -6,6 +6,12 @@ import java.util.stream.Collectors;
 @Actor
 @Durable(exclude = "excluded")
 final class Orderings {
+    record Book(Map<Long, Integer> asks) {
+        static Book empty() {
+            return new Book(new TreeMap<>());
+        }
+    }
+
     record Reset() {}
 
     record Add(BigDecimal price, String name) {}
@@ -17,6 +23,8 @@ final class Orderings {
     Collection<String> distinct; // CASTY-0609 the HashSet
     Map<String, Set<String>> nested = new HashMap<>(); // CASTY-0609 inside a field
     Map<String, Queue<String>> heaps = new HashMap<>(); // CASTY-0609 the PriorityQueue
+    Book book = Book.empty(); // CASTY-0609 the constructor puts in book
+    Map<String, Map<String, Long>> recent = new HashMap<>(); // CASTY-0609 the LinkedHashMap that add
 
     Set<BigDecimal> offers;
     Set<String> ignoringCase;
@@ -61,6 +69,7 @@ final class Orderings {
         distinct.add(name);
         nested.computeIfAbsent(name, any -> new TreeSet<>()).add(name);
         heaps.computeIfAbsent(name, any -> new PriorityQueue<>()).add(name);
+        recent.computeIfAbsent(name, any -> new LinkedHashMap<>(16, 0.75f, true)).put(name, 0L);
         ignoringCase.add(name);
         fromConstructor.add(name);
         excluded.add(name);

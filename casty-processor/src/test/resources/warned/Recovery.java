@@ -43,6 +43,53 @@ final class Recovery {
         }
     }
 
+    record Account(List<Long> entries) {}
+
+    record Basket(List<String> items) {}
+
+    @Actor
+    @Durable
+    static final class InRecords {
+        Map<String, Account> byId = new HashMap<>(); // CASTY-0213 byId and byIban
+        Map<String, Account> byIban = new HashMap<>();
+        Map<String, long[]> joint = new HashMap<>(); // CASTY-0213 two entries of joint
+        List<String> items = new ArrayList<>(); // CASTY-0213 items and basket
+        Basket basket = new Basket(items);
+
+        @On
+        void go(Go go) {
+            var account = new Account(new ArrayList<>());
+            byId.put(go.name(), account);
+            byIban.put("DE" + go.name(), account);
+            byId.get(go.name()).entries().add(1L);
+            var balance = new long[1];
+            joint.put("ada", balance);
+            joint.put("bob", balance);
+            items.add(go.name());
+        }
+    }
+
+    @Actor
+    @Durable
+    static final class Branches {
+        Map<String, List<String>> vip = new HashMap<>();
+        Map<String, List<String>> normal = new HashMap<>();
+        List<String> taken = new ArrayList<>();
+
+        @On
+        void go(Go go) {
+            var lines = new ArrayList<String>();
+            if (go.flag()) {
+                vip.put(go.name(), lines);
+            } else {
+                normal.put(go.name(), lines);
+            }
+            taken = normal.get("draft");
+            normal.remove("draft");
+            taken.add(go.name());
+        }
+    }
+
     /** Everything here is recovered correctly. */
     @Actor
     @Durable
@@ -113,6 +160,19 @@ final class Recovery {
 
             Playing(int turn) {
                 this.turn = turn + 1;
+            }
+
+            @On
+            void go(Go go) {}
+        }
+
+        static final class Paying implements Behavior {
+            final java.time.LocalDate due; // CASTY-0214 Paying.due would change
+            final String payer;
+
+            Paying(java.time.LocalDate due, String payer) {
+                this.due = due.plusDays(30);
+                this.payer = payer.strip();
             }
 
             @On

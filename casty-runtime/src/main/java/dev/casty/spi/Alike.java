@@ -9,6 +9,7 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Hashtable;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,15 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.Vector;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -28,11 +38,17 @@ import org.jspecify.annotations.Nullable;
  * similar collection instead of modifying that one.
  */
 final class Alike {
-    /** The JDK's views of another collection. Clearing one would remove the elements of that collection. */
-    private static final Pattern VIEW = Pattern.compile(
-            "java\\.util\\.\\w+\\$\\w*(KeySet|Values|EntrySet|SubList|SubMap)|java\\.util\\.Reverse\\w+View.*");
+    /** The JDK's views of a map that can be cleared, which clears the map, but can't be filled again. */
+    private static final Pattern VIEW = Pattern.compile("java\\.util\\.\\w+\\$\\w*(KeySet|Values|EntrySet)");
 
     private static final Class<?> FIXED_SIZE = Arrays.asList().getClass();
+
+    private static final Map<Class<?>, Supplier<Object>> UNCLONEABLE = Map.of(
+            ConcurrentHashMap.class, ConcurrentHashMap::new,
+            ConcurrentLinkedDeque.class, ConcurrentLinkedDeque::new,
+            ConcurrentLinkedQueue.class, ConcurrentLinkedQueue::new,
+            CopyOnWriteArraySet.class, CopyOnWriteArraySet::new,
+            ConcurrentHashMap.KeySetView.class, ConcurrentHashMap::newKeySet);
 
     private Alike() {}
 
@@ -44,8 +60,7 @@ final class Alike {
 
     private static boolean isView(Object collection) {
         var name = collection.getClass().getName();
-        return (name.contains("$") || name.endsWith("View"))
-                && VIEW.matcher(name).matches();
+        return name.contains("$") && VIEW.matcher(name).matches();
     }
 
     /** Returns a collection or map like {@code kept} with the contents of {@code read}, or null if it can't hold them. */
@@ -94,7 +109,10 @@ final class Alike {
                     case PriorityQueue<?> queue
                     when queue.getClass() == PriorityQueue.class -> new PriorityQueue<>(queue);
                     case EnumSet<?> set -> set.clone();
-                    default -> collection;
+                    case Vector<?> list -> list.clone();
+                    case CopyOnWriteArrayList<?> list -> list.clone();
+                    case ConcurrentSkipListSet<?> set -> set.clone();
+                    default -> newOr(collection);
                 };
         alike.clear();
         return alike;
@@ -108,10 +126,16 @@ final class Alike {
                     case HashMap<?, ?> hash -> hash.clone();
                     case TreeMap<?, ?> tree -> tree.clone();
                     case EnumMap<?, ?> byEnum -> byEnum.clone();
-                    default -> map;
+                    case Hashtable<?, ?> table -> table.clone();
+                    case ConcurrentSkipListMap<?, ?> sorted -> sorted.clone();
+                    default -> newOr(map);
                 };
         alike.clear();
         return alike;
+    }
+
+    private static Object newOr(Object collection) {
+        return UNCLONEABLE.getOrDefault(collection.getClass(), () -> collection).get();
     }
 
     /**

@@ -10,6 +10,7 @@ import dev.casty.processor.model.declaration.Visibility;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Describes whether an actor is {@code @Durable} and, if so, which state it persists. */
@@ -28,6 +29,7 @@ public sealed interface Durability {
      * @param version the version of the stored state
      * @param migrations the {@code @Migrate} methods, oldest first
      * @param isQueryable whether the whole state is {@code @Queryable}
+     * @param restoredLast the fields whose collections call code that may read other fields
      * @param hazards what recovery can't restore faithfully
      * @param origin the annotation
      */
@@ -42,6 +44,7 @@ public sealed interface Durability {
             List<Migration> migrations,
             List<Migration> reverts,
             boolean isQueryable,
+            Set<String> restoredLast,
             List<RecoveryHazard> hazards,
             Origin origin)
             implements Durability {
@@ -52,11 +55,12 @@ public sealed interface Durability {
             loads = List.copyOf(loads);
             behaviors = List.copyOf(behaviors);
             migrations = List.copyOf(migrations);
+            restoredLast = Set.copyOf(restoredLast);
             hazards = List.copyOf(hazards);
         }
 
         /** Returns a copy with the results of analyzing the actor's code. */
-        public Durable with(Function<Field, Sharing> sharing, List<RecoveryHazard> found) {
+        public Durable with(Function<Field, Sharing> sharing, Set<String> last, List<RecoveryHazard> found) {
             var analyzed =
                     fields.stream().map(each -> each.with(sharing.apply(each))).toList();
             return new Durable(
@@ -70,6 +74,7 @@ public sealed interface Durability {
                     migrations,
                     reverts,
                     isQueryable,
+                    last,
                     found,
                     origin);
         }
@@ -89,6 +94,13 @@ public sealed interface Durability {
             return isCustom()
                     ? List.of()
                     : fields.stream().filter(Field::isPersisted).toList();
+        }
+
+        /** Returns the persisted fields in the order in which generated code numbers and restores them. */
+        public List<Field> inRecoveryOrder() {
+            return persisted().stream()
+                    .sorted(Comparator.comparing(each -> restoredLast.contains(each.name())))
+                    .toList();
         }
     }
 

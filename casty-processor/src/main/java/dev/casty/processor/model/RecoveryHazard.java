@@ -9,7 +9,7 @@ public sealed interface RecoveryHazard {
     /**
      * Two parts of the state refer to one object, but are stored separately.
      *
-     * @param other the other field; empty for a behavior
+     * @param other the other field; empty for a behavior, and the same field for two of its entries
      * @param method the method that causes it; empty for the constructor
      */
     record StoredTwice(String field, String other, String method, Origin origin) implements RecoveryHazard {}

@@ -90,6 +90,7 @@ final class DurabilityReader {
                 migrations.readReverts(
                         actor, !methods.saves().isEmpty() || !methods.loads().isEmpty()),
                 Annotations.has(actor, KnownTypes.QUERYABLE),
+                Set.of(),
                 List.of(),
                 Origin.of(actor, annotation));
     }

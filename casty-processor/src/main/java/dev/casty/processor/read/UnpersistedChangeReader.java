@@ -48,7 +48,7 @@ public final class UnpersistedChangeReader {
         this.compilation = compilation;
         this.type = type;
         source = new ClassSource(
-                new SourceFiles(compilation.elements()), TypeHierarchy.of(type).classes());
+                new SourceFiles(compilation.elements()), TypeHierarchy.of(type).classes(), List.of());
     }
 
     /** Returns the changes whose warning is not suppressed, at most one per field. */

@@ -42,10 +42,11 @@ public final class RecoveryWarnings {
 
     private static Violation describe(StoredTwice twice) {
         var other = twice.other().isEmpty() ? "a behavior" : twice.other();
+        var sharers = other.equals(twice.field()) ? "two entries of " + other : twice.field() + " and " + other;
         return Violation.of(
                         Code.SHARED_STATE,
                         twice.origin(),
-                        twice.field() + " and " + other + " share a collection, but recovery gives each its own copy")
+                        sharers + " share a collection, but recovery gives each its own copy")
                 .because(place(twice.method())
                         + " leaves both referring to it; after a restart, a change to one would not reach the other")
                 .help(

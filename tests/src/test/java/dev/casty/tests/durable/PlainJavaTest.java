@@ -11,10 +11,13 @@ import dev.casty.annotation.On;
 import dev.casty.annotation.Prefix;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.tests.patience.PatientSystem;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.PriorityQueue;
@@ -23,6 +26,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
@@ -41,8 +45,17 @@ class PlainJavaTest {
         }
     }
 
-    record Cashier(Map<String, Integer> balances) {
+    static final class Cashier {
+        private final Map<String, Integer> balances;
+        private final Set<String> served;
+
+        Cashier(Map<String, Integer> balances) {
+            this.balances = balances;
+            this.served = new HashSet<>();
+        }
+
         void credit(String name, int cents) {
+            served.add(name);
             balances.merge(name, cents, Integer::sum);
         }
     }
@@ -191,5 +204,80 @@ class PlainJavaTest {
                 system -> system.actor("promoted", PromotedRef.spec()).ask(new Add("", 0)));
 
         assertThat(seen).isEqualTo("vip");
+    }
+
+    @Actor
+    @Durable
+    @Prefix("Paying")
+    static final class Paying {
+        int balance = 1_000;
+        List<String> items = new ArrayList<>();
+
+        @On
+        String replace(Replace replace, PayingContext ctx) {
+            ctx.become(new Open());
+            return "";
+        }
+
+        final class Open implements Behavior {
+            Open() {
+                balance -= 100;
+                items.clear();
+            }
+
+            @On
+            String add(Add add) {
+                items.add(add.name());
+                return balance + " " + items;
+            }
+        }
+    }
+
+    @Test
+    void recoveryDoesNotRepeatWhatTheConstructorOfABehaviorDidToTheActor() {
+        afterRestart(system -> system.actor("paying", PayingRef.spec()).ask(new Replace()));
+        afterRestart(system -> system.actor("paying", PayingRef.spec()).ask(new Add("a", 0)));
+
+        String seen =
+                afterRestart(system -> system.actor("paying", PayingRef.spec()).ask(new Add("b", 0)));
+
+        assertThat(seen).isEqualTo("900 [a, b]");
+    }
+
+    @Actor
+    @Durable
+    @Prefix("Auction")
+    static final class Auction {
+        static final Map<String, Integer> DEFAULTS = new ConcurrentHashMap<>(Map.of("limit", 100));
+
+        final Set<String> ranking = new TreeSet<>(Comparator.comparing(this::bid));
+        Map<String, Integer> bids = new HashMap<>();
+        Set<String> lowestFirst = new TreeSet<>(Comparator.comparing(bids::get));
+        Map<String, Integer> limits = DEFAULTS;
+
+        int bid(String bidder) {
+            return -bids.getOrDefault(bidder, 0);
+        }
+
+        @On
+        String add(Add add) {
+            bids.put(add.name(), add.number());
+            ranking.add(add.name());
+            lowestFirst.add(add.name());
+            limits = new HashMap<>(Map.of("limit", add.number()));
+            return ranking + " " + lowestFirst;
+        }
+    }
+
+    @Test
+    void aComparatorSeesTheRecoveredFieldsAndAConstantIsNotRefilled() {
+        afterRestart(system -> system.actor("auction", AuctionRef.spec()).ask(new Add("a", 20)));
+        afterRestart(system -> system.actor("auction", AuctionRef.spec()).ask(new Add("b", 30)));
+
+        String seen = afterRestart(
+                system -> system.actor("auction", AuctionRef.spec()).ask(new Add("c", 10)));
+
+        assertThat(seen).isEqualTo("[b, a, c] [c, a, b]");
+        assertThat(Auction.DEFAULTS).isEqualTo(Map.of("limit", 100));
     }
 }

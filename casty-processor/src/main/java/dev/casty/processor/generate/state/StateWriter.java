@@ -65,7 +65,7 @@ public final class StateWriter {
         if (durable.isCustom()) {
             addCustom(durable.saves().get(0), durable.loads().get(0), state);
         } else {
-            new FieldStateWriter(actor, durable.persisted(), codecs).emit(state);
+            new FieldStateWriter(actor, durable.inRecoveryOrder(), codecs).emit(state);
         }
         new BehaviorStateWriter(actor, durable, codecs).emit(state);
         new MigrationWriter(actor, durable, codecs).emit(state);
@@ -87,7 +87,7 @@ public final class StateWriter {
     private CodeBlock fieldNames() {
         return durable.isCustom()
                 ? CodeBlock.of("CUSTOM")
-                : durable.persisted().stream()
+                : durable.inRecoveryOrder().stream()
                         .map(each -> CodeBlock.of("$S", each.stableName()))
                         .collect(CodeBlock.joining(", "));
     }
@@ -102,7 +102,7 @@ public final class StateWriter {
     private MethodSpec signatures() {
         var types = durable.isCustom()
                 ? List.of(durable.saves().get(0).returnType())
-                : durable.persisted().stream().map(Field::type).toList();
+                : durable.inRecoveryOrder().stream().map(Field::type).toList();
         var method =
                 SourceFile.overriding("signature", ClassName.get(String.class)).addParameter(TypeName.INT, "field");
         method.addCode("return switch (field) {\n$>");

@@ -1,6 +1,7 @@
 package dev.casty.processor.read.flow;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** What a call does with its receiver and arguments, judging by the name of the method. The first match applies. */
@@ -23,8 +24,10 @@ enum Call {
     ADD("(add|offer|put)(First|Last|IfAbsent)?|push|set"),
     /** Returns an element, which stays in the receiver. */
     GET("(get|peek)(First|Last|OrDefault|Value)?|orElse\\w*|(first|last|floor|ceiling|lower|higher)(Entry)?"),
-    /** Keeps no argument, and returns nothing that is still part of the receiver. */
-    READ("(contains|remove|retain|poll|is|to|has)([A-Z]\\w*)?|pop|size|length|equals|indexOf|stream|forEach|sort|fill"
+    /** Takes elements out of the receiver. */
+    REMOVE("(remove|retain|poll)([A-Z]\\w*)?|pop|clear"),
+    /** Keeps no argument, and returns nothing that is part of the receiver. */
+    READ("contains\\w*|(is|has)[A-Z]\\w*|to(String|List|Set|Array)|size|length|equals|indexOf|stream|forEach|sort|fill"
             + "|comparator|join|format(ted)?|valueOf|print(ln|f)?|trace|debug|info|warn|error"),
     /** May keep its arguments, and may return anything that the receiver has kept. */
     OTHER(".*");
@@ -40,6 +43,12 @@ enum Call {
                 .filter(each -> each.names.matcher(method).matches())
                 .findFirst()
                 .orElse(OTHER);
+    }
+
+    /** Returns the arguments that matter. A key or an index is not modified in place, so sharing it is harmless. */
+    Reach passed(List<Reach> arguments) {
+        return Reach.any(
+                arguments.subList((this == ADD || this == COMPUTE) && arguments.size() > 1 ? 1 : 0, arguments.size()));
     }
 
     /** Returns what becomes reachable from the receiver. */
@@ -68,7 +77,7 @@ enum Call {
             case COMPUTE -> receiver.or(gain(arguments)).element();
             case GET -> receiver.element();
             case OTHER -> receiver.exposed().or(arguments.asKept());
-            case ADD, ADD_ALL, READ -> Reach.NOTHING;
+            case ADD, ADD_ALL, REMOVE, READ -> Reach.NOTHING;
         };
     }
 }

@@ -1,64 +1,90 @@
 package dev.casty.processor.read.flow;
 
-import java.util.ArrayList;
+import dev.casty.processor.read.source.Tokens;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** What an actor's fields refer to during one run of its constructor, a handler or a hook. */
 public final class Fields {
     /** The name under which the behavior stack counts as a field. */
     public static final String BEHAVIORS = "<behaviors>";
 
+    /** The name under which static variables and registries count as a field. */
+    public static final String OUTSIDE = "<outside>";
+
     private final String method;
     private final boolean forgets;
-    private final Map<String, Site> initial = new HashMap<>();
-    private final Map<String, Site> initialParts = new HashMap<>();
-    private final Map<String, Reach> current = new LinkedHashMap<>();
-    private final Map<String, Reach> ever = new HashMap<>();
-    private final List<Map<String, Reach>> exits = new ArrayList<>();
+    private final Map<String, Slot> slots = new HashMap<>();
+
+    private static final class Slot {
+        final Site initial = Site.unknown();
+        Site parts;
+        Reach current = Reach.NOTHING;
+        Reach ever = Reach.NOTHING;
+        /** The source of the key under which the run has put each object into the field's map. */
+        final Map<Site, Tokens> keys = new HashMap<>();
+
+        final Set<Site> underTwoKeys = new HashSet<>();
+
+        Slot(String name) {
+            parts = Site.partsOf(name);
+            set(Reach.of(initial));
+        }
+
+        void set(Reach value) {
+            current = value.or(Reach.of(parts).asElement()).or(Reach.of(parts).asKept());
+            ever = ever.or(current);
+        }
+    }
 
     /** Unless it {@code forgets}, an assignment adds to the objects that a field may refer to. */
     Fields(Collection<String> names, String method, boolean forgets) {
         this.method = method;
         this.forgets = forgets;
-        names.forEach(this::declare);
-        declare(BEHAVIORS);
+        names.forEach(this::slot);
     }
 
-    private void declare(String name) {
-        initial.put(name, Site.unknown());
-        initialParts.put(name, Site.unknown());
-        put(name, Reach.of(initial(name)));
+    private Slot slot(String name) {
+        return slots.computeIfAbsent(name, Slot::new);
     }
 
     boolean contains(String name) {
-        return current.containsKey(name);
-    }
-
-    Reach get(String name) {
-        return current.getOrDefault(name, Reach.NOTHING);
+        return slots.containsKey(name);
     }
 
     void assign(String name, Reach value) {
-        put(name, forgets ? value : get(name).or(value));
+        slot(name).parts = Site.partsOf(name);
+        slot(name).set(forgets ? value : get(name).or(value));
     }
 
     void add(String name, Reach gain) {
-        put(name, get(name).or(gain));
+        slot(name).set(get(name).or(gain));
     }
 
-    private void put(String name, Reach value) {
-        var parts = Reach.of(parts(name));
-        current.put(name, value.or(parts.asElement()).or(parts.asKept()));
-        ever.merge(name, get(name), Reach::or);
-    }
-
-    /** Records that the code may end here. */
-    void exit() {
-        exits.add(Map.copyOf(current));
+    /** Notes a call on a field's own collection. Whatever it removes may be any of the elements. */
+    void called(String name, Call call, Tokens arguments, Reach passed) {
+        if (!contains(name) || !forgets) {
+            return;
+        }
+        var slot = slot(name);
+        if (call == Call.REMOVE) {
+            slot.parts = Site.partsOf(name);
+            slot.keys.clear();
+            slot.underTwoKeys.clear();
+            slot.set(new Reach(slot.current.same(), Set.of(), Set.of()));
+        } else if (call == Call.ADD) {
+            var key = arguments.slice(0, arguments.find(","));
+            for (var each : passed.same()) {
+                var earlier = each.isParts() ? null : slot.keys.putIfAbsent(each, key);
+                if (earlier != null && (!earlier.equals(key) || key.hasLiteralText())) {
+                    slot.underTwoKeys.add(each);
+                }
+            }
+        }
     }
 
     /** Returns the name of the method that has run; empty for the constructor. */
@@ -66,28 +92,25 @@ public final class Fields {
         return method;
     }
 
-    /** Returns the object that a field referred to before the run. */
-    public Site initial(String name) {
-        return initial.getOrDefault(name, Site.ACTOR);
-    }
-
-    /** Returns the site that stands for all objects inside a field's value that the run didn't put there. */
-    public Site parts(String name) {
-        return initialParts.getOrDefault(name, Site.ACTOR);
-    }
-
-    /** Returns the objects that the run has assigned to a field. */
-    public List<Site> assigned(String name) {
-        return ever(name).same().stream().filter(each -> each != initial(name)).toList();
+    /** Returns what is reachable from a field now. */
+    public Reach get(String name) {
+        return contains(name) ? slot(name).current : Reach.NOTHING;
     }
 
     /** Returns everything that was reachable from a field at some time. */
     public Reach ever(String name) {
-        return ever.getOrDefault(name, Reach.NOTHING);
+        return contains(name) ? slot(name).ever : Reach.NOTHING;
     }
 
-    /** Returns what the fields refer to, for each way in which the run can end. */
-    public List<Map<String, Reach>> exits() {
-        return List.copyOf(exits);
+    /** Returns the objects that the run has assigned to a field. */
+    public List<Site> assigned(String name) {
+        return ever(name).same().stream()
+                .filter(each -> each != slot(name).initial)
+                .toList();
+    }
+
+    /** Returns whether the run has put one object into a field's map under two keys. */
+    public boolean hasDuplicateValue(String name) {
+        return !slot(name).underTwoKeys.isEmpty();
     }
 }

@@ -2,6 +2,7 @@ package dev.casty.processor.read.flow;
 
 import java.util.Collections;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -23,6 +24,15 @@ public record Reach(Set<Site> same, Set<Site> elements, Set<Site> kept) {
     /** Returns what is reachable from either. */
     Reach or(Reach other) {
         return new Reach(union(same, other.same), union(elements, other.elements), union(kept, other.kept));
+    }
+
+    static Reach any(List<Reach> alternatives) {
+        return alternatives.stream().reduce(NOTHING, Reach::or);
+    }
+
+    /** Supplies a site for the object itself, if nothing is known about it. */
+    Reach orElse(Site site) {
+        return same.isEmpty() ? or(of(site)) : this;
     }
 
     /** Returns the object and its elements. */
@@ -47,6 +57,11 @@ public record Reach(Set<Site> same, Set<Site> elements, Set<Site> kept) {
     /** Returns what an object gains if it keeps this. */
     Reach asKept() {
         return new Reach(Set.of(), Set.of(), all());
+    }
+
+    /** Returns what a callback or a helper object refers to, without the object itself. */
+    Reach onlyKept() {
+        return new Reach(Set.of(), Set.of(), kept);
     }
 
     /** Returns what is reachable from any of the elements. */

@@ -10,15 +10,54 @@ import dev.casty.processor.read.flow.Fields;
 import dev.casty.processor.read.flow.ObjectFlow;
 import dev.casty.processor.read.source.ClassSource;
 import dev.casty.processor.read.source.FieldUses;
+import dev.casty.processor.read.source.SourceMember;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * What the checks know about a durable actor.
- *
- * @param mutable the persisted fields whose values can change without an assignment
- */
-record ActorCode(Durable durable, TypeTable types, List<Field> mutable, ClassSource source, ObjectFlow flow) {
+/** What the checks know about a durable actor. */
+final class ActorCode {
+    private final Durable durable;
+    private final TypeTable types;
+    private final List<Field> mutable;
+    private final ClassSource source;
+    private final ObjectFlow flow;
+    private final Map<String, Boolean> modifiedFields = new HashMap<>();
+    private final Map<TypeName, Set<TypeName>> modifiableParts = new HashMap<>();
+
+    /** {@code mutable} are the persisted fields whose values can change without an assignment. */
+    ActorCode(Durable durable, TypeTable types, List<Field> mutable, ClassSource source) {
+        this.durable = durable;
+        this.types = types;
+        this.mutable = mutable;
+        this.source = source;
+        flow = new ObjectFlow(source, durable.fields().stream().map(Field::name).toList());
+    }
+
+    Durable durable() {
+        return durable;
+    }
+
+    TypeTable types() {
+        return types;
+    }
+
+    List<Field> mutable() {
+        return mutable;
+    }
+
+    ClassSource source() {
+        return source;
+    }
+
+    ObjectFlow flow() {
+        return flow;
+    }
+
     /** Returns the construction, followed by the handlers. */
     Stream<Fields> runs() {
         return Stream.concat(Stream.of(flow.construction()), flow.handlers().stream());
@@ -32,17 +71,66 @@ record ActorCode(Durable durable, TypeTable types, List<Field> mutable, ClassSou
 
     /** Returns whether a method modifies the value of a field in place. */
     boolean isModified(Field field) {
-        var uses = new FieldUses(field.name(), FieldUses.Shape.CONTAINER);
-        return source.methods(List.of(field.name())).stream().anyMatch(each -> uses.isModifiedIn(each.tokens()));
+        return modifiedFields.computeIfAbsent(
+                field.name(),
+                name -> source.methods(List.of(name)).stream()
+                        .anyMatch(each -> new FieldUses(name, FieldUses.Shape.CONTAINER).isModifiedIn(each.tokens())));
     }
 
-    /** Returns whether a field is a container whose elements are collections or arrays themselves. */
+    /** Returns whether a value of this type, or a part of it, can be modified in place. */
+    boolean isModifiable(TypeName type) {
+        return isContainer(type) || !modifiableParts(type).isEmpty();
+    }
+
+    /** Returns whether there are modifiable objects inside the value of a field. */
     boolean isNested(Field field) {
-        return switch (types.shape(field.type())) {
-            case TypeShape.Plain plain -> plain.arguments().stream().anyMatch(this::isContainer);
-            case TypeShape.Array(var component) -> isContainer(component);
-            default -> false;
-        };
+        return !modifiableParts(field.type()).isEmpty();
+    }
+
+    boolean haveCommonParts(Field field, Field other) {
+        return !Collections.disjoint(modifiableParts(field.type()), modifiableParts(other.type()));
+    }
+
+    private Set<TypeName> modifiableParts(TypeName type) {
+        return modifiableParts.computeIfAbsent(type, any -> {
+            var found = new HashSet<TypeName>();
+            addParts(type, found, new HashSet<>());
+            return found;
+        });
+    }
+
+    /** Most lists in records never change, so a component counts only if the source modifies it through its accessor. */
+    private void addParts(TypeName type, Set<TypeName> found, Set<TypeName> seen) {
+        Stream<TypeName> parts = !seen.add(type)
+                ? Stream.empty()
+                : switch (types.shape(type)) {
+                    case TypeShape.Plain plain -> plain.arguments().stream();
+                    case TypeShape.Array(var component) -> Stream.of(component);
+                    case TypeShape.Sum sum -> sum.alternatives().stream().map(TypeShape.Alternative::type);
+                    case TypeShape.Product(var components) ->
+                        components.stream()
+                                .filter(each -> !isContainer(each.type()) || isComponentModified(each.name()))
+                                .map(TypeShape.Component::type);
+                    default -> Stream.empty();
+                };
+        parts.forEach(each -> {
+            if (isContainer(each)) {
+                found.add(each);
+            }
+            addParts(each, found, seen);
+        });
+    }
+
+    private boolean isComponentModified(String name) {
+        var uses = new FieldUses(name, FieldUses.Shape.CONTAINER);
+        var ownMethods = source.knownTypes().stream()
+                .filter(each -> each.hasKeyword("record"))
+                .flatMap(each -> each.members().stream());
+        return ownMethods
+                        .filter(each -> each.kind() == SourceMember.Kind.METHOD)
+                        .anyMatch(each -> uses.isModifiedIn(each.tokens()))
+                || Stream.concat(source.methods(List.of()).stream(), source.nestedTypes().stream())
+                        .anyMatch(each -> uses.isModifiedAsComponentIn(each.tokens()));
     }
 
     boolean isContainer(TypeName type) {

@@ -7,75 +7,96 @@ import dev.casty.processor.read.flow.Fields;
 import dev.casty.processor.read.flow.Reach;
 import dev.casty.processor.read.flow.Site;
 import java.util.Collections;
-import java.util.HashSet;
-import java.util.Map;
+import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Finds a collection or array that is part of the state in two places, each of which recovery gives its own copy. */
+/** Finds a modifiable object that is part of the state in two places, each of which recovery gives its own copy. */
 final class DuplicationCheck {
     private final ActorCode code;
-    private final Set<Set<String>> reported = new HashSet<>();
+    private final List<Field> fields;
 
     DuplicationCheck(ActorCode code) {
         this.code = code;
+        fields = code.mutable();
     }
 
     Stream<RecoveryHazard> hazards() {
-        var containers = code.mutable().stream()
-                .filter(each -> code.isContainer(each.type()))
-                .toList();
-        var found = Stream.<RecoveryHazard>builder();
-        code.runs()
-                .forEach(run -> run.exits()
-                        .forEach(exit -> containers.forEach(field -> {
-                            containers.stream()
-                                    .filter(other -> !other.equals(field) && shares(run, exit, field, other))
-                                    .filter(other ->
-                                            isChanged(field, other) && reported.add(Set.of(field.name(), other.name())))
-                                    .forEach(other -> found.add(
-                                            new StoredTwice(field.name(), other.name(), run.method(), field.origin())));
-                            if (isInBehavior(exit, field) && reported.add(Set.of(field.name()))) {
-                                found.add(new StoredTwice(field.name(), "", run.method(), field.origin()));
-                            }
-                        })));
-        return found.build();
+        return fields.stream()
+                .flatMap(field -> Stream.of(inOtherFields(field), inBehaviors(field), inItself(field))
+                        .flatMap(each -> each));
     }
 
-    private boolean shares(Fields run, Map<String, Reach> exit, Field field, Field other) {
-        var one = exit.get(field.name());
-        var two = exit.get(other.name());
-        if (one == null || two == null) {
-            return false;
-        }
-        if (one.same().stream().anyMatch(each -> two.same().contains(each) && isOneObject(each, run))) {
-            return !field.isFinal() || !other.isFinal(); // two final fields are both refilled in place
-        }
-        return code.isNested(other)
-                && (one.same().stream().anyMatch(two.elements()::contains)
-                        || code.isNested(field)
-                                && one.elements().stream()
-                                        .filter(Site::isCreation)
-                                        .anyMatch(two.elements()::contains));
+    private Stream<RecoveryHazard> inOtherFields(Field field) {
+        return fields.subList(fields.indexOf(field) + 1, fields.size()).stream()
+                .filter(other -> mayBeChanged(field) || mayBeChanged(other))
+                .flatMap(other -> find(
+                        field, other.name(), values -> share(values, field, other) || share(values, other, field)));
     }
 
-    /** The parts of a field's value are many objects, so two fields that each get one may still get different ones. */
-    private boolean isOneObject(Site site, Fields run) {
-        return code.durable().fields().stream().noneMatch(each -> run.parts(each.name()) == site);
-    }
-
-    private boolean isChanged(Field field, Field other) {
-        return !field.name().equals(other.name()) && (code.isModified(field) || code.isModified(other));
-    }
-
-    private boolean isInBehavior(Map<String, Reach> exit, Field field) {
-        var value = exit.get(field.name());
-        var behaviors = exit.get(Fields.BEHAVIORS);
-        return value != null
-                && behaviors != null
-                && !Collections.disjoint(value.same(), behaviors.all())
+    private Stream<RecoveryHazard> inBehaviors(Field field) {
+        boolean isPossible = code.isModifiable(field.type())
                 && code.durable().behaviors().stream()
                         .flatMap(each -> each.restoredFields().stream())
-                        .anyMatch(each -> code.isContainer(each.type()));
+                        .anyMatch(each -> code.isModifiable(each.type()));
+        return isPossible ? find(field, "", values -> isInBehavior(values, field)) : Stream.empty();
+    }
+
+    private Stream<RecoveryHazard> inItself(Field field) {
+        return code.isNested(field)
+                ? report(
+                        field,
+                        field.name(),
+                        run -> run.hasDuplicateValue(field.name()),
+                        path -> path.hasDuplicateValue(field.name()))
+                : Stream.empty();
+    }
+
+    private Stream<RecoveryHazard> find(Field field, String other, Predicate<Function<String, Reach>> isShared) {
+        return report(field, other, run -> isShared.test(run::ever), path -> isShared.test(path::get));
+    }
+
+    /** Reports the first method in which sharing is possible at all, and which has a path that ends with it. */
+    private Stream<RecoveryHazard> report(
+            Field field, String other, Predicate<Fields> isPossible, Predicate<Fields> endsShared) {
+        return code.runs()
+                .filter(run -> isPossible.test(run) && code.flow().paths(run).anyMatch(endsShared))
+                .limit(1)
+                .map(run -> new StoredTwice(field.name(), other, run.method(), field.origin()));
+    }
+
+    private boolean share(Function<String, Reach> values, Field field, Field other) {
+        var one = values.apply(field.name());
+        var two = values.apply(other.name());
+        if (one.same().stream().anyMatch(each -> two.same().contains(each) && !each.isParts())) {
+            // Two final fields are both refilled in place.
+            return code.isModifiable(field.type()) && (!field.isFinal() || !other.isFinal());
+        }
+        boolean changes = code.isModifiable(field.type()) && (code.isModified(field) || code.isNested(other));
+        return changes && meet(one.same(), two.elements(), field, other)
+                || code.isNested(field)
+                        && code.haveCommonParts(field, other)
+                        && meet(one.elements(), two.elements(), field, other);
+    }
+
+    /** Two objects that were taken from a third field are most likely different ones. */
+    private static boolean meet(Set<Site> some, Set<Site> more, Field field, Field other) {
+        return some.stream()
+                .filter(more::contains)
+                .anyMatch(each -> !each.isParts() || each.isPartsOf(field.name()) || each.isPartsOf(other.name()));
+    }
+
+    private boolean isInBehavior(Function<String, Reach> values, Field field) {
+        var value = values.apply(field.name());
+        return !Collections.disjoint(
+                code.isNested(field) ? value.contents() : value.same(),
+                values.apply(Fields.BEHAVIORS).elements());
+    }
+
+    /** The parts of a value are often modified through a local variable, which the source doesn't tie to the field. */
+    private boolean mayBeChanged(Field field) {
+        return code.isModified(field) || code.isNested(field);
     }
 }

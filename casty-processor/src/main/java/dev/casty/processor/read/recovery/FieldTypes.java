@@ -1,13 +1,17 @@
 package dev.casty.processor.read.recovery;
 
+import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.Durability.Field;
+import dev.casty.processor.model.type.JdkTypes;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.KotlinClass;
 import dev.casty.processor.read.element.TypeHierarchy;
 import dev.casty.processor.read.source.SourceFiles;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
@@ -34,6 +38,30 @@ record FieldTypes(Compilation compilation, SourceFiles files, TypeElement actor)
         return type(holder)
                 .flatMap(outer -> type(field).map(value -> canHold(outer, value, MAX_DEPTH)))
                 .orElse(false);
+    }
+
+    /**
+     * Returns false if the object in a field has nothing but primitives and values inside, whatever it was given.
+     *
+     * @param instantiated the simple names of the classes that the code is known to put there
+     */
+    boolean mayKeepObjects(Field holder, List<String> instantiated) {
+        return type(holder)
+                .flatMap(compilation::classOf)
+                .filter(type -> type.getModifiers().contains(Modifier.FINAL)
+                        || !instantiated.isEmpty()
+                                && instantiated.stream().allMatch(type.getSimpleName()::contentEquals))
+                .filter(type -> !Compilation.qualifiedName(type).startsWith("java."))
+                .map(type -> fields(type).anyMatch(each -> !isValue(each.asType())))
+                .orElse(true);
+    }
+
+    private boolean isValue(TypeMirror type) {
+        return type.getKind().isPrimitive()
+                || compilation
+                        .classOf(type)
+                        .filter(each -> each.getKind() == ElementKind.ENUM || JdkTypes.isValue(ClassName.get(each)))
+                        .isPresent();
     }
 
     private boolean canHold(TypeMirror holder, TypeMirror value, int depth) {

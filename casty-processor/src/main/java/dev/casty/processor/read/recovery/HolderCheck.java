@@ -9,6 +9,7 @@ import dev.casty.processor.model.type.JdkTypes;
 import dev.casty.processor.model.type.TypeShape;
 import dev.casty.processor.read.flow.Fields;
 import dev.casty.processor.read.flow.Site;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -39,10 +40,21 @@ final class HolderCheck {
         if (!code.mutable().contains(field) || !JdkTypes.isCollection(field.type())) {
             return Sharing.NONE;
         }
-        if (holder(code.flow().construction(), field).isPresent() && isSafeToRefill(field)) {
+        if (isHeldFromConstruction(field) && isSafeToRefill(field)) {
             return Sharing.FROM_CONSTRUCTOR;
         }
         return code.runs().anyMatch(each -> holder(each, field).isPresent()) ? Sharing.UNTRACKED : Sharing.NONE;
+    }
+
+    /** A static registry, or the comparator of another field, can hold a collection too. */
+    private boolean isHeldFromConstruction(Field field) {
+        var run = code.flow().construction();
+        var comparing = code.mutable().stream()
+                .map(Field::name)
+                .filter(each -> run.assigned(each).stream().anyMatch(site -> site.mentions(field.name())));
+        return holder(run, field).isPresent()
+                || Stream.concat(Stream.of(Fields.OUTSIDE), comparing)
+                        .anyMatch(each -> !Collections.disjoint(run.ever(each).kept(), run.assigned(field.name())));
     }
 
     /** If a handler replaces it, the initial collection may be a constant or an argument that must not change. */
@@ -80,6 +92,7 @@ final class HolderCheck {
     /** A record that contains a list is usually never modified, but an array or a custom class is. */
     private boolean mayChange(Field field) {
         return !(code.types().shape(field.type()) instanceof TypeShape.Product)
+                || code.isNested(field)
                 || code.isReassigned(field)
                 || code.isModified(field);
     }
@@ -87,7 +100,7 @@ final class HolderCheck {
     private static boolean holdsElement(Fields run, Field holder, Field field) {
         var held = run.ever(holder.name()).all();
         return run.ever(field.name()).elements().stream()
-                        .filter(each -> each.isCreation() || each == run.parts(field.name()))
+                        .filter(each -> each.isCreation() || each.isPartsOf(field.name()))
                         .anyMatch(held::contains)
                 && run.assigned(field.name()).stream().noneMatch(held::contains);
     }
@@ -107,11 +120,13 @@ final class HolderCheck {
     private boolean holds(Fields run, Field holder, Field field) {
         var held = run.ever(holder.name()).all();
         var assigned = run.assigned(field.name());
-        var ownParts = run.parts(holder.name());
-        if (assigned.stream().anyMatch(each -> each != ownParts && held.contains(each))) {
-            return true;
+        if (assigned.stream().anyMatch(each -> !each.isPartsOf(holder.name()) && held.contains(each))) {
+            var classes =
+                    run.assigned(holder.name()).stream().map(Site::className).toList();
+            return fieldTypes.mayKeepObjects(holder, classes);
         }
-        boolean hasAccess = assigned.contains(ownParts) || !assigned.isEmpty() && held.contains(Site.ACTOR);
+        boolean hasAccess = assigned.stream().anyMatch(each -> each.isPartsOf(holder.name()))
+                || !assigned.isEmpty() && held.contains(Site.ACTOR);
         return hasAccess && fieldTypes.canHold(holder, field);
     }
 }

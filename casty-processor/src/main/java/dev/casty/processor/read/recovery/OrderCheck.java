@@ -114,7 +114,7 @@ final class OrderCheck {
     private static boolean isStored(Ordering collection, Plain declared) {
         var name = declared.name().simpleName();
         if (!collection.isSorted()) {
-            return !collection.isSet() || name.endsWith("Set");
+            return !collection.isCustom() && (!collection.isSet() || name.endsWith("Set"));
         }
         boolean isNatural = collection.comparator().isEmpty();
         if (SORTED_TYPE.matcher(name).matches()) {
@@ -136,6 +136,7 @@ final class OrderCheck {
             return collection.sortsLike(template) || isStored(collection, declared) && !template.isSorted();
         }
         return collection.isSet() == template.isSet()
+                && collection.isCustom() == template.isCustom()
                 && !template.isHeap()
                 && !(collection.isLinked() && (template.isHashed() || template.isSorted()));
     }

@@ -7,9 +7,10 @@ import java.util.regex.Pattern;
 /**
  * How the collection that a site creates arranges its elements.
  *
+ * @param isCustom whether it is in access order, or has methods of its own, as one that evicts entries does
  * @param comparator the source of a sorted collection's comparator; empty for natural order
  */
-record Ordering(String collectionClass, String comparator) {
+record Ordering(String collectionClass, boolean isCustom, String comparator) {
     private static final Pattern SORTED = Pattern.compile("(Tree|Enum|ConcurrentSkipList)(Map|Set)|PriorityQueue");
 
     /** Tells a comparator from the other arguments of a constructor, which are a capacity or a collection to copy. */
@@ -20,12 +21,13 @@ record Ordering(String collectionClass, String comparator) {
         var arguments = site.code().splitAtCommas();
         var last =
                 arguments.isEmpty() ? "" : String.join(" ", arguments.getLast().list());
-        boolean hasComparator = SORTED.matcher(site.collectionClass()).matches()
+        boolean hasComparator = SORTED.matcher(site.className()).matches()
                 && COMPARATOR.matcher(last).matches()
                 && !last.endsWith("naturalOrder ( )")
-                && !site.collectionClass().startsWith("Enum");
+                && !site.className().startsWith("Enum");
         return new Ordering(
-                site.collectionClass(),
+                site.className(),
+                site.overridesMethods() || arguments.size() == 3 && last.equals("true"),
                 hasComparator
                         ? last.replaceFirst("^(.* )?(Comparator|Collections) \\. (?=reverseOrder \\( \\)$)", "")
                         : "");

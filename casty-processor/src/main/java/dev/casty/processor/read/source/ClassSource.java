@@ -3,6 +3,7 @@ package dev.casty.processor.read.source;
 import com.palantir.javapoet.ClassName;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -16,12 +17,22 @@ public final class ClassSource {
 
     private final Set<String> classNames = new HashSet<>();
 
-    /** {@code hierarchy} starts with the class itself. */
-    public ClassSource(SourceFiles files, Iterable<TypeElement> hierarchy) {
+    private final List<SourceMember> knownTypes = new ArrayList<>();
+
+    /** {@code hierarchy} starts with the class itself, and {@code used} are other classes whose code is of interest. */
+    public ClassSource(SourceFiles files, Iterable<TypeElement> hierarchy, List<TypeElement> used) {
         for (var each : hierarchy) {
             var names = ClassName.get(each).simpleNames();
-            members.addAll(0, SourceMember.ofClass(Tokens.of(files.textOf(each)), names));
+            members.addAll(0, SourceMember.ofClass(files.tokensOf(each), names));
             classNames.add(names.getLast());
+        }
+        knownTypes.addAll(nestedTypes());
+        for (var each : used) {
+            var names = ClassName.get(each).simpleNames();
+            SourceMember.ofClass(files.tokensOf(each), names.subList(0, names.size() - 1)).stream()
+                    .filter(member -> member.kind() == SourceMember.Kind.TYPE
+                            && member.name().equals(names.getLast()))
+                    .forEach(knownTypes::add);
         }
     }
 
@@ -39,6 +50,11 @@ public final class ClassSource {
     /** Returns the member classes, including records, enums and interfaces. */
     public List<SourceMember> nestedTypes() {
         return members(SourceMember.Kind.TYPE).toList();
+    }
+
+    /** Returns the member classes, followed by the other classes that were asked for. */
+    public List<SourceMember> knownTypes() {
+        return Collections.unmodifiableList(knownTypes);
     }
 
     /** Returns the methods that see these fields. That includes the methods of inner classes that don't hide them. */

@@ -53,6 +53,16 @@ public record FieldUses(String name, Shape shape) {
                 .anyMatch(each -> isModifiedAt(method, each));
     }
 
+    /** Returns whether code modifies a record component of this name, as in {@code order.lines().add(line)}. */
+    public boolean isModifiedAsComponentIn(Tokens code) {
+        return code.indexesOf(name)
+                .filter(each -> code.is(each - 1, "."))
+                .map(each -> code.is(each + 1, "(") ? code.after(each + 1) : each + 1)
+                .anyMatch(next -> code.is(next, ".") && isMutator(code.at(next + 1))
+                        || code.is(next, "[")
+                                && ASSIGNMENT.matcher(code.at(code.after(next))).matches());
+    }
+
     private boolean isModifiedAt(Tokens code, int field) {
         int before = field - 1;
         while (code.is(before, ".")) {

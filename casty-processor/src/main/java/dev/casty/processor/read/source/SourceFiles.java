@@ -29,6 +29,8 @@ public final class SourceFiles {
     /** The imports by file, cached because a file may have many declarations and unresolved names. */
     private final Map<URI, List<String>> cache = new HashMap<>();
 
+    private final Map<URI, Tokens> tokens = new HashMap<>();
+
     public SourceFiles(Elements elements) {
         this.elements = elements;
     }
@@ -43,6 +45,13 @@ public final class SourceFiles {
     /** Returns the text of a declaration's file; empty if the source is unavailable. */
     public CharSequence textOf(Element element) {
         return source(element).map(SourceFiles::text).orElse("");
+    }
+
+    /** Returns the tokens of a declaration's file; none if the source is unavailable. */
+    Tokens tokensOf(Element element) {
+        return source(element)
+                .map(file -> tokens.computeIfAbsent(file.toUri(), any -> Tokens.of(text(file))))
+                .orElse(Tokens.NONE);
     }
 
     /** Returns the location of a declaration's file; empty if the source is unavailable. */

@@ -40,7 +40,7 @@ public record SourceMember(Kind kind, String name, Tokens tokens) {
         return tokens.find(keyword) < tokens.find("{", "=");
     }
 
-    /** Returns the names of this method's parameters. */
+    /** Returns the names of this method's parameters, or of this record's components. */
     public List<String> parameters() {
         var code = tokens.simplified();
         return code.inside(code.find("(")).splitAtCommas().stream()
@@ -52,7 +52,11 @@ public record SourceMember(Kind kind, String name, Tokens tokens) {
     public Tokens body() {
         var code = tokens.simplified();
         int open = code.find("{");
-        return open < code.size() ? code.inside(open) : code.slice(0, 0);
+        return open < code.size() ? code.inside(open) : Tokens.NONE;
+    }
+
+    public boolean isCompactConstructorOf(String record) {
+        return kind == Kind.OTHER && tokens.is(tokens.find("{") - 1, record);
     }
 
     public boolean hasAnnotation(String simpleName) {

@@ -4,12 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A run of Java tokens, without comments and with each string or character literal reduced to a quote. The annotation
  * processing API hides method bodies, so a reader that needs them works on the source text.
  */
 public record Tokens(List<String> list) {
+    public static final Tokens NONE = new Tokens(List.of());
+
     private static final Set<String> PAIRS =
             Set.of("->", "::", "++", "--", "==", "!=", "+=", "-=", "*=", "/=", "%=", "&=", "|=", "^=");
     private static final String[] TYPE_SYMBOLS = {"<", ">", ",", ".", "?", "[", "]", "@"};
@@ -95,6 +98,20 @@ public record Tokens(List<String> list) {
         return new Tokens(list.subList(from, Math.max(from, to)));
     }
 
+    /** Returns whether there is a string or character literal, which means that equal tokens may differ in the source. */
+    public boolean hasLiteralText() {
+        return list.contains("\"");
+    }
+
+    public Tokens prefixedWith(String token) {
+        return new Tokens(Stream.concat(Stream.of(token), list.stream()).toList());
+    }
+
+    /** Returns the tokens from an index to the end. */
+    public Tokens from(int index) {
+        return slice(Math.min(index, size()), size());
+    }
+
     /** Returns the tokens between an opening bracket and its closing bracket. */
     public Tokens inside(int open) {
         return slice(open + 1, after(open) - 1);
@@ -115,7 +132,7 @@ public record Tokens(List<String> list) {
         for (var rest = this; rest.size() > 0; ) {
             int comma = rest.find(",");
             parts.add(rest.slice(0, comma));
-            rest = rest.slice(Math.min(comma + 1, rest.size()), rest.size());
+            rest = rest.from(comma + 1);
         }
         return parts;
     }

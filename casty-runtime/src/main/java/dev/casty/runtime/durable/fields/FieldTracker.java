@@ -92,7 +92,7 @@ abstract class FieldTracker<A> {
     /** Sets the field of a new instance to the loaded value, and starts tracking it. */
     final void restore(A actor) {
         checkSignature();
-        hasInitialOrder = type.dependsOnInitialOrder(actor, field);
+        hasInitialOrder |= type.dependsOnInitialOrder(actor, field);
         try {
             if (edits != null) {
                 replay(actor, edits);
@@ -109,6 +109,19 @@ abstract class FieldTracker<A> {
         } catch (CodecException e) {
             throw unwritable(e);
         }
+    }
+
+    /** Returns a task that restores the value that is loaded now a second time, if the field has changed by then. */
+    final Runnable revertToLoaded(A actor) {
+        var whole = encoding;
+        var loadedEdits = edits;
+        return () -> {
+            if (isStored() && change(actor) != null) {
+                encoding = whole;
+                edits = loadedEdits;
+                restore(actor);
+            }
+        };
     }
 
     /** Needed because bytes of another type may decode without error, such as an {@code Instant} as a duration. */

@@ -236,9 +236,16 @@ public final class StateTracker<A> {
     /** Restores the state into a new instance and starts tracking it. Returns its behavior stack, bottom first. */
     public List<Restored<?>> restore(A actor) {
         migrate();
+        var reverts = Arrays.equals(behaviors, NO_BEHAVIORS)
+                ? List.<Runnable>of()
+                : fields.stream().map(each -> each.revertToLoaded(actor)).toList();
         fields.forEach(each -> each.restore(actor));
         recorder.reset();
-        return readBehaviors(actor, behaviors, behaviorSignature);
+        var stack = readBehaviors(actor, behaviors, behaviorSignature);
+        // What the constructor of a behavior does to the actor was stored when it first ran, and must not happen again.
+        reverts.forEach(Runnable::run);
+        recorder.reset();
+        return stack;
     }
 
     private void migrate() {
