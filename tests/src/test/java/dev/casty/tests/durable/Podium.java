@@ -4,6 +4,7 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
 import java.util.Comparator;
+import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -13,10 +14,11 @@ import java.util.TreeSet;
 class Podium {
     record Climb(String name) {}
 
-    SortedSet<String> names = new TreeSet<>(Comparator.comparing(String::length));
+    @SuppressWarnings("CASTY-0609")
+    List<SortedSet<String>> names = List.of(new TreeSet<>(Comparator.comparing(String::length)));
 
     @On
     void climb(Climb message) {
-        names.add(message.name);
+        names.getFirst().add(message.name);
     }
 }
