@@ -122,7 +122,7 @@ public interface ActorContext<R extends ActorRef> {
      */
     long fencingToken();
 
-    /** Stops watching an actor, so that this actor is not notified when it stops. */
+    /** Stops watching an actor. A notification that is already in the mailbox or the stash is not handled. */
     void unwatch(ActorRef ref);
 
     /**

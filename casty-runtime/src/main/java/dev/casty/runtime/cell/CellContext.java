@@ -425,6 +425,7 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
             case Ask ask -> ask.observed();
             case EffectMessage effect -> effect.observed();
             case TimerMessage timer -> timer.observed();
+            case DeathWatch.Notice notice -> notice.observed();
             case ObservedMessage plain -> plain;
             case null, default -> null;
         };

@@ -4,7 +4,9 @@ import dev.casty.ActorRef;
 import dev.casty.runtime.actor.host.Watchable;
 import dev.casty.runtime.actor.host.Watcher;
 import dev.casty.runtime.actor.mailbox.Envelope;
+import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.spi.GeneratedRef;
+import dev.casty.telemetry.MessageInfo;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -17,6 +19,9 @@ final class DeathWatch {
     private final Map<Watchable, Object> watched = new LinkedHashMap<>();
 
     private final Set<Watcher> watchers = new LinkedHashSet<>();
+
+    /** Whether a notice has ever been stashed. If not, {@link #unwatch} need not search the stash. */
+    private boolean hasStashedNotice;
 
     private DeathWatch() {}
 
@@ -61,7 +66,21 @@ final class DeathWatch {
 
     static void unwatch(Cell cell, ActorRef ref) {
         if (GeneratedRef.of(ref).target() instanceof Watchable target) {
-            forget(cell, incarnation(target));
+            var other = incarnation(target);
+            forget(cell, other);
+            cancelStashed(cell, other);
+        }
+    }
+
+    private static void cancelStashed(Cell cell, Watchable other) {
+        var watch = ifAny(cell);
+        var stash = cell.stashIfAny();
+        if (watch != null && watch.hasStashedNotice && stash != null) {
+            stash.elements().forEach(each -> {
+                if (each instanceof Notice notice && other.equals(notice.stopped)) {
+                    notice.isCanceled = true;
+                }
+            });
         }
     }
 
@@ -86,9 +105,22 @@ final class DeathWatch {
         }
     }
 
-    /** Ends the watch and returns the message to handle, or null if the actor was unwatched in the meantime. */
-    static @Nullable Object consume(Cell cell, Notice notice) {
-        return of(cell).watched.remove(notice.stopped);
+    /** Ends the watch and returns whether to handle the notice, which is not so if the actor has been unwatched. */
+    static boolean consume(Cell cell, Notice notice) {
+        if (notice.wasStashed) {
+            return true;
+        }
+        var message = of(cell).watched.remove(notice.stopped);
+        if (message != null) {
+            notice.message = message;
+            notice.observed = cell.observe(MessageInfo.Kind.NOTICE, message);
+        }
+        return message != null;
+    }
+
+    static void markStashed(Cell cell, Notice notice) {
+        notice.wasStashed = true;
+        of(cell).hasStashedNotice = true;
     }
 
     // ---- being watched
@@ -134,7 +166,10 @@ final class DeathWatch {
     /** The mailbox entry that notifies a watcher of a stop. It ignores the mailbox's bound. */
     static final class Notice extends Envelope {
         private final Watchable stopped;
-        private final Object message;
+        private Object message;
+        private @Nullable ObservedMessage observed;
+        private boolean wasStashed;
+        private boolean isCanceled;
 
         private Notice(Watchable stopped, Object message) {
             this.stopped = stopped;
@@ -144,6 +179,20 @@ final class DeathWatch {
         @Override
         public Object message() {
             return message;
+        }
+
+        @Nullable
+        ObservedMessage observed() {
+            return observed;
+        }
+
+        boolean wasStashed() {
+            return wasStashed;
+        }
+
+        @Override
+        public boolean discardIfCanceled() {
+            return isCanceled;
         }
     }
 }

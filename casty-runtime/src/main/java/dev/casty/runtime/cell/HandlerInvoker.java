@@ -196,6 +196,10 @@ final class HandlerInvoker {
             return ask;
         }
         var element = cell.element();
+        if (element instanceof DeathWatch.Notice notice) {
+            DeathWatch.markStashed(cell, notice);
+            return notice;
+        }
         return element instanceof ObservedMessage || element instanceof TimerMessage ? element : message;
     }
 
@@ -244,7 +248,7 @@ final class HandlerInvoker {
     }
 
     static void handleEffect(Cell cell, EffectMessage effect) {
-        if (effect.begin()) {
+        if (!skipIfCanceled(cell, effect) && effect.begin()) {
             cell.cold().element = effect;
             process(cell, effect.message(), null, Marks.EFFECT, observedOf(cell, effect));
         }
@@ -313,15 +317,13 @@ final class HandlerInvoker {
             case StateMergeRequest versions -> Lifecycle.mergeState(cell, versions);
             case Barrier barrier -> barrier.reach();
             case DeathWatch.Notice notice -> {
-                var message = DeathWatch.consume(cell, notice);
-                if (message != null) {
-                    var observed = cell.observe(MessageInfo.Kind.NOTICE, message);
-                    cell.cold().element = observed == null ? message : observed;
-                    process(cell, message, null, 0, observed);
+                if (!skipIfCanceled(cell, notice) && DeathWatch.consume(cell, notice)) {
+                    cell.cold().element = notice;
+                    process(cell, notice.message(), null, 0, notice.observed());
                 }
             }
             case TimerMessage stashed -> {
-                if (!stashed.discardIfCanceled()) {
+                if (!skipIfCanceled(cell, stashed)) {
                     handleTimer(cell, stashed);
                 }
             }
@@ -343,6 +345,14 @@ final class HandlerInvoker {
             }
             default -> throw new AssertionError(envelope);
         }
+    }
+
+    private static boolean skipIfCanceled(Cell cell, Envelope envelope) {
+        boolean isCanceled = envelope.discardIfCanceled();
+        if (isCanceled) {
+            cell.ensureStash().replaceCanceled();
+        }
+        return isCanceled;
     }
 
     private static void handleTimer(Cell cell, TimerMessage timer) {
@@ -380,6 +390,13 @@ final class HandlerInvoker {
 
     /** Forwards an element if the cell has a forwarding address. Otherwise, fails the ask or reports a dead letter. */
     static void reject(Cell cell, Object element) {
+        if (element instanceof DeathWatch.Notice notice && notice.wasStashed()) {
+            // Its watch has ended, so it goes wherever the other stashed messages go.
+            if (!notice.discardIfCanceled()) {
+                reject(cell, Objects.requireNonNullElse(notice.observed(), notice.message()));
+            }
+            return;
+        }
         var cold = cell.coldIfAny();
         var forwarding = cold == null ? null : cold.forwarding;
         if (forwarding != null

@@ -13,11 +13,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Checks that canceling a timer or a reminder reaches its message in the stash. */
+/** Checks that canceling a timer, a reminder or a watch reaches its message in the stash. */
 class CancelingStashedTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -25,6 +26,7 @@ class CancelingStashedTest {
     private final List<String> handled = new ArrayList<>();
     private boolean isOpen;
     private Cancellable timer = () -> {};
+    private Consumer<StoredPuppetContext> unwatch = ctx -> {};
 
     /** The ways to schedule a message and cancel it. */
     private enum Source {
@@ -33,7 +35,8 @@ class CancelingStashedTest {
         RECEIVE_TIMEOUT,
         REMINDER,
         REPEATING_REMINDER,
-        REPLACED_REMINDER
+        REPLACED_REMINDER,
+        WATCH
     }
 
     @ParameterizedTest
@@ -92,6 +95,33 @@ class CancelingStashedTest {
             }));
             sim.runUntilIdle();
             assertThat(handled).containsExactly("next");
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theNextMessageReplacesOneThatIsCanceledAfterItWasUnstashed(Source source) {
+        withStashed(source, (sim, puppet) -> {
+            isOpen = false;
+            puppet.send(stashing("next"));
+            puppet.ask(run(ctx -> {
+                isOpen = true;
+                ctx.unstash();
+                cancel(source, ctx);
+            }));
+            sim.runUntilIdle();
+            assertThat(handled).containsExactly("next");
+        });
+    }
+
+    @Test
+    void aStashedNotificationSurvivesARestart() {
+        withStashed(Source.WATCH, (sim, puppet) -> {
+            puppet.send(run(ctx -> {
+                throw new IllegalStateException("jammed");
+            }));
+            sim.advance(MINUTE);
+            assertThat(handled).containsExactly("due");
         });
     }
 
@@ -155,6 +185,12 @@ class CancelingStashedTest {
             case RECEIVE_TIMEOUT -> ctx.receiveTimeout(SECOND, message);
             case REMINDER, REPLACED_REMINDER -> ctx.remind("due", SECOND, message);
             case REPEATING_REMINDER -> ctx.remindEvery("due", SECOND, message);
+            case WATCH -> {
+                var child = ctx.actor("child", StoredPuppetRef.spec());
+                ctx.watch(child, message);
+                ctx.stop(child);
+                unwatch = later -> later.unwatch(child);
+            }
         }
     }
 
@@ -164,6 +200,7 @@ class CancelingStashedTest {
             case RECEIVE_TIMEOUT -> ctx.cancelReceiveTimeout();
             case REMINDER, REPEATING_REMINDER -> ctx.cancelReminder("due");
             case REPLACED_REMINDER -> ctx.remind("due", Duration.ofDays(1), stashing("replacement"));
+            case WATCH -> unwatch.accept(ctx);
         }
     }
 

@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
  * than all others. The one exception arises when several messages have been unstashed one at a time: a message that is
  * stashed and unstashed again while the others still wait goes behind them.
  *
- * <p>A timer or a reminder may be canceled while its message is here. Such a message is dropped as soon as it would
+ * <p>A timer, a reminder or a watch may be canceled while its message is here. Such a message is dropped as soon as it would
  * make a difference: when the stash is full, when it would prevent passivation, and when the message is next in line.
+ * If it was unstashed by itself, the next message takes its place, because its handler would have unstashed that one.
  *
  * <p>Most actors unstash and handle one message at a time. That message stays in place until it is handled, so these
  * actors need one queue instead of three. This matters when a thousand actors' stashes compete for a core's cache.
@@ -24,6 +25,8 @@ public final class Stash {
     private final int capacity;
     /** Whether the first element of {@link #stashed} is the only unstashed message. */
     private boolean firstIsUnstashed;
+    /** Whether {@link #unstashOne} was called more recently than {@link #unstashAll}. */
+    private boolean isUnstashingSingly;
 
     private final ArrayDeque<Object> stashed = new ArrayDeque<>();
     /** Messages that were unstashed and stashed again. They are older than those in the other two queues. */
@@ -37,7 +40,7 @@ public final class Stash {
 
     public boolean isFull() {
         if (isAtCapacity()) {
-            removeIf(Stash::discardIfCanceled);
+            dropCanceled();
         }
         return isAtCapacity();
     }
@@ -69,6 +72,7 @@ public final class Stash {
     }
 
     public void unstashAll() {
+        isUnstashingSingly = false;
         moveFirst();
         prepend(restashed, unstashed());
         unstashed().addAll(stashed);
@@ -77,6 +81,7 @@ public final class Stash {
 
     /** Unstashes the oldest message, behind any that are already unstashed. */
     public void unstashOne() {
+        isUnstashingSingly = true;
         dropOldestWhileCanceled();
         if (!hasUnstashed()) {
             prepend(restashed, stashed);
@@ -86,6 +91,22 @@ public final class Stash {
         var oldest = sizeOf(restashed) == 0 ? stashed.pollFirst() : restashed().pollFirst();
         if (oldest != null) {
             unstashed().addLast(oldest);
+        }
+    }
+
+    /** Called when an unstashed message is skipped, because it has been canceled since. */
+    public void replaceCanceled() {
+        if (isUnstashingSingly) {
+            unstashOne();
+        }
+    }
+
+    /** Leaves the unstashed messages, which may need a replacement when their turn comes. */
+    private void dropCanceled() {
+        moveFirst();
+        stashed.removeIf(Stash::discardIfCanceled);
+        if (restashed != null) {
+            restashed.removeIf(Stash::discardIfCanceled);
         }
     }
 
@@ -132,8 +153,8 @@ public final class Stash {
 
     /** Returns the stashed and the unstashed messages, except the canceled ones. */
     public Stream<Object> elements() {
-        removeIf(Stash::discardIfCanceled);
-        return queues().flatMap(ArrayDeque::stream);
+        dropCanceled();
+        return queues().flatMap(ArrayDeque::stream).filter(each -> !discardIfCanceled(each));
     }
 
     private Stream<ArrayDeque<Object>> queues() {
