@@ -15,6 +15,7 @@ import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.messaging.LocalActorLookup;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.runtime.actor.host.ActorEndpoint;
+import dev.casty.runtime.actor.host.CycleKind;
 import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.host.HostedSystem;
 import dev.casty.runtime.actor.host.MessageWait;
@@ -46,6 +47,9 @@ public final class DistributedDeadlockDetector {
     private static final int MAX_STEPS = 1000;
 
     private static final int MAX_TEXT_BYTES = 8192;
+
+    /** Marks the number of a probe for {@link CycleKind#LONG_WAITS}. Nodes that don't know it pass it on unchanged. */
+    private static final long LONG_WAITS = 1L << 48;
 
     private final Peer self;
     private final Loop loop;
@@ -90,6 +94,10 @@ public final class DistributedDeadlockDetector {
      * @param text a description of those waits, for the exception
      */
     private record Probe(Peer origin, long number, long hash, long firstHash, int steps, String text) {
+        CycleKind kind() {
+            return (number & LONG_WAITS) == 0 ? CycleKind.PLAIN_ASKS : CycleKind.LONG_WAITS;
+        }
+
         Probe pass(WaitEdge wait, ActorEndpoint blocker) {
             return new Probe(
                     origin,
@@ -150,6 +158,7 @@ public final class DistributedDeadlockDetector {
                 found.put(wait, origin);
                 if (origin.isDue()) {
                     startProbe(origin.number(), wait, 0);
+                    startProbe(origin.number() | LONG_WAITS, wait, 0);
                 }
             }
         }
@@ -161,7 +170,10 @@ public final class DistributedDeadlockDetector {
 
     private void startProbe(long number, MessageWait wait, long firstHash) {
         var text = " " + wait.describe(wait.receiver()) + ".";
-        forward(new Probe(self, number, 1, firstHash, 0, text), wait.receiver());
+        var probe = new Probe(self, number, 1, firstHash, 0, text);
+        if (probe.kind().includes(wait)) {
+            forward(probe, wait.receiver());
+        }
     }
 
     private void send(Peer peer, ActorAddress to, Probe probe) {
@@ -185,7 +197,7 @@ public final class DistributedDeadlockDetector {
     }
 
     private void follow(Probe probe, WaitEdge first) {
-        for (var path : WaitPath.allFrom(first)) {
+        for (var path : WaitPath.allFrom(first, probe.kind())) {
             if (path.last() instanceof MessageWait last
                     && !(last.receiver() instanceof HostedActor)
                     && !path.isCycle(first)) {
@@ -205,7 +217,7 @@ public final class DistributedDeadlockDetector {
             probe = probe.pass(waits.get(at), blocker);
         }
         var origin = probe.origin().equals(self) ? origins.get(last) : null;
-        if (origin != null && origin.number() == probe.number()) {
+        if (origin != null && origin.number() == (probe.number() & ~LONG_WAITS)) {
             onCycle(probe, last);
         } else {
             forward(probe.pass(last, last.receiver()), last.receiver());

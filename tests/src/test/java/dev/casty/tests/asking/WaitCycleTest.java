@@ -9,6 +9,7 @@ import dev.casty.ActorFailedException;
 import dev.casty.ActorStoppedException;
 import dev.casty.ActorSystem;
 import dev.casty.AskCycleException;
+import dev.casty.AskTimeoutException;
 import dev.casty.Directive;
 import dev.casty.Mailbox;
 import dev.casty.MailboxFullException;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that every kind of wait takes part in deadlock detection, and that waits which can end are left alone. */
 class WaitCycleTest {
+    private static final Duration SHORT = Duration.ofMillis(800);
     private static final Puppet.Note NOTE = new Puppet.Note("note");
     private static final Puppet.Act FAIL = new Puppet.Act(ctx -> {
         throw new IllegalStateException("jammed");
@@ -261,6 +263,60 @@ class WaitCycleTest {
             assertThat(asks).hasSize(3).allSatisfy(each -> assertThat(each).succeedsWithin(Duration.ofMinutes(1)));
         }
         assertThat(failures).singleElement().isInstanceOf(TimeoutException.class);
+    }
+
+    // ---- short timeouts
+
+    @Test
+    void aShortTimeoutEndsACycleThroughAFuture() {
+        forEachSeed(sim -> {
+            var a = puppet(sim.system(), "a");
+            var b = puppet(sim.system(), "b");
+            a.ask(new Puppet.Act(
+                    ctx -> attempt(() -> b.askAsync(new Puppet.Act(its -> attempt(() -> a.ask(NOTE))), SHORT)
+                            .join())));
+            sim.runUntilIdle();
+            assertThat(failures).singleElement().isInstanceOf(AskTimeoutException.class);
+        });
+    }
+
+    @Test
+    void aShortTimeoutEndsACycleThroughAFullMailbox() {
+        forEachSeed(sim -> {
+            var a = narrow(sim, "a", new Script());
+            var b = puppet(sim.system(), "b");
+            a.ask(new Puppet.Act(ctx -> attempt(() -> b.ask(sendingTwoNotes(a), SHORT))));
+            sim.runUntilIdle();
+            assertThat(failures).singleElement().isInstanceOf(AskTimeoutException.class);
+        });
+    }
+
+    @Test
+    void aCycleOfBlockingAsksIsDetectedDespiteShortTimeouts() {
+        forEachSeed(sim -> {
+            var a = puppet(sim.system(), "a");
+            var b = puppet(sim.system(), "b");
+            a.ask(new Puppet.Act(ctx -> b.ask(new Puppet.Act(its -> attempt(() -> a.ask(NOTE, SHORT))), SHORT)));
+            assertCycle(sim, "/b asks /a");
+        });
+    }
+
+    @Test
+    void aShortTimeoutAcrossNodesExcusesAFutureButNotBlockingAsks() {
+        ClusterSimulation.run(1, 2, cluster -> {
+            var a = pinned(cluster, 0, "a");
+            pinned(cluster, 1, "b");
+            var aFromB = seenFrom(cluster, 1, "a");
+            var bFromA = seenFrom(cluster, 0, "b");
+            var askBack = run(its -> attempt(() -> aFromB.ask(run(any -> {}))));
+            a.ask(run(ctx -> attempt(() -> bFromA.askAsync(askBack, SHORT).join())));
+            cluster.advance(Duration.ofSeconds(1));
+            assertThat(failures).singleElement().isInstanceOf(AskTimeoutException.class);
+
+            failures.clear();
+            a.ask(run(ctx -> attempt(() -> bFromA.ask(askBack, SHORT))));
+            assertThat(failures).isNotEmpty().hasOnlyElementsOfType(AskCycleException.class);
+        });
     }
 
     // ---- full mailboxes

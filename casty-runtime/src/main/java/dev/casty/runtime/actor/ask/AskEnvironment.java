@@ -6,6 +6,7 @@ import dev.casty.runtime.actor.event.EventBus;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.time.Clock;
 import dev.casty.runtime.actor.time.Scheduler;
+import java.time.Duration;
 import java.util.concurrent.Executor;
 
 /** The services that an ask needs from the caller's actor system. */
@@ -21,6 +22,9 @@ public interface AskEnvironment {
 
     /** Returns the executor for user callbacks. */
     Executor callbacks();
+
+    /** Returns the timeout for asks that don't specify one. */
+    Duration askTimeout();
 
     /** Called when an ask from this system has timed out. */
     default void askTimedOut(Ask ask) {}

@@ -40,6 +40,16 @@ public final class AskWait implements MessageWait {
     }
 
     @Override
+    public boolean isPlainAsk() {
+        return ask instanceof BlockingAsk && !(ask.asked() instanceof RetryingRequest);
+    }
+
+    @Override
+    public boolean hasShortTimeout() {
+        return ask instanceof TimedAsk timed && timed.hasShortTimeout();
+    }
+
+    @Override
     public boolean isAsk() {
         return true;
     }

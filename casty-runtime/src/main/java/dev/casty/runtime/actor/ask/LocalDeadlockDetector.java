@@ -1,6 +1,7 @@
 package dev.casty.runtime.actor.ask;
 
 import dev.casty.AskCycleException;
+import dev.casty.runtime.actor.host.CycleKind;
 import dev.casty.runtime.actor.host.MessageWait;
 import dev.casty.runtime.actor.host.WaitEdge;
 import dev.casty.runtime.actor.host.WaitPath;
@@ -64,7 +65,12 @@ public final class LocalDeadlockDetector {
 
     /** Returns the waits that lead from the first back to itself, or an empty list if there is no cycle. */
     private static List<WaitEdge> cycle(WaitEdge first) {
-        for (var path : WaitPath.allFrom(first)) {
+        var asks = cycle(first, CycleKind.PLAIN_ASKS);
+        return asks.isEmpty() ? cycle(first, CycleKind.LONG_WAITS) : asks;
+    }
+
+    private static List<WaitEdge> cycle(WaitEdge first, CycleKind kind) {
+        for (var path : WaitPath.allFrom(first, kind)) {
             if (path.isCycle(first)) {
                 var waits = path.waits();
                 waits.removeLast();

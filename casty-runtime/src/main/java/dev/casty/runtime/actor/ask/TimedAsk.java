@@ -38,6 +38,11 @@ abstract class TimedAsk extends Ask implements Expiring {
         index = (byte) at;
     }
 
+    /** Whether the caller has chosen a timeout that is shorter than the system's default. */
+    final boolean hasShortTimeout() {
+        return timeoutNanos() < BlockingAsk.saturatedNanos(system.askTimeout());
+    }
+
     /** Cancels the timeout. */
     final void cancelTimeout() {
         var assigned = slots;

@@ -16,6 +16,16 @@ public interface WaitEdge {
     /** Returns the waits on this node that must all end before this one can. They need not be pending. */
     List<WaitEdge> blockers();
 
+    /** Whether the waiter is blocked in {@code ask}, for a message that is not a {@code once} request. */
+    default boolean isPlainAsk() {
+        return false;
+    }
+
+    /** Whether the wait ends with a timeout that is shorter than the system's default. */
+    default boolean hasShortTimeout() {
+        return false;
+    }
+
     /** Returns a phrase such as {@code asks /stock (Count)}, given the waiter of one of the {@link #blockers}. */
     String describe(ActorEndpoint blocker);
 }

@@ -20,19 +20,19 @@ public final class WaitPath {
     }
 
     /**
-     * Returns a shortest path to each pending wait that blocks {@code first}, directly or indirectly. The result begins
+     * Returns a shortest path to each wait of this kind that blocks {@code first}, directly or indirectly. The result begins
      * with the path that consists of {@code first} alone, and has another path to it if it is part of a cycle.
      */
-    public static List<WaitPath> allFrom(WaitEdge first) {
+    public static List<WaitPath> allFrom(WaitEdge first, CycleKind kind) {
         var paths = new ArrayList<WaitPath>();
         var reached = Collections.newSetFromMap(new IdentityHashMap<WaitEdge, Boolean>(4));
-        if (first.isPending()) {
+        if (kind.includes(first)) {
             paths.add(new WaitPath(null, first));
         }
         for (int next = 0; next < paths.size() && next < MAX_WAITS; next++) {
             var path = paths.get(next);
             for (var blocker : path.isCycle(first) ? List.<WaitEdge>of() : path.last.blockers()) {
-                if (blocker.isPending() && reached.add(blocker)) {
+                if (kind.includes(blocker) && reached.add(blocker)) {
                     paths.add(new WaitPath(path, blocker));
                 }
             }

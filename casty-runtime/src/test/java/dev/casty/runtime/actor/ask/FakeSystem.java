@@ -6,6 +6,7 @@ import dev.casty.runtime.actor.time.Clock;
 import dev.casty.runtime.actor.time.Scheduler;
 import dev.casty.runtime.manual.ManualDispatcher;
 import dev.casty.runtime.manual.ManualTime;
+import java.time.Duration;
 import java.util.concurrent.Executor;
 
 /** The caller's system, assembled from test doubles. */
@@ -29,5 +30,10 @@ record FakeSystem(Dispatcher dispatcher, ManualTime time, EventBus eventBus, Exe
     @Override
     public Scheduler scheduler() {
         return time;
+    }
+
+    @Override
+    public Duration askTimeout() {
+        return Duration.ofSeconds(5);
     }
 }
