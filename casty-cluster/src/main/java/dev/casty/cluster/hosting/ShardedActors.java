@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * forwarded. Confined to the event loop unless stated otherwise.
  */
 public final class ShardedActors implements ShardActors, HostedActors {
+    /** How long a node that leaves waits for its actors to handle the asks that they have stashed. */
+    private static final long STASH_GRACE_NANOS = 5_000_000_000L;
+
     private final NodeAddress self;
     private final ClusteredActorFactory factory;
     private final NamedTargets targets;
@@ -48,6 +51,7 @@ public final class ShardedActors implements ShardActors, HostedActors {
     private final PassivatedActors<ActorType<?, ?>> passivated =
             new PassivatedActors<>(PassivatedActors.MAX_BYTES, this::invalidateRoutes);
     private final ForwardingTable<ActorType<?, ?>> remembered = new ForwardingTable<>();
+    private boolean isLeaving;
 
     @SuppressWarnings("this-escape") // no actor is passivated before the node starts
     public ShardedActors(
@@ -203,12 +207,26 @@ public final class ShardedActors implements ShardActors, HostedActors {
         return type == null ? null : targets.target(key, type);
     }
 
-    /** Returns the target that reactivates an actor passivated on this node, or null if there is no such actor. */
-    public @Nullable NamedTarget passivatedTarget(String name) {
-        return ShardedName.isKey(name) && isPassivatedHere(name) ? forwarder(name) : null;
+    /** Returns the target of an actor that is running, passivated or has moved, or null if it has stopped here. */
+    public @Nullable NamedTarget watchedTarget(String key) {
+        var target = ShardedName.isKey(key) ? forwarder(key) : null;
+        if (target == null || target.isKeyed() || hosted(key) != null || isPassivatedHere(key)) {
+            return target;
+        }
+        return movedTarget(key);
     }
 
-    private boolean isPassivatedHere(String key) {
+    /** Returns the target of an actor whose shard is moving or has moved away, otherwise null. */
+    public @Nullable NamedTarget movedTarget(String key) {
+        if (!ShardedName.isKey(key)) {
+            return null;
+        }
+        var name = ShardedName.parse(key);
+        return isEvicting(name.shard()) || !strategies.apply(name).isLocal(name.shard()) ? forwarder(key) : null;
+    }
+
+    /** Returns whether the actor is passivated on this node, which would reactivate it. */
+    public boolean isPassivatedHere(String key) {
         var name = ShardedName.parse(key);
         var resident = residents.get(key);
         return (resident == null
@@ -338,8 +356,20 @@ public final class ShardedActors implements ShardActors, HostedActors {
         evictions.runQueuedStop(shard);
     }
 
+    /** Records that this node is leaving, so that it can't relay replies for long after a handover. */
+    public void beginLeave() {
+        isLeaving = true;
+    }
+
     @Override
     public void evict(Shard shard, Runnable evicted) {
+        if (isLeaving) {
+            residentsOf(shard)
+                    .forEach(each -> each.beforeNodeLeaves(
+                            STASH_GRACE_NANOS,
+                            () -> new OwnerUnavailableException(each.path() + " had stashed the message when " + self
+                                    + " left the cluster. The message was discarded, and no node will handle it")));
+        }
         remembered.startHandover(shard);
         evictions.start(shard, () -> lost(shard), evicted);
     }

@@ -132,6 +132,7 @@ final class GracefulLeave {
     private void handOver(Handover running, long workDeadline, Consumer<Risks> onRisks) {
         long takeoverNanos = wiring.settings().takeoverNanos();
         await(STEP_TIMEOUT_NANOS, started -> {
+            wiring.sharding().actors().beginLeave();
             running.start();
             started.run();
         });

@@ -46,7 +46,7 @@ record ItemDispatcher(
             case ItemKind.FAILURE -> replies.failure(from, item);
             case ItemKind.TO_ASKER -> replies.toAsker(from, item);
             case ItemKind.FAIL_ASKER -> replies.failAsker(item);
-            case ItemKind.STOP -> actors.stop(ActorAddress.read(item));
+            case ItemKind.STOP -> stop(ActorAddress.read(item));
             case ItemKind.WATCH -> watch(from, readVarint(item), ActorAddress.read(item));
             case ItemKind.UNWATCH ->
                 watches.onUnwatch(from, readVarint(item), actors.findWatched(ActorAddress.read(item)));
@@ -85,9 +85,20 @@ record ItemDispatcher(
         return new MalformedException("unknown item kind " + kind);
     }
 
+    private void stop(ActorAddress address) {
+        var moved = address instanceof ActorAddress.Named named && actors.find(address) == null
+                ? sharding.actors().movedTarget(named.name())
+                : null;
+        if (moved == null) {
+            actors.stop(address);
+        } else {
+            moved.forwardStop();
+        }
+    }
+
     private void watch(PeerLink from, long watchId, ActorAddress address) {
-        var passivated =
-                address instanceof ActorAddress.Named named ? sharding.actors().passivatedTarget(named.name()) : null;
-        watches.onWatch(from, watchId, actors.findWatched(address), passivated);
+        var target =
+                address instanceof ActorAddress.Named named ? sharding.actors().watchedTarget(named.name()) : null;
+        watches.onWatch(from, watchId, actors.findWatched(address), target);
     }
 }

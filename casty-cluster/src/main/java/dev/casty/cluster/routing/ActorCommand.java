@@ -1,14 +1,16 @@
 package dev.casty.cluster.routing;
 
+import dev.casty.AskException;
 import dev.casty.cluster.link.ActorAddress;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.host.Watchable;
 import dev.casty.runtime.actor.host.Watcher;
+import java.util.function.Supplier;
 
 /** A control operation, such as stop or watch, that is routed to a clustered actor in order with its messages. */
-sealed interface ActorCommand {
+interface ActorCommand {
     /** Executes the command on an actor of this node. */
     void executeLocally(HostedActor cell);
 
@@ -16,7 +18,7 @@ sealed interface ActorCommand {
     boolean sendRemote(PeerLink link, ActorAddress address);
 
     /** Completes the command when the actor can't be found. */
-    void onNotFound();
+    void onNotFound(Supplier<? extends AskException> error);
 
     /** Stops the actor. */
     record Stop() implements ActorCommand {
@@ -31,8 +33,39 @@ sealed interface ActorCommand {
         }
 
         @Override
-        public void onNotFound() {
+        public void onNotFound(Supplier<? extends AskException> error) {
             // There is nothing to stop.
+        }
+    }
+
+    /** Activates the actor. On another node, a watch that ends at once has that effect. */
+    record Activate(NamedTarget target) implements ActorCommand, Watcher {
+        @Override
+        public void executeLocally(HostedActor cell) {
+            // The lookup has activated it.
+        }
+
+        @Override
+        public boolean sendRemote(PeerLink link, ActorAddress address) {
+            var watches = target.context.watches();
+            boolean isSent = watches.tryWatch(link, address, target, this);
+            watches.unwatch(link, address, target, this);
+            return isSent;
+        }
+
+        @Override
+        public void onNotFound(Supplier<? extends AskException> error) {
+            target.context
+                    .local()
+                    .warn(
+                            Activate.class,
+                            target.path() + " was not reactivated after its move, so it has no timers or watches until"
+                                    + " its next message: " + error.get().getMessage());
+        }
+
+        @Override
+        public void watchedStopped(Watchable watched) {
+            // The watch has served its purpose.
         }
     }
 
@@ -50,26 +83,7 @@ sealed interface ActorCommand {
         }
 
         @Override
-        public void onNotFound() {
-            watcher.watchedStopped(target);
-        }
-    }
-
-    /** Starts watching the actor for a remote watcher, which expects it to be on this node. */
-    record WatchLocal(NamedTarget target, Watcher watcher) implements ActorCommand {
-        @Override
-        public void executeLocally(HostedActor cell) {
-            cell.addWatcher(watcher);
-        }
-
-        @Override
-        public boolean sendRemote(PeerLink link, ActorAddress address) {
-            onNotFound();
-            return true;
-        }
-
-        @Override
-        public void onNotFound() {
+        public void onNotFound(Supplier<? extends AskException> error) {
             watcher.watchedStopped(target);
         }
     }
@@ -88,7 +102,7 @@ sealed interface ActorCommand {
         }
 
         @Override
-        public void onNotFound() {
+        public void onNotFound(Supplier<? extends AskException> error) {
             // There is no watch to remove.
         }
     }

@@ -160,6 +160,13 @@ public final class NamedTarget extends ClusteredTarget implements ForwardingAddr
         route.takeBack(element);
     }
 
+    @Override
+    public void reactivate() {
+        if (outlivesNode()) {
+            forward(new ActorCommand.Activate(this));
+        }
+    }
+
     /** Returns the exception for a message that can't be sent because this node is closed. */
     ActorStoppedException closedException() {
         return new ActorStoppedException(
@@ -230,7 +237,7 @@ public final class NamedTarget extends ClusteredTarget implements ForwardingAddr
     private static boolean startsKeyedActor(Object element) {
         return switch (element) {
             case ActorCommand command ->
-                command instanceof ActorCommand.AddWatcher || command instanceof ActorCommand.WatchLocal;
+                !(command instanceof ActorCommand.Stop || command instanceof ActorCommand.Unwatch);
             case Barrier barrier -> false;
             case PendingAsk ask
             when ask.message() instanceof EventRequest request ->
@@ -325,7 +332,7 @@ public final class NamedTarget extends ClusteredTarget implements ForwardingAddr
     /** Fails an element that can't be delivered. */
     void reject(Object element, Supplier<? extends AskException> error) {
         switch (element) {
-            case ActorCommand command -> command.onNotFound();
+            case ActorCommand command -> command.onNotFound(error);
             case Barrier barrier -> barrier.reach();
             case PendingAsk ask -> ask.fail(error::get);
             default -> deadLetter(element, String.valueOf(error.get().getMessage()));
@@ -372,16 +379,33 @@ public final class NamedTarget extends ClusteredTarget implements ForwardingAddr
 
     @Override
     public void addWatcher(Watcher watcher) {
-        deliver(new ActorCommand.AddWatcher(context.watches(), this, watcher));
+        deliver(
+                outlivesNode()
+                        ? context.watches().follow(this, watcher)
+                        : new ActorCommand.AddWatcher(context.watches(), this, watcher));
     }
 
     @Override
     public void removeWatcher(Watcher watcher) {
-        deliver(new ActorCommand.Unwatch(context.watches(), this, watcher));
+        if (outlivesNode()) {
+            context.watches().unfollow(this, watcher);
+        } else {
+            deliver(new ActorCommand.Unwatch(context.watches(), this, watcher));
+        }
+    }
+
+    /** Whether another node can take the actor over. A child stops when its parent moves. */
+    boolean outlivesNode() {
+        return isSharded() && ShardedName.rootOf(name()).equals(name());
     }
 
     @Override
     public void stop() {
         deliver(new ActorCommand.Stop());
+    }
+
+    /** Passes on a stop from a node that doesn't know yet that the actor has moved. Call it on the loop. */
+    public void forwardStop() {
+        forwardInbound(new ActorCommand.Stop(), 0);
     }
 }

@@ -13,6 +13,7 @@ import dev.casty.runtime.actor.behavior.BehaviorStack;
 import dev.casty.runtime.actor.behavior.Stash;
 import dev.casty.runtime.actor.dispatch.Runner;
 import dev.casty.runtime.actor.host.ActorEndpoint;
+import dev.casty.runtime.actor.host.AskFailure;
 import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.runtime.actor.host.ForwardingAddress;
 import dev.casty.runtime.actor.host.HostedActor;
@@ -389,8 +390,13 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
     }
 
     @Override
+    public void beforeNodeLeaves(long graceNanos, AskFailure refusal) {
+        StashedAsks.mark(this, graceNanos, refusal);
+    }
+
+    @Override
     public void stopSuperseded() {
-        runInTurn(() -> TimerLosses.report(this, "has been superseded by another instance"));
+        runInTurn(() -> Losses.beforeStop(this, "has been superseded by another instance"));
         requestStop();
     }
 

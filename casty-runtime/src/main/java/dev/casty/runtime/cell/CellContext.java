@@ -11,6 +11,7 @@ import dev.casty.runtime.actor.ask.FutureAsk;
 import dev.casty.runtime.actor.behavior.BehaviorStack;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
 import dev.casty.runtime.actor.delivery.StoredReplyTo;
+import dev.casty.runtime.actor.event.LossLog;
 import dev.casty.runtime.actor.host.CallResult;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.actor.timer.ReceiveTimeout;
@@ -235,7 +236,7 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
         if (cold.timers == null) {
             cold.timers = new Timers();
         }
-        TimerLosses.timerStarted(cell, message);
+        Losses.started(cell, LossLog.Source.TIMER, message);
         return cold.timers.start(cell, message, delayNanos, intervalNanos);
     }
 
@@ -249,7 +250,7 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
         cancelReceiveTimeout();
         cell.cold().receiveTimeout =
                 ReceiveTimeout.start(cell, Objects.requireNonNull(message, "message"), Timers.nanos(timeout));
-        TimerLosses.timerStarted(cell, message);
+        Losses.started(cell, LossLog.Source.TIMER, message);
     }
 
     @Override

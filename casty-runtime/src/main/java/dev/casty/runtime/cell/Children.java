@@ -225,7 +225,11 @@ final class Children {
             return false;
         }
         var cold = cell.coldIfAny();
-        return cold == null || cold.children == null && cold.continuations == 0 && cold.owedReplies == null;
+        return cold == null
+                || cold.children == null
+                        && cold.continuations == 0
+                        && cold.owedReplies == null
+                        && cold.stashedAsks == null;
     }
 
     /** Checks each actor of a subtree in its own turn, and therefore waits for running handlers. */
@@ -245,6 +249,7 @@ final class Children {
                 var cold = cell.coldIfAny();
                 // A top-level actor's messages are forwarded to its successor, but a child's would be lost.
                 if (cold != null && cell.isReplaceable() && cold.hasOutstandingCalls()
+                        || StashedAsks.delaysMove(cell)
                         || cell.parent() != null && (cell.hasMessages() || cell.hasUnstashed())) {
                     found = true;
                 }

@@ -54,6 +54,9 @@ final class ColdFields {
     DeathWatch deathWatch;
 
     @Nullable
+    StashedAsks stashedAsks;
+
+    @Nullable
     Timers timers;
     /** Unless the cell {@link NamedCell#isReplaceable}, only asks from other nodes are tracked. */
     volatile @Nullable OwedReplies owedReplies;
@@ -74,6 +77,9 @@ final class ColdFields {
     volatile @Nullable ForwardingAddress forwarding;
     /** Whether the stop is a passivation, so that the actor lives on at the forwarding address. */
     volatile boolean passivated;
+
+    /** Whether the stop is a move, so that the next message activates the actor at the forwarding address. */
+    boolean hasMoved;
 
     volatile boolean leavesTombstone;
 

@@ -1,6 +1,7 @@
 package dev.casty.runtime.cell;
 
 import dev.casty.ActorRef;
+import dev.casty.runtime.actor.event.LossLog;
 import dev.casty.runtime.actor.host.Watchable;
 import dev.casty.runtime.actor.host.Watcher;
 import dev.casty.runtime.actor.mailbox.Envelope;
@@ -9,6 +10,7 @@ import dev.casty.spi.GeneratedRef;
 import dev.casty.telemetry.MessageInfo;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +64,24 @@ final class DeathWatch {
         if (of(cell).watched.put(other, message) == null) {
             other.addWatcher(cell);
         }
+        if (!isChild(cell, other)) {
+            Losses.started(cell, LossLog.Source.WATCH, message);
+        }
+    }
+
+    /** Returns the messages of the actor's watches, except those for its children, which end with it. */
+    static List<Object> messages(Cell cell) {
+        var watch = ifAny(cell);
+        return watch == null
+                ? List.of()
+                : watch.watched.entrySet().stream()
+                        .filter(each -> !isChild(cell, each.getKey()))
+                        .map(Map.Entry::getValue)
+                        .toList();
+    }
+
+    private static boolean isChild(Cell cell, Watchable other) {
+        return other instanceof Cell child && child.parent() == cell;
     }
 
     static void unwatch(Cell cell, ActorRef ref) {
@@ -129,7 +149,7 @@ final class DeathWatch {
         if (cell.hasPassivated()) {
             cell.forwarding().addWatcher(new ForwardedWatcher(cell, watcher));
         } else if (cell.isStopped()) {
-            watcher.watchedStopped(cell);
+            notifyEnded(cell, watcher);
         } else {
             of(cell).watchers.add(watcher);
         }
@@ -150,8 +170,17 @@ final class DeathWatch {
         var watch = ifAny(cell);
         if (watch != null) {
             cell.cold().deathWatch = null;
-            watch.watchers.forEach(watcher -> watcher.watchedStopped(cell));
+            watch.watchers.forEach(watcher -> notifyEnded(cell, watcher));
             watch.watched.keySet().forEach(other -> other.removeWatcher(cell));
+        }
+    }
+
+    private static void notifyEnded(Cell cell, Watcher watcher) {
+        var cold = cell.coldIfAny();
+        if (cold != null && cold.hasMoved) {
+            watcher.watchedMoved(cell);
+        } else {
+            watcher.watchedStopped(cell);
         }
     }
 

@@ -42,6 +42,14 @@ final class Dormancy {
         checkLater(cell, LINGER_NANOS);
     }
 
+    /** Whether the cell only keeps the books of an actor that has stopped. */
+    static boolean isDormant(Cell cell) {
+        return cell.cold().reactivation != null
+                && cell.instanceIfAny() == null
+                && !cell.is(CellState.STARTING)
+                && Supervisor.lastFailure(cell) == null;
+    }
+
     /** Handles an element of the mailbox. Duplicates and requests to close a sequence need no instance. */
     static void handle(Cell cell, Object element) {
         switch (element) {

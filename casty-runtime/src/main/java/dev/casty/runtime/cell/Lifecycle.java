@@ -206,7 +206,9 @@ final class Lifecycle {
 
     static void retire(Cell cell, ForwardingAddress forwarding) {
         if (!cell.isStopped()) {
-            TimerLosses.report(cell, "is moving to another node or being replaced");
+            Losses.beforeMove(cell, forwarding);
+            StashedAsks.refuse(cell);
+            cell.cold().hasMoved |= !cell.isStopping() && (cell.isKeyed() || !Dormancy.isDormant(cell));
             cell.cold().forwarding = forwarding;
             if (forwarding instanceof Dormancy.Replacement) {
                 cell.cold().passivated = true;

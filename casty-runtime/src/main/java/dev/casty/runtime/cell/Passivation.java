@@ -104,6 +104,8 @@ final class Passivation {
                 passivation.storeSpec(cold.persistence);
             }
             Lifecycle.stopInstance(cell);
+        } else if (cell.is(CellState.RUNNING) && cell.isKeyed() && cold.children != null && !cold.children.isEmpty()) {
+            cell.environment().eventBus().keptByChildren(cell.actorClass(), cell.path());
         }
     }
 

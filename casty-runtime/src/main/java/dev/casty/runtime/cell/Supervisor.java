@@ -207,7 +207,7 @@ final class Supervisor {
 
     private void giveUp(ActorFailure failure, String reason) {
         cell.publish(new SystemEvent.ActorGaveUp(cell.path(), failure.cause(), reason));
-        TimerLosses.report(cell, "is being stopped after a failure");
+        Losses.beforeStop(cell, "is being stopped after a failure");
         Lifecycle.stop(cell);
     }
 
@@ -289,7 +289,7 @@ final class Supervisor {
     }
 
     private void beginRestart(Restart next) {
-        TimerLosses.report(cell, "is restarting");
+        Losses.beforeRestart(cell);
         cell.enter(CellState.RESTARTING);
         restart = next;
         // The next instance must not be notified about the children of this one.

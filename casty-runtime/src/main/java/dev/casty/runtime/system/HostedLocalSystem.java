@@ -243,4 +243,9 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
     public CompletableFuture<byte[]> answerAdmin(byte[] request) {
         return operations().answer(request);
     }
+
+    @Override
+    public void warn(Class<?> source, String text) {
+        environment.eventBus().warn(source, text);
+    }
 }

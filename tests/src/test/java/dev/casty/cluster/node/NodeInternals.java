@@ -31,7 +31,7 @@ public final class NodeInternals {
 
     /** Whether a replicated actor is passivated on this node, which would reactivate it. */
     public static boolean isPassivated(ClusterSystem system, String key) {
-        return onLoop(system, () -> node(system).wiring().sharding().actors().passivatedTarget(key) != null);
+        return onLoop(system, () -> node(system).wiring().sharding().actors().isPassivatedHere(key));
     }
 
     /**

@@ -272,8 +272,8 @@ class WaitCycleTest {
         forEachSeed(sim -> {
             var a = puppet(sim.system(), "a");
             var b = puppet(sim.system(), "b");
-            a.ask(new Puppet.Act(
-                    ctx -> attempt(() -> b.askAsync(new Puppet.Act(its -> attempt(() -> a.ask(NOTE))), SHORT)
+            a.ask(new Puppet.Act(ctx ->
+                    attempt(() -> b.askAsync(new Puppet.Act(its -> attempt(() -> a.ask(NOTE))), SHORT)
                             .join())));
             sim.runUntilIdle();
             assertThat(failures).singleElement().isInstanceOf(AskTimeoutException.class);

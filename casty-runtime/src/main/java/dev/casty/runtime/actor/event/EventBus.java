@@ -11,6 +11,8 @@ import dev.casty.runtime.actor.time.Scheduler;
 import dev.casty.telemetry.StuckEffect;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -26,8 +28,9 @@ public final class EventBus implements Events {
     private final Executor executor;
     private final SystemEventLog log;
     private final Outages outages;
-    private final TimerLog timers;
+    private final LossLog losses;
     private final SystemListeners listeners;
+    private final Set<Class<?>> keptByChildren = ConcurrentHashMap.newKeySet();
 
     /** Creates a bus for use without a system. It has no listeners, and logs every failure. */
     public EventBus(String system, Clock clock, Executor executor) {
@@ -40,7 +43,7 @@ public final class EventBus implements Events {
         this.executor = executor;
         this.listeners = listeners;
         log = new SystemEventLog(system, clock);
-        timers = new TimerLog(log, clock);
+        losses = new LossLog(log, clock);
         outages = new Outages(clock, scheduler, summary -> executor.execute(() -> log(summary)));
     }
 
@@ -122,8 +125,19 @@ public final class EventBus implements Events {
         listeners.effectStuck(effect);
     }
 
-    public TimerLog timers() {
-        return timers;
+    /** Warns, once for each class, of an idle keyed actor that can't be passivated because it has children. */
+    public void keptByChildren(Class<?> actor, String path) {
+        if (keptByChildren.add(actor)) {
+            warn(
+                    actor,
+                    path + " is idle, but its children keep it in memory. Keyed actors of " + actor.getName()
+                            + " can fill the heap this way. Stop each child when its work is done, or make it a keyed"
+                            + " actor. This is logged once for each class");
+        }
+    }
+
+    public LossLog losses() {
+        return losses;
     }
 
     /** Logs the end of a problem that was logged as a warning. */

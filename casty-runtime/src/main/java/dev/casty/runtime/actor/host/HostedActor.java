@@ -66,6 +66,12 @@ public interface HostedActor extends Target, ActorEndpoint, Watchable {
 
     void requestStop();
 
+    /**
+     * Prepares a durable actor for a move from a node that is leaving. The asks that it has stashed count as unfinished
+     * work for a while, and fail with {@code refusal} if they are still stashed when it is retired.
+     */
+    void beforeNodeLeaves(long graceNanos, AskFailure refusal);
+
     /** Like {@link #requestStop}, for an actor whose name now belongs to another instance. */
     void stopSuperseded();
 

@@ -159,4 +159,7 @@ public interface HostedSystem extends ActorSystem, EventSource, HealthChecks {
 
     /** Answers a request that another node has sent through its {@link AdminChannel}. */
     CompletableFuture<byte[]> answerAdmin(byte[] request);
+
+    /** Logs a warning, under a rate limit that applies to each source. */
+    void warn(Class<?> source, String text);
 }

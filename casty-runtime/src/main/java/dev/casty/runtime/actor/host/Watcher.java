@@ -4,4 +4,9 @@ package dev.casty.runtime.actor.host;
 public interface Watcher {
     /** Called on any thread. */
     void watchedStopped(Watchable watched);
+
+    /** Called instead if the actor has lost its place but may live on elsewhere. By default, that counts as a stop. */
+    default void watchedMoved(Watchable watched) {
+        watchedStopped(watched);
+    }
 }

@@ -1,0 +1,104 @@
+package dev.casty.runtime.cell;
+
+import dev.casty.runtime.actor.event.LossLog;
+import dev.casty.runtime.actor.event.LossLog.Source;
+import dev.casty.runtime.actor.host.ForwardingAddress;
+import dev.casty.runtime.actor.timer.TimerMessage;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reports to the {@link LossLog} when a durable or clustered actor starts a timer or a watch, and when it loses one
+ * without having been asked to stop. Any other actor loses them only together with the state that they belong to.
+ */
+final class Losses {
+    /** The only reason for which an actor keeps its watches. */
+    private static final String RESTARTING = "is restarting";
+
+    private Losses() {}
+
+    static void started(Cell cell, Source source, Object message) {
+        if (!outlivesInstance(cell)) {
+            return;
+        }
+        var log = cell.environment().eventBus().losses();
+        if (cell.is(CellState.STARTING)) {
+            var root = rootOf(cell);
+            log.startedByHook(source, cell.actorClass(), message, root.isClustered() || root.isKeyed());
+        } else {
+            log.startedByHandler(source, cell.actorClass(), message);
+        }
+    }
+
+    // Each of these covers the actor's descendants too, and must precede the stop or restart.
+
+    static void beforeStop(Cell cell, String reason) {
+        report(cell, cell, reason, null);
+    }
+
+    static void beforeRestart(Cell cell) {
+        report(cell, cell, RESTARTING, () -> {});
+    }
+
+    /** Has a running actor reactivated if it loses anything, so that its start hook can restore that. */
+    static void beforeMove(Cell cell, ForwardingAddress forwarding) {
+        // A failed actor might fail in the same way as soon as it is activated, again and again.
+        Runnable reactivate = cell.is(CellState.RUNNING) ? forwarding::reactivate : null;
+        report(cell, cell, "is moving to another node or being replaced", reactivate);
+    }
+
+    private static void report(Cell cell, Cell ending, String reason, @Nullable Runnable startAgain) {
+        var cold = cell.coldIfAny();
+        if (cold == null || cell.isStopping()) {
+            return;
+        }
+        if (outlivesInstance(cell)) {
+            var log = cell.environment().eventBus().losses();
+            var timers = timerMessages(cold);
+            var watches = cell == ending && reason.equals(RESTARTING) ? List.of() : DeathWatch.messages(cell);
+            if (!timers.isEmpty() || !watches.isEmpty()) {
+                var cause = (cell == ending ? "it" : ending.path()) + " " + reason;
+                boolean startsAgain = startAgain != null;
+                timers.forEach(
+                        each -> log.dropped(Source.TIMER, cell.actorClass(), cell.path(), each, cause, startsAgain));
+                watches.forEach(
+                        each -> log.dropped(Source.WATCH, cell.actorClass(), cell.path(), each, cause, startsAgain));
+                if (startAgain != null) {
+                    startAgain.run();
+                }
+            }
+        }
+        Children.list(cell).forEach(child -> child.runInTurn(() -> report(child, ending, reason, startAgain)));
+    }
+
+    private static List<Object> timerMessages(ColdFields cold) {
+        var messages = new ArrayList<Object>();
+        if (cold.timers != null) {
+            cold.timers.messages().forEach(messages::add);
+        }
+        if (cold.receiveTimeout != null) {
+            messages.add(cold.receiveTimeout.message());
+        }
+        if (cold.stash != null) {
+            cold.stash.elements().forEach(each -> {
+                if (each instanceof TimerMessage timer) {
+                    messages.add(timer.message());
+                }
+            });
+        }
+        return messages;
+    }
+
+    private static boolean outlivesInstance(Cell cell) {
+        return cell.persistence() != null || rootOf(cell).isClustered();
+    }
+
+    private static Cell rootOf(Cell cell) {
+        var root = cell;
+        for (var parent = cell.parent(); parent != null; parent = parent.parent()) {
+            root = parent;
+        }
+        return root;
+    }
+}
