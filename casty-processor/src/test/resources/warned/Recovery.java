@@ -90,6 +90,114 @@ final class Recovery {
         }
     }
 
+    record Line(long price, int quantity) {
+        @Override
+        public long price() {
+            return price * quantity;
+        }
+    }
+
+    record Gross(long cents, String id) {
+        Gross {
+            cents = withTax(cents);
+            if (id == null) {
+                id = UUID.randomUUID().toString();
+            }
+        }
+
+        static long withTax(long net) {
+            return net + net / 5;
+        }
+    }
+
+    @Actor
+    @Durable
+    static final class Computed {
+        List<Line> lines = new ArrayList<>(); // CASTY-0214 Line.price would change
+        Gross gross; // CASTY-0214 Gross.cents would change
+        List<Long> entries = new ArrayList<>(); // CASTY-0213 count gets the value of entries
+        transient int count = entries.size();
+        transient int atStart = entries.size();
+        final List<String> defaults; // CASTY-0213 defaults comes from client
+
+        Computed(@Provided Client client) {
+            defaults = client.load();
+        }
+
+        @OnStart
+        void start() {
+            atStart = entries.size();
+        }
+
+        @On
+        void go(Go go) {
+            entries.add(1L);
+            count++;
+        }
+    }
+
+    @Actor
+    @Durable
+    static final class Saved {
+        long balance;
+        int points; // CASTY-0212 the @SaveState method
+        long doubled;
+
+        @SaveState
+        long save() {
+            return balance;
+        }
+
+        @LoadState
+        void load(long saved) {
+            balance = saved;
+            doubled = 2 * saved;
+        }
+
+        @On
+        void go(Go go) {
+            balance++;
+            points += 5;
+            doubled += 2;
+        }
+    }
+
+    @Actor
+    @Durable
+    static final class SavedNull {
+        String coupon = "WELCOME"; // CASTY-0212 returns null
+
+        @SaveState
+        String save() {
+            return coupon;
+        }
+
+        @LoadState
+        void load(String saved) {
+            coupon = saved;
+        }
+
+        @On
+        void go(Go go) {
+            coupon = null;
+        }
+    }
+
+    @Actor
+    @Durable
+    static final class Indexes {
+        Map<String, Set<String>> byCustomer = new HashMap<>();
+        Map<String, Set<String>> byArticle = new HashMap<>();
+
+        @On
+        void go(Go go) {
+            String id = "order-" + go.name();
+            byCustomer.computeIfAbsent("ada", any -> new HashSet<>()).add(id);
+            byArticle.put("tea", new HashSet<>(Set.of(id)));
+            byArticle.put("copy", new HashSet<>(byCustomer.get("ada")));
+        }
+    }
+
     /** Everything here is recovered correctly. */
     @Actor
     @Durable

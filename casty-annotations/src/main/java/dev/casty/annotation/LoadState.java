@@ -9,7 +9,7 @@ import java.lang.annotation.Target;
 /**
  * Marks a method, {@code void load(R)}, that restores a {@link Durable} actor from the value last returned by its
  * {@link SaveState} method. It is called on the actor during recovery and after a restart, between the constructor and
- * {@link OnStart}. It is not called for a new actor, which has no stored state.
+ * {@link OnStart}. It is not called for a new actor, which has no stored state, or if the saved value is null.
  *
  * @since 0.1.0
  */

@@ -2,6 +2,7 @@ package dev.casty.processor;
 
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability.Durable;
+import dev.casty.processor.model.UnpersistedChange;
 import dev.casty.processor.read.IgnoredAnnotationReader;
 import dev.casty.processor.read.UninheritedAnnotationReader;
 import dev.casty.processor.read.UnpersistedChangeReader;
@@ -26,7 +27,7 @@ final class ActorWarnings {
                 .toList());
         warn(reporter, type, UninheritedAnnotationReader.read(type).stream().map(Warnings::describe));
         for (var each : UnpersistedChangeReader.read(compilation, type, actor)) {
-            if (each.isPrivateCopy()) {
+            if (each.reason() != UnpersistedChange.Reason.CALLERS_OBJECT) {
                 reporter.warn(List.of(Warnings.describe(each)));
             } else {
                 // Sharing the caller's object may be deliberate, and a note doesn't fail a -Werror build.

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -44,11 +45,18 @@ final class Alike {
     private static final Class<?> FIXED_SIZE = Arrays.asList().getClass();
 
     private static final Map<Class<?>, Supplier<Object>> UNCLONEABLE = Map.of(
-            ConcurrentHashMap.class, ConcurrentHashMap::new,
-            ConcurrentLinkedDeque.class, ConcurrentLinkedDeque::new,
-            ConcurrentLinkedQueue.class, ConcurrentLinkedQueue::new,
-            CopyOnWriteArraySet.class, CopyOnWriteArraySet::new,
-            ConcurrentHashMap.KeySetView.class, ConcurrentHashMap::newKeySet);
+            ConcurrentHashMap.class,
+            ConcurrentHashMap::new,
+            ConcurrentLinkedDeque.class,
+            ConcurrentLinkedDeque::new,
+            ConcurrentLinkedQueue.class,
+            ConcurrentLinkedQueue::new,
+            CopyOnWriteArraySet.class,
+            CopyOnWriteArraySet::new,
+            ConcurrentHashMap.KeySetView.class,
+            ConcurrentHashMap::newKeySet,
+            synchronizedList().getClass(),
+            Alike::synchronizedList);
 
     private Alike() {}
 
@@ -132,6 +140,10 @@ final class Alike {
                 };
         alike.clear();
         return alike;
+    }
+
+    private static List<Object> synchronizedList() {
+        return Collections.synchronizedList(new ArrayList<>());
     }
 
     private static Object newOr(Object collection) {

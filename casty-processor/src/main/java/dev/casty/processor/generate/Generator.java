@@ -65,8 +65,8 @@ public final class Generator {
                 hint(
                         actor,
                         Detection::isUntrackedBecauseShared,
-                        "are shared with a field that is not persisted",
-                        "Pass them as arguments instead"));
+                        "are shared with another object or cast to another type",
+                        "Avoid that"));
     }
 
     private static Stream<String> hint(

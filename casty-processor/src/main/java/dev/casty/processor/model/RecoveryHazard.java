@@ -31,6 +31,12 @@ public sealed interface RecoveryHazard {
     record LostOrder(String field, String collectionClass, String method, boolean isNested, Origin origin)
             implements RecoveryHazard {}
 
+    /** A final field holds a collection of an injected dependency, which recovery fills with one actor's state. */
+    record ForeignCollection(String field, String dependency, Origin origin) implements RecoveryHazard {}
+
+    /** A record's accessor or constructor computes a component, and does so again whenever the record is stored or read. */
+    record RecomputedComponent(String record, String component, Origin origin) implements RecoveryHazard {}
+
     /** An anonymous or local class extends a behavior, but only the behavior's own name is stored. */
     record BehaviorSubclass(String behavior, Origin origin) implements RecoveryHazard {}
 

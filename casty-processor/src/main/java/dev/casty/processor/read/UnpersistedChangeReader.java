@@ -5,6 +5,7 @@ import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Durability.Field;
 import dev.casty.processor.model.UnpersistedChange;
+import dev.casty.processor.model.UnpersistedChange.Reason;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.Suppressions;
 import dev.casty.processor.read.element.TypeHierarchy;
@@ -12,13 +13,13 @@ import dev.casty.processor.read.source.ClassSource;
 import dev.casty.processor.read.source.FieldUses;
 import dev.casty.processor.read.source.SourceFiles;
 import dev.casty.processor.read.source.SourceMember;
-import java.util.ArrayList;
+import dev.casty.processor.read.source.Tokens;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import javax.lang.model.element.Element;
@@ -28,12 +29,14 @@ import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.ElementFilter;
 
 /**
- * Finds the final constructor fields of a durable actor that its handlers modify. Most such fields are configuration,
- * so the declaration alone is no reason for a warning, and the source of the handlers is examined.
+ * Finds the fields of a durable actor that its handlers modify although they are not persisted: final constructor
+ * fields, and those that a {@code @SaveState} method omits. Most such fields are configuration, so the
+ * declaration alone is no reason for a warning, and the source of the handlers is examined.
  */
 public final class UnpersistedChangeReader {
     private static final String CODE = "CASTY-0212";
     private static final List<String> HANDLERS = List.of("On", "OnResult", "OnChildFailure");
+    private static final List<String> STATE_METHODS = List.of("SaveState", "LoadState", "OnStart");
 
     private static final List<ClassName> CONTAINERS = Stream.of(
                     Collection.class, Map.class, StringBuilder.class, StringBuffer.class, BitSet.class)
@@ -53,11 +56,13 @@ public final class UnpersistedChangeReader {
 
     /** Returns the changes whose warning is not suppressed, at most one per field. */
     public static List<UnpersistedChange> read(Compilation compilation, TypeElement type, ActorModel actor) {
-        if (!(actor.durability() instanceof Durable durable) || durable.isCustom() || Suppressions.covers(type, CODE)) {
+        if (!(actor.durability() instanceof Durable durable) || Suppressions.covers(type, CODE)) {
             return List.of();
         }
         var fields = durable.fields().stream()
-                .filter(each -> each.fromConstructor() && !each.isTransient() && !each.isExcluded())
+                .filter(each -> (durable.saves().isEmpty() ? each.fromConstructor() : !each.fromConstructor())
+                        && !each.isTransient()
+                        && !each.isExcluded())
                 .filter(each -> !Suppressions.covers(each.origin().element(), CODE))
                 .toList();
         if (fields.isEmpty()) {
@@ -65,22 +70,76 @@ public final class UnpersistedChangeReader {
         }
         var reader = new UnpersistedChangeReader(compilation, type);
         return fields.stream()
-                .flatMap(each -> reader.change(actor, each).stream())
+                .flatMap(
+                        each -> (durable.saves().isEmpty() ? reader.change(actor, each) : reader.unsaved(durable, each))
+                                .stream())
                 .toList();
     }
 
     private Optional<UnpersistedChange> change(ActorModel actor, Field field) {
         return declaredType(field).flatMap(this::shape).flatMap(shape -> {
             var uses = new FieldUses(field.name(), shape);
-            var handlerCode = calledByHandlers(source.methods(List.of(field.name())));
+            var handlerCode = handlerCode(field);
             boolean isCopy = Stream.concat(source.initializers().stream(), source.constructors().stream())
                     .anyMatch(each -> uses.isCreatedIn(each.tokens()));
             return handlerCode.stream()
                     .filter(each -> (isCopy || !isMeantToBeShared(actor, field)) && uses.isModifiedIn(each.tokens()))
                     .findFirst()
                     .map(each -> new UnpersistedChange(
-                            type.getSimpleName().toString(), field.name(), each.name(), isCopy, field.origin()));
+                            type.getSimpleName().toString(),
+                            field.name(),
+                            each.name(),
+                            isCopy ? Reason.PRIVATE_COPY : Reason.CALLERS_OBJECT,
+                            field.origin()));
         });
+    }
+
+    /** Constructors and start hooks run again on recovery, so their changes aren't lost. */
+    private List<SourceMember> handlerCode(Field field) {
+        return ClassSource.calledFrom(source.methods(List.of(field.name())), HANDLERS);
+    }
+
+    /** A field that is set while the state is loaded, or at the start, is rebuilt from what was saved. */
+    private Optional<UnpersistedChange> unsaved(Durable durable, Field field) {
+        var stateCode = ClassSource.calledFrom(source.methods(List.of(field.name())), STATE_METHODS);
+        boolean isSeen = stateCode.stream()
+                .map(SourceMember::tokens)
+                .anyMatch(code -> code.list().contains(field.name())
+                        || code.indexesOf("this").anyMatch(each -> code.is(each + 1, ")", ",")));
+        var save = durable.saves().getFirst();
+        boolean hasSource = stateCode.stream().anyMatch(each -> each.name().equals(save.name()));
+        var returnsField = new Tokens(List.of("return", field.name(), ";"));
+        if (stateCode.stream()
+                .anyMatch(each -> each.name().equals(save.name()) && each.body().equals(returnsField))) {
+            return firstChange(field, Reason.NULL_NOT_LOADED, code -> assignsNull(code, field));
+        }
+        if (isSeen || !hasSource && !isDeclaredBelow(field, save.declaredIn())) {
+            return Optional.empty();
+        }
+        var uses = new FieldUses(
+                field.name(), declaredType(field).flatMap(this::shape).orElse(FieldUses.Shape.RECORD));
+        return firstChange(field, Reason.NOT_SAVED, code -> uses.isAssignedIn(code) || uses.isModifiedIn(code));
+    }
+
+    private static boolean assignsNull(Tokens code, Field field) {
+        return new FieldUses(field.name(), FieldUses.Shape.RECORD)
+                .valuesAssignedIn(code)
+                .anyMatch(value -> value.is(value.size() - 1, "null") || value.is(value.find("?") + 1, "null"));
+    }
+
+    private Optional<UnpersistedChange> firstChange(Field field, Reason reason, Predicate<Tokens> isChange) {
+        return handlerCode(field).stream()
+                .filter(each -> isChange.test(each.tokens()))
+                .findFirst()
+                .map(each -> new UnpersistedChange(
+                        type.getSimpleName().toString(), field.name(), each.name(), reason, field.origin()));
+    }
+
+    private boolean isDeclaredBelow(Field field, ClassName superclass) {
+        return classes()
+                .takeWhile(each -> !ClassName.get(each).equals(superclass))
+                .flatMap(each -> ElementFilter.fieldsIn(each.getEnclosedElements()).stream())
+                .anyMatch(each -> each.getSimpleName().contentEquals(field.name()));
     }
 
     private Optional<TypeMirror> declaredType(Field field) {
@@ -118,21 +177,5 @@ public final class UnpersistedChangeReader {
                 || actor.constructors().stream()
                         .flatMap(each -> each.providedParameters().stream())
                         .anyMatch(each -> each.parameter().name().equals(field.name()));
-    }
-
-    /** Constructors and start hooks run again on recovery, so their changes aren't lost. */
-    private static List<SourceMember> calledByHandlers(List<SourceMember> methods) {
-        var handlers = methods.stream()
-                .filter(each -> HANDLERS.stream().anyMatch(each::hasAnnotation))
-                .map(SourceMember::name)
-                .collect(Collectors.toSet());
-        var reached = new ArrayList<SourceMember>();
-        var remaining = new ArrayList<SourceMember>();
-        methods.forEach(each -> (handlers.contains(each.name()) ? reached : remaining).add(each));
-        for (int i = 0; i < reached.size(); i++) {
-            var caller = reached.get(i);
-            remaining.removeIf(each -> caller.calls(each.name()) && reached.add(each));
-        }
-        return reached;
     }
 }

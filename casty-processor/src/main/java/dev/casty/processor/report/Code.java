@@ -37,7 +37,7 @@ public enum Code {
     PROVIDED_STATE("0211", "A durable field holds an injected dependency"),
     UNPERSISTED_CHANGE("0212", "A handler modifies a field that is not persisted"),
     SHARED_STATE("0213", "Recovery separates objects that share a value"),
-    CHANGED_BEHAVIOR("0214", "Recovery would change a behavior"),
+    CHANGED_VALUE("0214", "Recovery would change a behavior or a record"),
     UNREADABLE_TYPE("0221", "A type has changed incompatibly"),
     REMOVED("0222", "A removed element may still be in stored data"),
     SCHEMA_OUT_OF_DATE("0223", "The schema file is out of date"),

@@ -2,7 +2,9 @@ package dev.casty.processor.validate;
 
 import dev.casty.processor.model.RecoveryHazard;
 import dev.casty.processor.model.RecoveryHazard.BehaviorSubclass;
+import dev.casty.processor.model.RecoveryHazard.ForeignCollection;
 import dev.casty.processor.model.RecoveryHazard.LostOrder;
+import dev.casty.processor.model.RecoveryHazard.RecomputedComponent;
 import dev.casty.processor.model.RecoveryHazard.RecomputedField;
 import dev.casty.processor.model.RecoveryHazard.StaleHolder;
 import dev.casty.processor.model.RecoveryHazard.StoredTwice;
@@ -21,9 +23,27 @@ public final class RecoveryWarnings {
             case StoredTwice twice -> describe(twice);
             case StaleHolder stale -> describe(stale);
             case LostOrder lost -> describe(lost);
+            case ForeignCollection(var field, var dependency, var origin) ->
+                Violation.of(
+                                Code.SHARED_STATE,
+                                origin,
+                                field + " comes from " + dependency + ", and recovery would overwrite that collection")
+                        .because("a final collection is refilled in place with the stored elements, even if other"
+                                + " objects use it")
+                        .help("copy the collection if it is this actor's state, or else mark the field transient");
+            case RecomputedComponent(var type, var component, var origin) ->
+                Violation.of(
+                                Code.CHANGED_VALUE,
+                                origin,
+                                type + "." + component
+                                        + " would change at every recovery, because the record computes it")
+                        .because("a record is stored through its accessors, and recovered through its canonical"
+                                + " constructor")
+                        .help("leave the component unchanged in both, and compute the value in a method with another"
+                                + " name");
             case BehaviorSubclass(var behavior, var origin) ->
                 Violation.of(
-                                Code.CHANGED_BEHAVIOR,
+                                Code.CHANGED_VALUE,
                                 origin,
                                 "an anonymous or local subclass of " + behavior + " would be recovered as " + behavior)
                         .because("recovery knows only the behaviors that are members of the actor, so the overrides"
@@ -31,7 +51,7 @@ public final class RecoveryWarnings {
                         .help("make the subclass a member class of the actor");
             case RecomputedField(var behavior, var field, var origin) ->
                 Violation.of(
-                                Code.CHANGED_BEHAVIOR,
+                                Code.CHANGED_VALUE,
                                 origin,
                                 behavior + "." + field
                                         + " would change at every recovery, because the constructor computes it")
@@ -65,8 +85,7 @@ public final class RecoveryWarnings {
                             stale.origin(),
                             holder + " gets the value of " + field
                                     + " from the constructor, but recovery replaces that value")
-                    .because("after a restart, " + holder + " and " + field
-                            + " would not refer to the same objects as before")
+                    .because("after a restart, " + holder + " and " + field + " would no longer match")
                     .help(help);
         }
         return Violation.of(

@@ -67,13 +67,27 @@ public final class Warnings {
 
     /** Describes a change that a restart would undo. */
     public static Violation describe(UnpersistedChange change) {
-        return Violation.of(
-                        Code.UNPERSISTED_CHANGE,
-                        change.origin(),
-                        change.actor() + "." + change.field()
-                                + " is not persisted, so a restart loses the changes that " + change.method()
-                                + " makes to it")
-                .because("a final field with the name and type of a constructor parameter is set by the constructor")
-                .help("remove final to persist it, or mark it transient if it is not part of the state");
+        var violation = Violation.of(
+                Code.UNPERSISTED_CHANGE,
+                change.origin(),
+                change.actor() + "." + change.field()
+                        + " is not persisted, so a restart loses the changes that " + change.method()
+                        + " makes to it");
+        return switch (change.reason()) {
+            case CALLERS_OBJECT, PRIVATE_COPY ->
+                violation
+                        .because("a final field with the name and type of a constructor parameter is set by the"
+                                + " constructor")
+                        .help("remove final to persist it, or mark it transient if it is not part of the state");
+            case NOT_SAVED ->
+                violation
+                        .because("the state is what the @SaveState method returns, and that method doesn't use the"
+                                + " field")
+                        .help("save and load it, or mark it transient if it is not part of the state");
+            case NULL_NOT_LOADED ->
+                violation
+                        .because("if the @SaveState method returns null, the @LoadState method is not called")
+                        .help("return a record that has the value as a component");
+        };
     }
 }

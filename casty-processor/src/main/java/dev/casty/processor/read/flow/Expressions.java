@@ -153,7 +153,8 @@ final class Expressions {
         } else if (receiver.equals(Reach.NOTHING) && call != Call.READ) {
             fields.add(Fields.OUTSIDE, passed.onlyKept());
         }
-        variables.add(variable, call.gain(passed));
+        boolean addsToPart = call == Call.ADD && !isDirect;
+        variables.add(variable, addsToPart ? call.gain(passed.created()).or(passed.asKept()) : call.gain(passed));
         return call.result(receiver, passed);
     }
 

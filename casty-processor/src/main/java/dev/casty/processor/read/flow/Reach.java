@@ -64,9 +64,9 @@ public record Reach(Set<Site> same, Set<Site> elements, Set<Site> kept) {
         return new Reach(Set.of(), Set.of(), kept);
     }
 
-    /** Returns what is reachable from any of the elements. */
+    /** Returns what is reachable from any of the elements. What is inside an element is usually immutable. */
     Reach element() {
-        return new Reach(elements, elements, kept);
+        return new Reach(elements, Set.of(), kept);
     }
 
     /** Returns what one of this object's own methods or fields may expose. */

@@ -1,9 +1,13 @@
 package dev.casty.processor.read.recovery;
 
+import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Durability.Field;
+import dev.casty.processor.model.declaration.TypeFormatter;
+import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.type.JdkTypes;
+import dev.casty.processor.model.type.SerializabilityCheck;
 import dev.casty.processor.model.type.TypeShape;
 import dev.casty.processor.model.type.TypeTable;
 import dev.casty.processor.read.flow.Fields;
@@ -85,6 +89,18 @@ final class ActorCode {
     /** Returns whether there are modifiable objects inside the value of a field. */
     boolean isNested(Field field) {
         return !modifiableParts(field.type()).isEmpty();
+    }
+
+    boolean isModifiableRecord(String simpleName) {
+        return types.shapes().keySet().stream()
+                .anyMatch(each -> TypeNames.erased(each) instanceof ClassName name
+                        && name.simpleName().equals(simpleName)
+                        && !modifiableParts(each).isEmpty());
+    }
+
+    /** Returns the types that are stored as part of a value of this type, including itself. */
+    Set<TypeName> storedTypes(TypeName type) {
+        return new SerializabilityCheck(types, new TypeFormatter(ClassName.OBJECT)).serializedTypes(type);
     }
 
     boolean haveCommonParts(Field field, Field other) {

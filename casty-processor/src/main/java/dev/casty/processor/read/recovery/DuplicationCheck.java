@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds a modifiable object that is part of the state in two places, each of which recovery gives its own copy. */
@@ -78,7 +79,14 @@ final class DuplicationCheck {
         return changes && meet(one.same(), two.elements(), field, other)
                 || code.isNested(field)
                         && code.haveCommonParts(field, other)
-                        && meet(one.elements(), two.elements(), field, other);
+                        && meet(modifiable(one.elements()), two.elements(), field, other);
+    }
+
+    /** An element of unknown origin may be as harmless as a string that is in two indexes. */
+    private Set<Site> modifiable(Set<Site> elements) {
+        return elements.stream()
+                .filter(each -> each.isCreation() || each.isParts() || code.isModifiableRecord(each.className()))
+                .collect(Collectors.toSet());
     }
 
     /** Two objects that were taken from a third field are most likely different ones. */
@@ -91,7 +99,10 @@ final class DuplicationCheck {
     private boolean isInBehavior(Function<String, Reach> values, Field field) {
         var value = values.apply(field.name());
         return !Collections.disjoint(
-                code.isNested(field) ? value.contents() : value.same(),
+                code.isNested(field)
+                        ? Stream.concat(value.same().stream(), modifiable(value.elements()).stream())
+                                .toList()
+                        : value.same(),
                 values.apply(Fields.BEHAVIORS).elements());
     }
 

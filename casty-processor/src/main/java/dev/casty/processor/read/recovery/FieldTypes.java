@@ -1,6 +1,7 @@
 package dev.casty.processor.read.recovery;
 
 import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.ParameterizedTypeName;
 import dev.casty.processor.model.Durability.Field;
 import dev.casty.processor.model.type.JdkTypes;
 import dev.casty.processor.read.element.Compilation;
@@ -54,6 +55,16 @@ record FieldTypes(Compilation compilation, SourceFiles files, TypeElement actor)
                 .filter(type -> !Compilation.qualifiedName(type).startsWith("java."))
                 .map(type -> fields(type).anyMatch(each -> !isValue(each.asType())))
                 .orElse(true);
+    }
+
+    /** Returns whether a field is a function that takes the elements of another, as {@code items::add} does. */
+    boolean isFunctionOfElements(Field function, Field collection) {
+        return function.type() instanceof ParameterizedTypeName type
+                && type.rawType().packageName().equals("java.util.function")
+                && collection.type() instanceof ParameterizedTypeName elements
+                && type.typeArguments()
+                        .getFirst()
+                        .equals(elements.typeArguments().getFirst());
     }
 
     private boolean isValue(TypeMirror type) {

@@ -9,6 +9,7 @@ import dev.casty.processor.model.type.JdkTypes;
 import dev.casty.processor.model.type.TypeShape;
 import dev.casty.processor.read.flow.Fields;
 import dev.casty.processor.read.flow.Site;
+import dev.casty.processor.read.source.FieldUses;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +44,15 @@ final class HolderCheck {
         if (isHeldFromConstruction(field) && isSafeToRefill(field)) {
             return Sharing.FROM_CONSTRUCTOR;
         }
-        return code.runs().anyMatch(each -> holder(each, field).isPresent()) ? Sharing.UNTRACKED : Sharing.NONE;
+        return code.runs().anyMatch(each -> holder(each, field).isPresent()) || isDowncast(field)
+                ? Sharing.UNTRACKED
+                : Sharing.NONE;
+    }
+
+    /** The wrapper implements only the declared type. */
+    private boolean isDowncast(Field field) {
+        var uses = new FieldUses(field.name(), FieldUses.Shape.CONTAINER);
+        return code.source().methods(List.of(field.name())).stream().anyMatch(each -> uses.isDowncastIn(each.tokens()));
     }
 
     /** A static registry, or the comparator of another field, can hold a collection too. */
@@ -108,8 +117,14 @@ final class HolderCheck {
     private Optional<Field> possibleHolder(Field field) {
         return holders.stream()
                 .filter(each -> !field.isFinal() && code.isContainer(field.type()) && !each.fromConstructor())
-                .filter(each -> !fieldTypes.hasSource(each) && fieldTypes.canHold(each, field))
+                .filter(each -> !fieldTypes.hasSource(each)
+                        && (fieldTypes.canHold(each, field) || fieldTypes.isFunctionOfElements(each, field)))
                 .findFirst();
+    }
+
+    /** Returns whether a holder refers to the mutable object that the constructor gives a field. */
+    boolean holdsFromConstruction(Field holder, Field field) {
+        return code.mutable().contains(field) && holds(code.flow().construction(), holder, field);
     }
 
     private Optional<Field> holder(Fields run, Field field) {

@@ -6,9 +6,7 @@ import dev.casty.processor.model.Durability.Field;
 import dev.casty.processor.model.RecoveryHazard;
 import dev.casty.processor.model.RecoveryHazard.LostOrder;
 import dev.casty.processor.model.declaration.Origin;
-import dev.casty.processor.model.declaration.TypeFormatter;
 import dev.casty.processor.model.type.JdkTypes;
-import dev.casty.processor.model.type.SerializabilityCheck;
 import dev.casty.processor.model.type.TypeShape.Plain;
 import dev.casty.processor.read.flow.Fields;
 import dev.casty.processor.read.flow.Site;
@@ -34,18 +32,7 @@ final class OrderCheck {
     }
 
     Stream<RecoveryHazard> hazards() {
-        var inFields = code.mutable().stream()
-                .flatMap(field -> Stream.concat(
-                                assigned(field),
-                                nested(
-                                        field.name(),
-                                        field.name(),
-                                        collectionsIn(field.type())
-                                                .filter(each -> !each.equals(
-                                                        code.types().shape(field.type())))
-                                                .toList(),
-                                        field.origin()))
-                        .limit(1));
+        var inFields = code.mutable().stream().flatMap(field -> inField(field).limit(1));
         var inBehaviors = code.durable().behaviors().stream()
                 .flatMap(each -> each.restoredFields().stream())
                 .flatMap(each -> collectionsIn(each.type()))
@@ -54,6 +41,13 @@ final class OrderCheck {
                 inFields,
                 nested(Fields.BEHAVIORS, "", inBehaviors, code.durable().origin())
                         .limit(1));
+    }
+
+    private Stream<RecoveryHazard> inField(Field field) {
+        var own = code.types().shape(field.type());
+        var slots =
+                collectionsIn(field.type()).filter(each -> !each.equals(own)).toList();
+        return Stream.concat(assigned(field), nested(field.name(), field.name(), slots, field.origin()));
     }
 
     private Stream<RecoveryHazard> assigned(Field field) {
@@ -94,12 +88,11 @@ final class OrderCheck {
     }
 
     private Stream<Plain> collectionsIn(TypeName type) {
-        return new SerializabilityCheck(code.types(), new TypeFormatter(ClassName.OBJECT))
-                .serializedTypes(type).stream()
-                        .map(code.types()::shape)
-                        .flatMap(each -> each instanceof Plain plain && JdkTypes.isCollection(plain.name())
-                                ? Stream.of(plain)
-                                : Stream.empty());
+        return code.storedTypes(type).stream()
+                .map(code.types()::shape)
+                .flatMap(each -> each instanceof Plain plain && JdkTypes.isCollection(plain.name())
+                        ? Stream.of(plain)
+                        : Stream.empty());
     }
 
     /** Returns whether a variable of the declared type can hold the collection, as far as its order matters. */

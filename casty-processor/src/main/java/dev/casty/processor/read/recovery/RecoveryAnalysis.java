@@ -1,12 +1,15 @@
 package dev.casty.processor.read.recovery;
 
+import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Durability.Field;
 import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.type.Immutability;
 import dev.casty.processor.model.type.TypeShape;
 import dev.casty.processor.model.type.TypeTable;
+import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.TypeHierarchy;
 import dev.casty.processor.read.source.ClassSource;
 import dev.casty.processor.read.source.SourceFiles;
@@ -18,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.util.ElementFilter;
 
 /** The entry point of the analysis. */
 public final class RecoveryAnalysis {
@@ -28,35 +32,65 @@ public final class RecoveryAnalysis {
         var mutable = durable.persisted().stream()
                 .filter(each -> !Immutability.isImmutable(types, each.type()))
                 .toList();
-        if (mutable.isEmpty() && durable.behaviors().isEmpty()) {
+        if (durable.persisted().isEmpty() && durable.behaviors().isEmpty()) {
             return durable;
         }
         var files = new SourceFiles(compilation.elements());
-        var source = new ClassSource(files, TypeHierarchy.of(actor).classes(), records(compilation, types));
+        var source = new ClassSource(
+                files,
+                TypeHierarchy.of(actor).classes(),
+                Stream.concat(records(compilation, types), mentioned(compilation, files, actor))
+                        .distinct()
+                        .toList());
         var code = new ActorCode(durable, types, mutable, source);
         var holders = new HolderCheck(code, new FieldTypes(compilation, files, actor));
         var hazards = Stream.of(
                         holders.hazards(),
                         new DuplicationCheck(code).hazards(),
                         new OrderCheck(code).hazards(),
+                        new InitializerCheck(code, provided(actor), holders::holdsFromConstruction).hazards(),
+                        new RecordCheck(code).hazards(),
                         new BehaviorCheck(code).hazards())
                 .flatMap(each -> each)
                 .toList();
         return durable.with(holders::sharing, dependents(code), hazards);
     }
 
-    /** Returns the records that may contain collections, as far as their source is Java. */
-    private static List<TypeElement> records(Compilation compilation, TypeTable types) {
+    private static Set<String> provided(TypeElement actor) {
+        return ElementFilter.constructorsIn(actor.getEnclosedElements()).stream()
+                .flatMap(each -> each.getParameters().stream())
+                .filter(each -> Annotations.has(each, KnownTypes.PROVIDED))
+                .map(each -> each.getSimpleName().toString())
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the records that the actor uses. */
+    private static Stream<TypeElement> records(Compilation compilation, TypeTable types) {
         return types.shapes().keySet().stream()
-                .filter(each ->
-                        types.shape(each) instanceof TypeShape.Product && !Immutability.isImmutable(types, each))
+                .filter(each -> types.shape(each) instanceof TypeShape.Product)
                 .flatMap(each -> Stream.ofNullable(compilation
                         .elements()
                         .getTypeElement(TypeNames.erased(each).toString())))
                 .filter(each -> each.getKind() == ElementKind.RECORD)
                 .distinct()
-                .sorted(Comparator.comparing(Compilation::qualifiedName))
-                .toList();
+                .sorted(Comparator.comparing(Compilation::qualifiedName));
+    }
+
+    /** Returns the top-level classes of this compilation that the actor's file names, such as its helpers. */
+    private static Stream<TypeElement> mentioned(Compilation compilation, SourceFiles files, TypeElement actor) {
+        var words = Set.copyOf(files.tokensOf(actor).list());
+        var home = compilation.elements().getPackageOf(actor).getQualifiedName().toString();
+        var imports = files.importsOf(actor);
+        return compilation.sources().stream()
+                .filter(name -> words.contains(name.substring(name.lastIndexOf('.') + 1)))
+                .sorted()
+                .flatMap(name -> Stream.ofNullable(compilation.elements().getTypeElement(name)))
+                .filter(type -> {
+                    var name = ClassName.get(type);
+                    return name.packageName().equals(home)
+                            || imports.contains(name.canonicalName())
+                            || imports.contains(name.packageName() + ".*");
+                });
     }
 
     /** Returns the collections whose comparator or overridden methods may read other fields while they are refilled. */

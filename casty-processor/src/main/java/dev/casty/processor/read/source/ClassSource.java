@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.lang.model.element.TypeElement;
 
@@ -68,6 +69,22 @@ public final class ClassSource {
             case TYPE -> isInner(each) && !hides(each, fields) ? methods(each.members(), fields) : Stream.empty();
             case OTHER -> Stream.empty();
         });
+    }
+
+    /** Returns the methods that have one of the annotations, and those that they call. */
+    public static List<SourceMember> calledFrom(List<SourceMember> methods, List<String> annotations) {
+        var roots = methods.stream()
+                .filter(each -> annotations.stream().anyMatch(each::hasAnnotation))
+                .map(SourceMember::name)
+                .collect(Collectors.toSet());
+        var reached = new ArrayList<SourceMember>();
+        var remaining = new ArrayList<SourceMember>();
+        methods.forEach(each -> (roots.contains(each.name()) ? reached : remaining).add(each));
+        for (int i = 0; i < reached.size(); i++) {
+            var caller = reached.get(i);
+            remaining.removeIf(each -> caller.calls(each.name()) && reached.add(each));
+        }
+        return reached;
     }
 
     /** Returns whether the instances of a nested type refer to the enclosing instance. */

@@ -1,6 +1,8 @@
 package dev.casty.processor.read.source;
 
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Recognizes how source code uses one field. Only the field's own type is known, so in doubt the code counts as not
@@ -47,10 +49,41 @@ public record FieldUses(String name, Shape shape) {
 
     /** Returns whether a method modifies the object in the field. */
     public boolean isModifiedIn(Tokens method) {
-        boolean isShadowed = isDeclaredIn(name, method);
-        return method.indexesOf(name)
-                .filter(each -> method.is(each - 1, ".", "::") ? method.is(each - 2, "this") : !isShadowed)
-                .anyMatch(each -> isModifiedAt(method, each));
+        return uses(method, isDeclaredIn(name, method)).anyMatch(each -> isModifiedAt(method, each));
+    }
+
+    /** Returns whether a method assigns, increments or decrements the field. */
+    public boolean isAssignedIn(Tokens method) {
+        return uses(method, isDeclaredIn(name, method))
+                .anyMatch(each -> ASSIGNMENT.matcher(method.at(each + 1)).matches() || method.is(each - 1, "++", "--"));
+    }
+
+    /** Returns whether a method casts the field to a more specific collection, or tests whether it could. */
+    public boolean isDowncastIn(Tokens method) {
+        var code = method.list().contains(name) ? method.simplified() : Tokens.NONE;
+        return uses(code, isDeclaredIn(name, method))
+                .anyMatch(each -> code.is(each + 1, "instanceof")
+                        || code.is(each - 1, ")")
+                                && !code.is(each + 1, ".")
+                                && code.at(each - 2).matches("[A-Z]\\w+(Map|Set|List|Deque)"));
+    }
+
+    /** Returns whether an expression uses the field's value, other than to bind a method reference. */
+    public boolean isReadIn(Tokens expression, boolean isShadowed) {
+        return uses(expression, isShadowed).anyMatch(each -> !expression.is(each + 1, "::", "("));
+    }
+
+    /** Returns the expressions that an initializer or a constructor assigns to a variable of this name. */
+    public Stream<Tokens> valuesAssignedIn(Tokens code) {
+        return code.indexesOf(name)
+                .filter(each -> code.is(each + 1, "="))
+                .mapToObj(each -> code.from(each + 2).simplified())
+                .map(rest -> rest.slice(0, rest.find(";", ",")));
+    }
+
+    private IntStream uses(Tokens code, boolean isShadowed) {
+        return code.indexesOf(name)
+                .filter(each -> code.is(each - 1, ".", "::") ? code.is(each - 2, "this") : !isShadowed);
     }
 
     /** Returns whether code modifies a record component of this name, as in {@code order.lines().add(line)}. */

@@ -48,7 +48,7 @@ public final class SourceFiles {
     }
 
     /** Returns the tokens of a declaration's file; none if the source is unavailable. */
-    Tokens tokensOf(Element element) {
+    public Tokens tokensOf(Element element) {
         return source(element)
                 .map(file -> tokens.computeIfAbsent(file.toUri(), any -> Tokens.of(text(file))))
                 .orElse(Tokens.NONE);

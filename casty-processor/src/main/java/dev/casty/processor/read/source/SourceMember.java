@@ -55,6 +55,13 @@ public record SourceMember(Kind kind, String name, Tokens tokens) {
         return open < code.size() ? code.inside(open) : Tokens.NONE;
     }
 
+    /** Returns whether this is the constructor with these parameter names. A compact constructor always is. */
+    public boolean isConstructorOf(String type, List<String> parameterNames) {
+        return kind == Kind.METHOD
+                ? name.equals(type) && parameters().equals(parameterNames)
+                : isCompactConstructorOf(type);
+    }
+
     public boolean isCompactConstructorOf(String record) {
         return kind == Kind.OTHER && tokens.is(tokens.find("{") - 1, record);
     }
