@@ -4,6 +4,7 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Phaser;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -11,6 +12,8 @@ import java.util.concurrent.TimeoutException;
 /** An actor with blocking handlers, used to cause a stuck handler and a deadlock. */
 @Actor
 final class Clerk {
+    private static final Phaser MEETING = new Phaser(3);
+
     record Print(String letter) {}
 
     record CheckWith(ClerkRef other) {}
@@ -26,14 +29,13 @@ final class Clerk {
     }
 
     /**
-     * Asks another clerk repeatedly, until all clerks happen to wait at the same time and deadlock. Casty doesn't
-     * break this cycle, because each wait has a limit that is shorter than its ask's timeout.
+     * Asks another clerk once all three are busy, so that they deadlock. Casty doesn't break this cycle, because each
+     * wait has a limit that is shorter than its ask's timeout.
      */
     @On
-    void checkWith(CheckWith order, ClerkContext ctx)
-            throws InterruptedException, ExecutionException, TimeoutException {
+    void checkWith(CheckWith order) throws InterruptedException, ExecutionException, TimeoutException {
+        MEETING.arriveAndAwaitAdvance();
         order.other().askAsync(new GetAnswer(), Duration.ofHours(24)).get(12, TimeUnit.HOURS);
-        ctx.self().send(order);
     }
 
     @On
