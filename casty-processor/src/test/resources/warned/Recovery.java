@@ -97,6 +97,14 @@ final class Recovery {
         }
     }
 
+    record Normalized(long price, int quantity, long total, long millis, String card) {
+        Normalized {
+            total = price * quantity;
+            millis = millis - millis % 60_000;
+            card = "****" + card.substring(card.length() - 4);
+        }
+    }
+
     record Gross(long cents, String id) {
         Gross {
             cents = withTax(cents);
@@ -114,6 +122,7 @@ final class Recovery {
     @Durable
     static final class Computed {
         List<Line> lines = new ArrayList<>(); // CASTY-0214 Line.price would change
+        Normalized normalized;
         Gross gross; // CASTY-0214 Gross.cents would change
         List<Long> entries = new ArrayList<>(); // CASTY-0213 count gets the value of entries
         transient int count = entries.size();
@@ -268,6 +277,20 @@ final class Recovery {
 
             Playing(int turn) {
                 this.turn = turn + 1;
+            }
+
+            @On
+            void go(Go go) {}
+        }
+
+        long balance;
+
+        final class Holding implements Behavior { // CASTY-0214 the constructor of Holding uses balance
+            final long held;
+
+            Holding(long held) {
+                this.held = Math.min(held, balance);
+                balance -= this.held;
             }
 
             @On

@@ -2,6 +2,7 @@ package dev.casty.processor.validate;
 
 import dev.casty.processor.model.RecoveryHazard;
 import dev.casty.processor.model.RecoveryHazard.BehaviorSubclass;
+import dev.casty.processor.model.RecoveryHazard.ConstructorUsesActor;
 import dev.casty.processor.model.RecoveryHazard.ForeignCollection;
 import dev.casty.processor.model.RecoveryHazard.LostOrder;
 import dev.casty.processor.model.RecoveryHazard.RecomputedComponent;
@@ -41,6 +42,15 @@ public final class RecoveryWarnings {
                                 + " constructor")
                         .help("leave the component unchanged in both, and compute the value in a method with another"
                                 + " name");
+            case ConstructorUsesActor(var behavior, var field, var origin) ->
+                Violation.of(
+                                Code.CHANGED_VALUE,
+                                origin,
+                                "the constructor of " + behavior + " uses " + field
+                                        + ", and runs again at every recovery")
+                        .because("it then finds the recovered value of " + field
+                                + ", which includes its own changes and all later ones")
+                        .help("move that code to the handler that creates " + behavior + ", and pass in the result");
             case BehaviorSubclass(var behavior, var origin) ->
                 Violation.of(
                                 Code.CHANGED_VALUE,

@@ -280,4 +280,45 @@ class PlainJavaTest {
         assertThat(seen).isEqualTo("[b, a, c] [c, a, b]");
         assertThat(Auction.DEFAULTS).isEqualTo(Map.of("limit", 100));
     }
+
+    @Actor
+    @Durable
+    @Prefix("Drafts")
+    @SuppressWarnings("CASTY-0214")
+    static final class Drafts {
+        Map<String, List<Integer>> entries = new HashMap<>();
+
+        @On
+        String replace(Replace replace, DraftsContext ctx) {
+            ctx.become(new Editing());
+            return "";
+        }
+
+        final class Editing implements Behavior {
+            final transient List<Integer> own;
+
+            Editing() {
+                own = entries.computeIfAbsent("ada", any -> new ArrayList<>());
+                entries.remove("draft");
+            }
+
+            @On
+            String add(Add add) {
+                own.add(add.number());
+                entries.put("draft", new ArrayList<>());
+                return String.valueOf(entries.get("ada"));
+            }
+        }
+    }
+
+    @Test
+    void aBehaviorKeepsThePartOfAFieldThatItsConstructorHasTaken() {
+        afterRestart(system -> system.actor("drafts", DraftsRef.spec()).ask(new Replace()));
+        afterRestart(system -> system.actor("drafts", DraftsRef.spec()).ask(new Add("", 1)));
+
+        String seen =
+                afterRestart(system -> system.actor("drafts", DraftsRef.spec()).ask(new Add("", 2)));
+
+        assertThat(seen).isEqualTo("[1, 2]");
+    }
 }

@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Splits code into statements, and a statement into its alternatives. */
-final class Statements {
+public final class Statements {
     private Statements() {}
 
     /** Returns the statements of a block. */
-    static List<Tokens> in(Tokens block) {
+    public static List<Tokens> in(Tokens block) {
         var statements = new ArrayList<Tokens>();
         for (int start = 0, end; start < block.size(); start = end) {
             end = end(block, start);

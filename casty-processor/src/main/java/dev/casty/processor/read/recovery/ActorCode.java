@@ -81,6 +81,13 @@ final class ActorCode {
                         .anyMatch(each -> new FieldUses(name, FieldUses.Shape.CONTAINER).isModifiedIn(each.tokens())));
     }
 
+    /** Returns whether a method assigns a field or modifies its value. */
+    boolean changes(Field field) {
+        var uses = new FieldUses(field.name(), FieldUses.Shape.CONTAINER);
+        return isModified(field)
+                || source.methods(List.of(field.name())).stream().anyMatch(each -> uses.isAssignedIn(each.tokens()));
+    }
+
     /** Returns whether a value of this type, or a part of it, can be modified in place. */
     boolean isModifiable(TypeName type) {
         return isContainer(type) || !modifiableParts(type).isEmpty();

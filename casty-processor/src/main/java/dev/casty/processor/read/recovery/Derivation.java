@@ -9,9 +9,10 @@ import java.util.regex.Pattern;
  * Recognizes code that gives another result when it is applied to its own result. Copying, validating or normalizing
  * a value can be repeated, but arithmetic can't, and neither can ignoring the value.
  *
+ * @param parameters the parameters of the constructor
  * @param methods the methods that the code may call
  */
-record Derivation(List<SourceMember> methods) {
+record Derivation(List<String> parameters, List<SourceMember> methods) {
     private static final Pattern ARITHMETIC = Pattern.compile(
             "(add|subtract|multiply|increment)(Exact)?|(plus|minus|movePoint|next)\\w*|divide|negate|times|concat");
 
@@ -20,7 +21,7 @@ record Derivation(List<SourceMember> methods) {
         for (var rest = constructor; rest.size() > 0; rest = rest.from(rest.after(rest.find(";", "{")))) {
             var statement = rest.slice(0, rest.find(";"));
             var assignment = statement.is(0, "this") ? statement.from(2) : statement;
-            if (assignment.is(0, parameter) && assignment.is(1, "+=", "-=", "*=", "/=", "++", "--")
+            if (assignment.is(0, parameter) && assignment.is(1, "+=", "-=", "*=", "++", "--") && !isRounded(assignment)
                     || assignment.is(0, parameter) && assignment.is(1, "=") && isDerived(parameter, assignment.from(2))
                     || statement.is(0, "super") && isPassedDerived(parameter, statement.inside(1))) {
                 return true;
@@ -40,11 +41,20 @@ record Derivation(List<SourceMember> methods) {
         return body.is(0, "return") && value.list().contains(variable) && isCalculated(variable, value);
     }
 
+    /** A value that is computed from the other parameters is the same every time. */
     private boolean isDerived(String parameter, Tokens value) {
-        return isCalculated(parameter, value)
-                || value.size() > 1 && !value.list().contains(parameter)
+        if (!value.list().contains(parameter)) {
+            return value.size() > 1 && parameters.stream().noneMatch(value.list()::contains);
+        }
+        return isCalculated(parameter, value) && !isRounded(value)
                 || value.is(1, "(")
                         && isCalculatedBy(value.at(0), value.inside(1).splitAtCommas(), parameter);
+    }
+
+    /** Rounding, masking and reducing a fraction look like arithmetic, but change a value only once. */
+    private static boolean isRounded(Tokens value) {
+        return value.list().stream().anyMatch(each -> each.matches("%|round|rint|floor|ceil|substring"))
+                || value.isWord(value.find("/") + 1);
     }
 
     private boolean isCalculatedBy(String method, List<Tokens> arguments, String parameter) {

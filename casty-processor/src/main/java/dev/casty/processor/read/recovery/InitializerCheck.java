@@ -53,7 +53,7 @@ final class InitializerCheck {
                 .filter(field -> initializers.stream()
                         .anyMatch(each ->
                                 uses.valuesAssignedIn(each.tokens()).anyMatch(value -> reads(value, field, each))))
-                .filter(field -> code.isModified(field) || isAssigned(field))
+                .filter(code::changes)
                 .filter(field -> !isShared.test(unpersisted, field) && !isSetByStartHook(uses));
         return inputs.limit(1).map(field -> new StaleHolder(field.name(), unpersisted.name(), true, field.origin()));
     }
@@ -67,11 +67,6 @@ final class InitializerCheck {
                 eager,
                 initializer.kind() == SourceMember.Kind.METHOD
                         && initializer.parameters().contains(field.name()));
-    }
-
-    private boolean isAssigned(Field field) {
-        var uses = new FieldUses(field.name(), FieldUses.Shape.CONTAINER);
-        return code.source().methods(List.of(field.name())).stream().anyMatch(each -> uses.isAssignedIn(each.tokens()));
     }
 
     private boolean isSetByStartHook(FieldUses uses) {

@@ -40,9 +40,11 @@ final class RecordCheck {
     private static Stream<RecoveryHazard> check(SourceMember record, Field field) {
         var members = record.members();
         var components = record.parameters();
-        var derivation = new Derivation(members.stream()
-                .filter(each -> each.kind() == SourceMember.Kind.METHOD)
-                .toList());
+        var derivation = new Derivation(
+                components,
+                members.stream()
+                        .filter(each -> each.kind() == SourceMember.Kind.METHOD)
+                        .toList());
         return components.stream()
                 .filter(component -> members.stream()
                         .anyMatch(each -> each.isConstructorOf(record.name(), components)

@@ -26,7 +26,8 @@ public record FieldUses(String name, Shape shape) {
     /** Returns whether code declares a field, variable or parameter with this name. */
     static boolean isDeclaredIn(String name, Tokens code) {
         return code.indexesOf(name).anyMatch(each -> {
-            boolean followsType = code.is(each - 1, ">", "]")
+            boolean followsType = code.is(each - 1, "]")
+                    || code.endsTypeArguments(each - 1)
                     || (code.isWord(each - 1) && !code.is(each - 1, "return", "yield", "else", "assert"));
             return (followsType && code.is(each + 1, "=", ";", ":", ",", ")", "&"))
                     || code.is(each + 1, "->")

@@ -166,6 +166,16 @@ public record Tokens(List<String> list) {
         return index;
     }
 
+    /** Returns whether a token closes a list of type arguments, as opposed to being a comparison. */
+    boolean endsTypeArguments(int index) {
+        for (int start = index - 1; is(index, ">") && (isWord(start) || is(start, TYPE_SYMBOLS)); start--) {
+            if (is(start, "<") && afterDecoration(start) == index + 1) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns the index after the annotation that starts at this index. */
     int afterAnnotation(int index) {
         int end = index + 2;

@@ -111,12 +111,15 @@ abstract class FieldTracker<A> {
         }
     }
 
-    /** Returns a task that restores the value that is loaded now a second time, if the field has changed by then. */
+    /**
+     * Returns a task that restores the value that is loaded now a second time, if the field has changed by then.
+     * It leaves a value with mutable parts alone, because a behavior may already refer to those parts.
+     */
     final Runnable revertToLoaded(A actor) {
         var whole = encoding;
         var loadedEdits = edits;
         return () -> {
-            if (isStored() && change(actor) != null) {
+            if (isStored() && type.detection(field) != Detection.ENCODING && change(actor) != null) {
                 encoding = whole;
                 edits = loadedEdits;
                 restore(actor);
