@@ -183,10 +183,12 @@ final class HandlerInvoker {
             throw new IllegalStateException(cell.path() + " can't stash " + Descriptions.name(message) + ": "
                     + cell.plan().stashCapacity() + " messages are stashed, which is its spec's stashCapacity");
         }
-        var entry = cell.element() instanceof EffectMessage effect
-                ? effect.stash()
-                : stashEntry(cell, message, cell.currentAsk());
-        stash.add(entry, cell.cold().wasStashed);
+        if (cell.element() instanceof EffectMessage effect) {
+            boolean isRestashed = cell.cold().wasStashed && effect.hasBeenStashed();
+            stash.add(effect.stash().markedAsStashed(), isRestashed);
+        } else {
+            stash.add(stashEntry(cell, message, cell.currentAsk()), cell.cold().wasStashed);
+        }
         cell.mark(Marks.STASHED);
     }
 
@@ -200,7 +202,11 @@ final class HandlerInvoker {
             DeathWatch.markStashed(cell, notice);
             return notice;
         }
-        return element instanceof ObservedMessage || element instanceof TimerMessage ? element : message;
+        if (element instanceof TimerMessage firing) {
+            firing.markStashed();
+            return firing;
+        }
+        return element instanceof ObservedMessage ? element : message;
     }
 
     // ---- deliveries, replies and reminders

@@ -115,6 +115,40 @@ class CancelingStashedTest {
     }
 
     @Test
+    void aMessageThatIsStashedAfterItsTimerWasCanceledIsKept() {
+        Simulation.run(1, new MemoryJournal(), sim -> {
+            var puppet = sim.actor("puppet", StoredPuppetRef.spec());
+            var cancelsAndStashes = run(ctx -> {
+                timer.cancel();
+                handleOrStash("due", ctx);
+            });
+            puppet.ask(run(ctx -> timer = ctx.schedule(SECOND, cancelsAndStashes)));
+            sim.advance(MINUTE);
+
+            puppet.ask(run(this::open));
+            sim.runUntilIdle();
+
+            assertThat(handled).containsExactly("due");
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TIMER", "REMINDER"})
+    void aMessageThatBecomesDueIsStashedBehindOlderOnes(Source source) {
+        Simulation.run(1, new MemoryJournal(), sim -> {
+            var puppet = sim.actor("puppet", StoredPuppetRef.spec());
+            puppet.ask(run(ctx -> start(source, ctx)));
+            puppet.send(stashing("older"));
+            sim.advance(MINUTE);
+
+            puppet.ask(run(this::open));
+            sim.runUntilIdle();
+
+            assertThat(handled).containsExactly("older", "due");
+        });
+    }
+
+    @Test
     void aStashedNotificationSurvivesARestart() {
         withStashed(Source.WATCH, (sim, puppet) -> {
             puppet.send(run(ctx -> {
@@ -204,13 +238,20 @@ class CancelingStashedTest {
         }
     }
 
+    private void open(StoredPuppetContext ctx) {
+        isOpen = true;
+        ctx.unstashAll();
+    }
+
     private StoredPuppet.Run stashing(String name) {
-        return run(ctx -> {
-            if (isOpen) {
-                handled.add(name);
-            } else {
-                ctx.stash();
-            }
-        });
+        return run(ctx -> handleOrStash(name, ctx));
+    }
+
+    private void handleOrStash(String name, StoredPuppetContext ctx) {
+        if (isOpen) {
+            handled.add(name);
+        } else {
+            ctx.stash();
+        }
     }
 }

@@ -148,9 +148,8 @@ class MovingActorsTest {
             var node = cluster.node(0);
             var members = members(node, "member");
             var named = IntStream.range(0, MEMBERS)
-                    .mapToObj(each -> node.actor(
-                            "named-" + each,
-                            StoredPuppetRef.spec().scope(ClusterScope.cluster().replicas(3))))
+                    .mapToObj(each ->
+                            node.actor("named-" + each, StoredPuppetRef.spec().scope(ClusterScope.replicas(3))))
                     .toList();
             named.forEach(each -> each.ask(run(ctx -> {})));
             var watcher = node.actor("watcher", StoredPuppetRef.spec().durable(false));

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class TimerMessage extends Envelope {
     private final ScheduledMessage timer;
     private final @Nullable ObservedMessage observed;
+    private boolean outlivesTimer;
 
     TimerMessage(ScheduledMessage timer, @Nullable ObservedMessage observed) {
         this.timer = timer;
@@ -26,8 +27,13 @@ public final class TimerMessage extends Envelope {
         return observed;
     }
 
+    /** A handler that cancels its own timer and then stashes the message means to handle that message later. */
+    public void markStashed() {
+        outlivesTimer = timer.isCancelled();
+    }
+
     @Override
     public boolean discardIfCanceled() {
-        return timer.isCancelled();
+        return !outlivesTimer && timer.isCancelled();
     }
 }

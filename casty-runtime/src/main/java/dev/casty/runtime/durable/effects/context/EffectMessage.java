@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class EffectMessage extends Envelope {
     private final Object content;
+    private boolean hasBeenStashed;
 
     /** The content is the message, or an {@link ObservedMessage} with it. */
     public EffectMessage(Object content) {
@@ -39,6 +40,16 @@ public abstract class EffectMessage extends Envelope {
 
     /** Makes the message survive a restart, and returns what goes into the in-memory stash. */
     public abstract EffectMessage stash();
+
+    /** Whether the message has its place among the stashed ones. A new one overtakes the mailbox, but not the stash. */
+    public boolean hasBeenStashed() {
+        return hasBeenStashed;
+    }
+
+    public final EffectMessage markedAsStashed() {
+        hasBeenStashed = true;
+        return this;
+    }
 
     /** Called when the handler's change has been handed to the journal. */
     public void afterCommit() {}

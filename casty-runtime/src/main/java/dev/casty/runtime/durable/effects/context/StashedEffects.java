@@ -214,6 +214,11 @@ public final class StashedEffects {
         }
 
         @Override
+        public boolean hasBeenStashed() {
+            return true;
+        }
+
+        @Override
         public void afterCommit() {
             activation.failures.clear(keyOf(item));
             if (!activation.parts.stash().contains(item)) {
