@@ -12,6 +12,32 @@ final class Orderings {
         }
     }
 
+    @Actor
+    @Durable
+    static final class Saved {
+        Map<Long, Integer> asks = new TreeMap<>(); // CASTY-0609 saved value
+        Map<Long, Integer> refilled = new TreeMap<>();
+
+        @SaveState
+        List<Book> save() {
+            return List.of(new Book(asks), new Book(refilled));
+        }
+
+        @LoadState
+        void load(List<Book> saved) {
+            asks = saved.getFirst().asks();
+            refilled.putAll(saved.getLast().asks());
+        }
+
+        @On
+        void reset(Reset order) {}
+    }
+
+    @OnStart
+    void start() {
+        rebuilt = rebuilt == null ? new TreeSet<>() : new TreeSet<>(rebuilt);
+    }
+
     record Reset() {}
 
     record Add(BigDecimal price, String name) {}
@@ -26,6 +52,7 @@ final class Orderings {
     Book book = Book.empty(); // CASTY-0609 the constructor puts in book
     Map<String, Map<String, Long>> recent = new HashMap<>(); // CASTY-0609 the LinkedHashMap that add
 
+    Set<String> rebuilt;
     Set<BigDecimal> offers;
     Set<String> ignoringCase;
     Set<String> fromConstructor = new TreeSet<>();
@@ -66,6 +93,7 @@ final class Orderings {
         bids.add(order.price());
         offers.add(order.price());
         names.add(name);
+        rebuilt.add(name);
         distinct.add(name);
         nested.computeIfAbsent(name, any -> new TreeSet<>()).add(name);
         heaps.computeIfAbsent(name, any -> new PriorityQueue<>()).add(name);

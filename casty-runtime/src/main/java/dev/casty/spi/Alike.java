@@ -71,7 +71,9 @@ final class Alike {
         return name.contains("$") && VIEW.matcher(name).matches();
     }
 
-    /** Returns a collection or map like {@code kept} with the contents of {@code read}, or null if it can't hold them. */
+    /**
+     * Returns a collection or map like {@code kept} with the contents of {@code read}, or null if it can't hold them.
+     */
     @SuppressWarnings("unchecked") // both are values of the same field
     static <C> @Nullable C filled(C kept, Object read, boolean inPlace) {
         try {

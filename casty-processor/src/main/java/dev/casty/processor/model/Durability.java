@@ -235,7 +235,9 @@ public sealed interface Durability {
     /** Whether an object that is not persisted, such as a helper, refers to the collection in a persisted field. */
     enum Sharing {
         NONE,
-        /** It may have the collection itself instead of the wrapper that tracks edits, or a cast needs the collection. */
+        /**
+         * It may have the collection itself instead of the wrapper that tracks edits, or a cast needs the collection.
+         */
         UNTRACKED,
         /** It gets the collection from the constructor, so recovery must also refill that collection in place. */
         FROM_CONSTRUCTOR

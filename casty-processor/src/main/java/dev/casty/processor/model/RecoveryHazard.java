@@ -34,10 +34,14 @@ public sealed interface RecoveryHazard {
     /** A final field holds a collection of an injected dependency, which recovery fills with one actor's state. */
     record ForeignCollection(String field, String dependency, Origin origin) implements RecoveryHazard {}
 
-    /** A record's accessor or constructor computes a component, and does so again whenever the record is stored or read. */
+    /**
+     * A record's accessor or constructor computes a component, and does so again whenever the record is stored or read.
+     */
     record RecomputedComponent(String record, String component, Origin origin) implements RecoveryHazard {}
 
-    /** A behavior's constructor depends on a field of the actor, which has another value when recovery runs it again. */
+    /**
+     * A behavior's constructor depends on a field of the actor, which has another value when recovery runs it again.
+     */
     record ConstructorUsesActor(String behavior, String field, Origin origin) implements RecoveryHazard {}
 
     /** An anonymous or local class extends a behavior, but only the behavior's own name is stored. */

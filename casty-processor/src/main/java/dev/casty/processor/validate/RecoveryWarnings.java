@@ -118,8 +118,8 @@ public final class RecoveryWarnings {
                         + " cannot be recovered as such");
         return lost.isNested()
                 ? violation
-                        .because("a collection inside a field or behavior is recovered as its declared type, without a"
-                                + " comparator")
+                        .because("a collection inside a field, behavior or saved value is recovered as its declared"
+                                + " type, without a comparator")
                         .help("declare it with a type that has its order, such as SortedSet, and make its elements"
                                 + " Comparable")
                 : violation

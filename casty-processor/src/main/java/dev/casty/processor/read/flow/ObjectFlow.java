@@ -64,7 +64,10 @@ public final class ObjectFlow {
         return construction;
     }
 
-    /** Returns the effect of all branches of each handler and hook, and of any method that the actor doesn't call itself. */
+    /**
+     * Returns the effect of all branches of each handler and hook, and of any method that the actor doesn't call
+     * itself.
+     */
     public List<Fields> handlers() {
         return handlers;
     }

@@ -60,7 +60,10 @@ final class Routines {
                 .anyMatch(each -> isOnlyCopied(each.parameters().get(argument), each.body()));
     }
 
-    /** Returns what a constructor passes to {@code this(...)}, as code that returns it. Recovery doesn't run that constructor. */
+    /**
+     * Returns what a constructor passes to {@code this(...)}, as code that returns it. Recovery doesn't run that
+     * constructor.
+     */
     List<Routine> delegations(String type, int arguments) {
         return type(type).stream()
                 .flatMap(each -> constructors(each).stream())

@@ -30,7 +30,10 @@ public final class Statements {
         return code.is(start, "if") && code.is(end, "else") ? end(code, end + 1) : end;
     }
 
-    /** Returns the index after a header such as {@code while (...)} or {@code case 1 ->}, or {@code start} if none is there. */
+    /**
+     * Returns the index after a header such as {@code while (...)} or {@code case 1 ->}, or {@code start} if none is
+     * there.
+     */
     static int body(Tokens code, int start) {
         if (code.is(start, "case", "default")) {
             return Math.min(start + code.from(start).find("->", ":") + 1, code.size());

@@ -122,7 +122,9 @@ final class ActorCode {
         });
     }
 
-    /** Most lists in records never change, so a component counts only if the source modifies it through its accessor. */
+    /**
+     * Most lists in records never change, so a component counts only if the source modifies it through its accessor.
+     */
     private void addParts(TypeName type, Set<TypeName> found, Set<TypeName> seen) {
         Stream<TypeName> parts = !seen.add(type)
                 ? Stream.empty()

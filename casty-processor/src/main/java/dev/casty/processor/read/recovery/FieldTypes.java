@@ -34,7 +34,10 @@ record FieldTypes(Compilation compilation, SourceFiles files, TypeElement actor)
                 .isPresent();
     }
 
-    /** Returns whether the object in {@code holder} has a field or an element that can refer to the value of {@code field}. */
+    /**
+     * Returns whether the object in {@code holder} has a field or an element that can refer to the value of {@code
+     * field}.
+     */
     boolean canHold(Field holder, Field field) {
         return type(holder)
                 .flatMap(outer -> type(field).map(value -> canHold(outer, value, MAX_DEPTH)))

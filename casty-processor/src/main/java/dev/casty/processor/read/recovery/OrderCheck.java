@@ -10,6 +10,7 @@ import dev.casty.processor.model.type.JdkTypes;
 import dev.casty.processor.model.type.TypeShape.Plain;
 import dev.casty.processor.read.flow.Fields;
 import dev.casty.processor.read.flow.Site;
+import dev.casty.processor.read.source.SourceMember;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -60,7 +61,7 @@ final class OrderCheck {
                                 .matcher(String.join(" ", each.code().list()))
                                 .matches())
                 .toList();
-        if (!initial.stream().allMatch(Site::isCreation)) {
+        if (!initial.stream().allMatch(Site::isCreation) || isRebuiltAtStart(field, declared)) {
             return Stream.empty(); // it may have any order
         }
         var templates = initial.stream().map(Ordering::of).toList();
@@ -74,6 +75,39 @@ final class OrderCheck {
                                 : templates.stream().noneMatch(template -> isKept(each, template, declared)))
                         .map(each -> new LostOrder(
                                 field.name(), each.collectionClass(), run.method(), false, field.origin())));
+    }
+
+    /** A start hook that always creates a new collection gives it its order after recovery. */
+    private boolean isRebuiltAtStart(Field field, Plain declared) {
+        return !JdkTypes.mayNeedComparator(declared.name())
+                && runsOf("OnStart")
+                        .anyMatch(run -> code.flow()
+                                .paths(run)
+                                .allMatch(path ->
+                                        path.assigned(field.name()).stream().anyMatch(Site::isCreation)));
+    }
+
+    private Stream<Fields> runsOf(String annotation) {
+        var names = code.source().methods(List.of()).stream()
+                .filter(each -> each.hasAnnotation(annotation))
+                .map(SourceMember::name)
+                .toList();
+        return code.flow().handlers().stream().filter(run -> names.contains(run.method()));
+    }
+
+    /** Finds the sorted fields that a {@code @LoadState} method replaces with a collection from the saved value. */
+    Stream<RecoveryHazard> hazardsOfLoading() {
+        var slots = code.durable().saves().stream()
+                .flatMap(each -> collectionsIn(each.returnType()))
+                .toList();
+        return code.durable().fields().stream()
+                .filter(field -> runsOf("LoadState")
+                        .anyMatch(run -> run.assigned(field.name()).stream().anyMatch(each -> !each.isCreation())))
+                .flatMap(field -> code.flow().construction().assigned(field.name()).stream()
+                        .map(Ordering::of)
+                        .filter(each -> each.isSorted() && slots.stream().anyMatch(slot -> fits(each, slot)))
+                        .filter(each -> slots.stream().noneMatch(slot -> fits(each, slot) && isStored(each, slot)))
+                        .map(each -> new LostOrder(field.name(), each.collectionClass(), "", true, field.origin())));
     }
 
     /** Checks the collections inside a value, which may be in any of the {@code slots}. */

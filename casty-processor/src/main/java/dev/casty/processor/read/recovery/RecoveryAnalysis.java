@@ -32,7 +32,7 @@ public final class RecoveryAnalysis {
         var mutable = durable.persisted().stream()
                 .filter(each -> !Immutability.isImmutable(types, each.type()))
                 .toList();
-        if (durable.persisted().isEmpty() && durable.behaviors().isEmpty()) {
+        if (durable.fields().isEmpty() && durable.behaviors().isEmpty()) {
             return durable;
         }
         var files = new SourceFiles(compilation.elements());
@@ -48,6 +48,7 @@ public final class RecoveryAnalysis {
                         holders.hazards(),
                         new DuplicationCheck(code).hazards(),
                         new OrderCheck(code).hazards(),
+                        new OrderCheck(code).hazardsOfLoading(),
                         new InitializerCheck(code, provided(actor), holders::holdsFromConstruction).hazards(),
                         new RecordCheck(code).hazards(),
                         new BehaviorCheck(code).hazards())

@@ -98,7 +98,9 @@ public record Tokens(List<String> list) {
         return new Tokens(list.subList(from, Math.max(from, to)));
     }
 
-    /** Returns whether there is a string or character literal, which means that equal tokens may differ in the source. */
+    /**
+     * Returns whether there is a string or character literal, which means that equal tokens may differ in the source.
+     */
     public boolean hasLiteralText() {
         return list.contains("\"");
     }
