@@ -24,6 +24,8 @@ public abstract class ActorType<A, R extends ActorRef> {
     /** Initialized lazily. The race is benign, because concurrently created plans are equal. */
     private @Nullable ActorPlan plan;
 
+    private volatile boolean lacksStartHook;
+
     /** Constructor for generated subclasses. */
     protected ActorType() {}
 
@@ -185,7 +187,16 @@ public abstract class ActorType<A, R extends ActorRef> {
     }
 
     /** Calls the {@code @OnStart} hook. */
-    public void start(A actor, GeneratedContext<?> context) throws Throwable {}
+    public void start(A actor, GeneratedContext<?> context) throws Throwable {
+        if (!lacksStartHook) {
+            lacksStartHook = true; // Generated code overrides this method only for a class that has a hook.
+        }
+    }
+
+    /** Returns whether the class has a start hook. The result is valid once an actor of this type has started. */
+    public final boolean hasStartHook() {
+        return !lacksStartHook;
+    }
 
     /** Calls the {@code @OnStop} hook. */
     public void stop(A actor, GeneratedContext<?> context) throws Throwable {}

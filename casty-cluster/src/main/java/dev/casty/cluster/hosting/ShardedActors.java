@@ -308,6 +308,8 @@ public final class ShardedActors implements ShardActors, HostedActors {
         journal.forget(key);
         if (!resident.target().isKeyed()) {
             rememberStopped(key, resident);
+        } else if (!cell.hasPassivated() && !cell.hasMoved()) {
+            context.watches().takeoverStops().onStopped(resident.shard(), key, context.loop());
         }
         evictions.onActorStopped(resident.shard());
     }
@@ -354,6 +356,7 @@ public final class ShardedActors implements ShardActors, HostedActors {
     @Override
     public void beforeTaking(Shard shard) {
         evictions.runQueuedStop(shard);
+        context.watches().takeoverStops().onTakeover(shard);
     }
 
     /** Records that this node is leaving, so that it can't relay replies for long after a handover. */

@@ -29,7 +29,10 @@ public enum Capability {
     DELIVERY_TERMS("delivery-terms"),
 
     /** Accepts messages to keyed actors that have not been located, and barriers for all actors of a shard. */
-    SHARD_ROUTES("shard-routes");
+    SHARD_ROUTES("shard-routes"),
+
+    /** Tells a watch that follows a keyed actor whether the actor has stopped since this node took it over. */
+    MOVED_WATCHES("moved-watches");
 
     private final String wireName;
 

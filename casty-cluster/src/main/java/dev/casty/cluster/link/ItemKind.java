@@ -88,6 +88,9 @@ public final class ItemKind {
     /** Like {@link #ASK}, to a keyed actor that the sender has not located. Needs {@link Capability#SHARD_ROUTES}. */
     public static final int KEYED_ASK = 69;
 
+    /** Like {@link #WATCH}, for a watch that follows a keyed actor. Needs {@link Capability#MOVED_WATCHES}. */
+    public static final int MOVED_WATCH = 70;
+
     private ItemKind() {}
 
     /** Returns the first protocol version that has this kind. A kind that needs a {@link Capability} counts as 2. */

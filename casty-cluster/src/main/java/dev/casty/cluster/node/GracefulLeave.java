@@ -26,6 +26,7 @@ import org.slf4j.event.Level;
  *       founder; see {@link Handover}.
  *   <li>It forwards late messages, and relays their replies.
  *   <li>Its remaining actors process their queued messages and stop.
+ *   <li>It relays the watches of other nodes until those nodes watch the actors' new owners directly.
  * </ol>
  *
  * <p>The methods block, and any thread but the event loop may call them.
@@ -113,7 +114,11 @@ final class GracefulLeave {
         if (!await(STEP_TIMEOUT_NANOS, this::handOverUnownedStates) && !isAlone()) {
             onRisks.accept(new Risks(List.of("other nodes may lack the latest changes of its ONE actors"), false));
         }
-        await(STEP_TIMEOUT_NANOS, this::flushLinks);
+        await(STEP_TIMEOUT_NANOS, () -> !wiring.watches().hasRelays() || isAlone());
+        await(STEP_TIMEOUT_NANOS, flushed -> {
+            wiring.watches().abandonRelays();
+            flushLinks(flushed);
+        });
     }
 
     private void handOverUnownedStates(Runnable onDone) {

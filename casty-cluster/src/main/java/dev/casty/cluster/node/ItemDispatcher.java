@@ -47,7 +47,8 @@ record ItemDispatcher(
             case ItemKind.TO_ASKER -> replies.toAsker(from, item);
             case ItemKind.FAIL_ASKER -> replies.failAsker(item);
             case ItemKind.STOP -> stop(ActorAddress.read(item));
-            case ItemKind.WATCH -> watch(from, readVarint(item), ActorAddress.read(item));
+            case ItemKind.WATCH, ItemKind.MOVED_WATCH ->
+                watch(from, readVarint(item), ActorAddress.read(item), kind == ItemKind.MOVED_WATCH);
             case ItemKind.UNWATCH ->
                 watches.onUnwatch(from, readVarint(item), actors.findWatched(ActorAddress.read(item)));
             case ItemKind.STOPPED -> watches.stopped(from, readVarint(item));
@@ -61,7 +62,10 @@ record ItemDispatcher(
                 sharding.storage().peers().onItem(kind, from, item);
             case ItemKind.ACTIVATE -> sharding.locator().activate(from, item);
             case ItemKind.ACTIVATED -> sharding.locator().onActivationResponse(from, item);
-            case ItemKind.LEAVING -> sharding.onPeerLeaving(from);
+            case ItemKind.LEAVING -> {
+                sharding.onPeerLeaving(from);
+                watches.onPeerLeaving(from);
+            }
             case ItemKind.TAKE -> sharding.network().onTakeRequest(item);
             case ItemKind.BARRIER ->
                 messages.barrier(barriers.arrived(from, readVarint(item)), ActorAddress.read(item));
@@ -96,9 +100,9 @@ record ItemDispatcher(
         }
     }
 
-    private void watch(PeerLink from, long watchId, ActorAddress address) {
+    private void watch(PeerLink from, long watchId, ActorAddress address, boolean hasMoved) {
         var target =
                 address instanceof ActorAddress.Named named ? sharding.actors().watchedTarget(named.name()) : null;
-        watches.onWatch(from, watchId, actors.findWatched(address), target);
+        watches.onWatch(from, watchId, actors.findWatched(address), target, hasMoved);
     }
 }

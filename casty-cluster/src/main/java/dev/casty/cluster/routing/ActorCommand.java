@@ -48,7 +48,7 @@ interface ActorCommand {
         @Override
         public boolean sendRemote(PeerLink link, ActorAddress address) {
             var watches = target.context.watches();
-            boolean isSent = watches.tryWatch(link, address, target, this);
+            boolean isSent = watches.tryWatch(ItemKind.WATCH, link, address, target, this);
             watches.unwatch(link, address, target, this);
             return isSent;
         }

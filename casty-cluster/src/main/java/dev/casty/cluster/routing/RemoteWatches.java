@@ -8,9 +8,10 @@ import dev.casty.cluster.wire.Primitives;
 import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.host.Watchable;
 import dev.casty.runtime.actor.host.Watcher;
-import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,13 @@ public final class RemoteWatches {
     /** The watches that follow an actor on behalf of other nodes. */
     private final Map<RemoteWatcher, NamedTarget> followedForPeers = new ConcurrentHashMap<>();
 
+    /** The peers that have announced that they are leaving. */
+    private final Set<Peer> leaving = ConcurrentHashMap.newKeySet();
+    /** The numbers of the watches that leaving peers relay, and that have been replaced by direct ones. */
+    private final Set<Long> replaced = ConcurrentHashMap.newKeySet();
+
+    private final TakeoverStops takeoverStops = new TakeoverStops();
+
     private record Following(NamedTarget target, Watcher watcher) {}
 
     /** A local watcher of a remote actor. */
@@ -36,18 +44,18 @@ public final class RemoteWatches {
     // ---- local watchers
 
     void watch(PeerLink link, ActorAddress address, Watchable watched, Watcher watcher) {
-        if (!tryWatch(link, address, watched, watcher)) {
+        if (!tryWatch(ItemKind.WATCH, link, address, watched, watcher)) {
             watcher.watchedStopped(watched);
         }
     }
 
     /** Returns false if the node has been declared dead, and the watcher has not been notified of that. */
-    boolean tryWatch(PeerLink link, ActorAddress address, Watchable watched, Watcher watcher) {
+    boolean tryWatch(int kind, PeerLink link, ActorAddress address, Watchable watched, Watcher watcher) {
         var watch = new OutgoingWatch(link.peer(), watched, watcher);
         long number = lastNumber.incrementAndGet();
         numbers.put(watch, number);
         byNumber.put(number, watch);
-        return send(ItemKind.WATCH, link, number, address) || !remove(number, watch);
+        return send(kind, link, number, address) || !remove(number, watch);
     }
 
     void unwatch(PeerLink link, ActorAddress address, Watchable watched, Watcher watcher) {
@@ -74,16 +82,50 @@ public final class RemoteWatches {
     public void stopped(PeerLink from, long number) {
         var watch = byNumber.get(number);
         if (watch != null && watch.peer().equals(from.peer()) && remove(number, watch)) {
+            replaced.remove(number);
             watch.watcher().watchedStopped(watch.onWatch());
         }
     }
 
-    /** Notifies the watchers of all actors on a process that has been declared dead. */
-    public void failed(Peer peer) {
-        for (var each : new ArrayList<>(byNumber.entrySet())) {
+    /** Replaces the watches that a leaving peer relays. The routes to that peer must have been invalidated. */
+    public void onPeerLeaving(PeerLink from) {
+        leaving.add(from.peer());
+        for (var each : watchesAt(from.peer())) {
+            long number = each.getKey();
             var watch = each.getValue();
-            if (watch.peer().equals(peer) && remove(each.getKey(), watch)) {
-                watch.watcher().watchedMoved(watch.onWatch());
+            if (watch.watcher() instanceof FollowingWatch follower
+                    && watch.onWatch() instanceof NamedTarget target
+                    && numbers.remove(watch, number)) {
+                follower.replaceRelay(() -> target.context.loop().execute(() -> release(from, number, target)));
+            }
+        }
+    }
+
+    /** Lets a relay end. Its number stays valid, because the notice of an earlier stop may still be in transit. */
+    private void release(PeerLink relay, long number, NamedTarget target) {
+        if (byNumber.containsKey(number)) {
+            replaced.add(number);
+            send(ItemKind.UNWATCH, relay, number, target.address());
+        }
+    }
+
+    private List<Map.Entry<Long, OutgoingWatch>> watchesAt(Peer peer) {
+        return byNumber.entrySet().stream()
+                .filter(each -> each.getValue().peer().equals(peer))
+                .toList();
+    }
+
+    /** Notifies the watchers of all actors on a process that has left or has been declared dead. */
+    public void failed(Peer peer) {
+        boolean wasLeaving = leaving.remove(peer);
+        for (var each : watchesAt(peer)) {
+            var watch = each.getValue();
+            if (remove(each.getKey(), watch) && !replaced.remove(each.getKey())) {
+                if (wasLeaving) {
+                    watch.watcher().watchedStopped(watch.onWatch()); // Following it now could hide a stop.
+                } else {
+                    watch.watcher().watchedMoved(watch.onWatch());
+                }
             }
         }
         followedForPeers.keySet().stream()
@@ -93,6 +135,10 @@ public final class RemoteWatches {
     }
 
     // ---- watches that follow their actor
+
+    public TakeoverStops takeoverStops() {
+        return takeoverStops;
+    }
 
     /** Registers a watch in place of the watcher's previous one. The caller must send it to the actor. */
     FollowingWatch follow(NamedTarget target, Watcher watcher) {
@@ -132,12 +178,17 @@ public final class RemoteWatches {
      *
      * @param actor the actor, or null if it is not running
      * @param target the actor's target if it is sharded and has not stopped, otherwise null
+     * @param hasMoved whether the watch was in place at the actor's previous owner
      */
-    public void onWatch(PeerLink from, long number, @Nullable Watchable actor, @Nullable NamedTarget target) {
+    public void onWatch(
+            PeerLink from, long number, @Nullable Watchable actor, @Nullable NamedTarget target, boolean hasMoved) {
         var watcher = new RemoteWatcher(from, number);
         if (target != null && target.outlivesNode()) {
             followedForPeers.put(watcher, target);
             var watch = follow(target, watcher);
+            if (hasMoved) {
+                watch.markMoved();
+            }
             if (actor instanceof HostedActor cell) {
                 watch.executeLocally(cell);
             } else {
@@ -152,10 +203,29 @@ public final class RemoteWatches {
 
     public void onUnwatch(PeerLink from, long number, @Nullable Watchable actor) {
         var watcher = new RemoteWatcher(from, number);
-        unfollowFor(watcher);
+        var target = followedForPeers.get(watcher);
+        var watch = target == null ? null : following.get(new Following(target, watcher));
+        if (watch != null) {
+            watch.flush(() -> unfollowFor(watcher));
+        }
         if (actor != null) {
             actor.removeWatcher(watcher);
         }
+    }
+
+    /** Returns whether a watcher on another node still depends on this node to follow its actor. */
+    public boolean hasRelays() {
+        return !followedForPeers.isEmpty();
+    }
+
+    /** Reports a stop to the watchers that still depend on this node, which might otherwise miss one. */
+    public void abandonRelays() {
+        followedForPeers.keySet().stream()
+                .sorted(Comparator.comparingLong(RemoteWatcher::number))
+                .forEach(each -> {
+                    unfollowFor(each);
+                    each.notifyStopped();
+                });
     }
 
     /** A watcher on another node. */

@@ -418,6 +418,12 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
     }
 
     @Override
+    public boolean hasMoved() {
+        var fields = coldIfAny();
+        return fields != null && fields.hasMoved;
+    }
+
+    @Override
     public void retire(ForwardingAddress forwarding) {
         tellSystem(new SystemMessage.Retire(forwarding));
         STOP_REQUESTED.setRelease(this, true);

@@ -176,8 +176,7 @@ final class DeathWatch {
     }
 
     private static void notifyEnded(Cell cell, Watcher watcher) {
-        var cold = cell.coldIfAny();
-        if (cold != null && cold.hasMoved) {
+        if (cell.hasMoved()) {
             watcher.watchedMoved(cell);
         } else {
             watcher.watchedStopped(cell);

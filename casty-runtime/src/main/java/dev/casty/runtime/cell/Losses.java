@@ -16,6 +16,8 @@ final class Losses {
     /** The only reason for which an actor keeps its watches. */
     private static final String RESTARTING = "is restarting";
 
+    private static final String MOVING = "is moving to another node or being replaced";
+
     private Losses() {}
 
     static void started(Cell cell, Source source, Object message) {
@@ -45,7 +47,7 @@ final class Losses {
     static void beforeMove(Cell cell, ForwardingAddress forwarding) {
         // A failed actor might fail in the same way as soon as it is activated, again and again.
         Runnable reactivate = cell.is(CellState.RUNNING) ? forwarding::reactivate : null;
-        report(cell, cell, "is moving to another node or being replaced", reactivate);
+        report(cell, cell, MOVING, reactivate);
     }
 
     private static void report(Cell cell, Cell ending, String reason, @Nullable Runnable startAgain) {
@@ -60,10 +62,18 @@ final class Losses {
             if (!timers.isEmpty() || !watches.isEmpty()) {
                 var cause = (cell == ending ? "it" : ending.path()) + " " + reason;
                 boolean startsAgain = startAgain != null;
-                timers.forEach(
-                        each -> log.dropped(Source.TIMER, cell.actorClass(), cell.path(), each, cause, startsAgain));
-                watches.forEach(
-                        each -> log.dropped(Source.WATCH, cell.actorClass(), cell.path(), each, cause, startsAgain));
+                // The hook runs on another node, and may depend on the state, so this node can't tell what it restores.
+                boolean isLeftToHook = startsAgain
+                        && cell == ending
+                        && reason.equals(MOVING)
+                        && cell.persistence() != null
+                        && cell.type().hasStartHook();
+                if (!isLeftToHook) {
+                    timers.forEach(each ->
+                            log.dropped(Source.TIMER, cell.actorClass(), cell.path(), each, cause, startsAgain));
+                    watches.forEach(each ->
+                            log.dropped(Source.WATCH, cell.actorClass(), cell.path(), each, cause, startsAgain));
+                }
                 if (startAgain != null) {
                     startAgain.run();
                 }

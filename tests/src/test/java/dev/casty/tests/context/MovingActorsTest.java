@@ -28,6 +28,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checks what happens to watches, timers and stashed asks when an actor moves to another node. */
@@ -56,6 +57,8 @@ class MovingActorsTest {
         record Count() {}
 
         record Adopt() {}
+
+        record Finish() {}
 
         private final String key;
 
@@ -116,8 +119,38 @@ class MovingActorsTest {
         }
 
         @On
+        void finish(Finish finish, MovingActorsTest_MemberContext ctx) {
+            count++;
+            ctx.stop();
+        }
+
+        @On
         void adopt(Adopt adopt, MovingActorsTest_MemberContext ctx) {
             ctx.actor("child", StoredPuppetRef.spec());
+        }
+    }
+
+    /** Has no start hook that could watch again. */
+    @Actor
+    @Durable
+    @Keyed("forgetful")
+    static final class Forgetful {
+        record Follow(MovingActorsTest_MemberRef other) {}
+
+        record Gone() {}
+
+        int stops;
+
+        Forgetful(String key) {}
+
+        @On
+        void follow(Follow follow, MovingActorsTest_ForgetfulContext ctx) {
+            ctx.watch(follow.other(), new Gone());
+        }
+
+        @On
+        void gone(Gone gone) {
+            stops++;
         }
     }
 
@@ -174,6 +207,41 @@ class MovingActorsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"false, 0", "true, 0", "false, 1", "true, 1"})
+    void everyStopDuringALeaveIsReportedOnceAndNoLiveActorIs(boolean isAfterJoin, int sender) {
+        inEachCluster(cluster -> {
+            var node = cluster.node(0);
+            var members = IntStream.range(0, 300)
+                    .mapToObj(each -> MovingActorsTest_MemberRef.of(node, "member-" + each))
+                    .filter(each ->
+                            each.ask(new Member.Where()).equals(cluster.node(2).nodeId()))
+                    .toList();
+            node.actor("watcher", StoredPuppetRef.spec().durable(false))
+                    .ask(run(ctx -> members.forEach(each -> ctx.watch(each, run(its -> gone.add(each.path()))))));
+            cluster.advance(Duration.ofSeconds(1));
+            if (isAfterJoin) {
+                Change.JOIN.apply(cluster);
+            }
+
+            var left = cluster.leaveAsync(2);
+            var stopped = new ArrayList<String>();
+            for (var each : members.subList(4, members.size())) {
+                var key = each.path().substring(each.path().lastIndexOf("member-"));
+                MovingActorsTest_MemberRef.of(cluster.node(sender), key).send(new Member.Finish());
+                stopped.add(each.path());
+                cluster.advance(Duration.ofMillis(10));
+            }
+            cluster.await(left);
+            cluster.advance(SETTLE);
+            assertThat(gone).containsExactlyInAnyOrderElementsOf(stopped);
+
+            members.forEach(node::stop);
+            cluster.advance(Duration.ofSeconds(5));
+            assertThat(gone).hasSameSizeAs(members).doesNotHaveDuplicates();
+        });
+    }
+
+    @ParameterizedTest
     @EnumSource(names = {"JOIN", "LEAVE"})
     void aGracefulMoveRestoresTheTimersAndWatchesOfTheStartHook(Change change) {
         inEachCluster(cluster -> {
@@ -197,6 +265,9 @@ class MovingActorsTest {
                 var leader = MovingActorsTest_MemberRef.of(cluster.node(0), "leader");
                 members(cluster.node(0), "poller");
                 members(cluster.node(0), "follower").forEach(each -> each.ask(new Member.Follow(leader)));
+                IntStream.range(0, MEMBERS)
+                        .forEach(each -> MovingActorsTest_ForgetfulRef.of(cluster.node(0), "key-" + each)
+                                .ask(new Forgetful.Follow(leader)));
                 cluster.leave(2);
                 assertThat(log.lines())
                         .anyMatch(each ->
@@ -204,7 +275,8 @@ class MovingActorsTest {
                         .anyMatch(
                                 each -> each.contains("starts a watch for MovingActorsTest.Member.Signal in a handler"))
                         .anyMatch(each -> each.contains(
-                                "has lost its watch for MovingActorsTest.Member.Signal, because it is moving"))
+                                "has lost its watch for MovingActorsTest.Forgetful.Gone, because it is moving"))
+                        .noneMatch(each -> each.contains("has lost its watch for MovingActorsTest.Member"))
                         .noneMatch(each -> each.contains("has lost its timer"));
             });
         }

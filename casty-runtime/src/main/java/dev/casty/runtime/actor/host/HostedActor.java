@@ -40,6 +40,9 @@ public interface HostedActor extends Target, ActorEndpoint, Watchable {
     /** Whether the actor was passivated. A message to its {@link ForwardingAddress} reactivates it. */
     boolean hasPassivated();
 
+    /** Returns whether a stopped actor was retired, so that it may live on elsewhere. */
+    boolean hasMoved();
+
     /** Whether the stopped actor may have left a state from which a successor would recover. */
     boolean leavesState();
 
