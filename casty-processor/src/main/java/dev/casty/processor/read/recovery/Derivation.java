@@ -16,6 +16,8 @@ record Derivation(List<String> parameters, List<SourceMember> methods) {
     private static final Pattern ARITHMETIC = Pattern.compile(
             "(add|subtract|multiply|increment)(Exact)?|(plus|minus|movePoint|next)\\w*|divide|negate|times|concat");
 
+    private static final Pattern ROUNDING = Pattern.compile("%|\\b(round|rint|floor|ceil|substring) \\(");
+
     /** Returns whether a constructor unconditionally changes a parameter, or stores something else in its field. */
     boolean changes(String parameter, Tokens constructor) {
         for (var rest = constructor; rest.size() > 0; rest = rest.from(rest.after(rest.find(";", "{")))) {
@@ -53,8 +55,7 @@ record Derivation(List<String> parameters, List<SourceMember> methods) {
 
     /** Rounding, masking and reducing a fraction look like arithmetic, but change a value only once. */
     private static boolean isRounded(Tokens value) {
-        return value.list().stream().anyMatch(each -> each.matches("%|round|rint|floor|ceil|substring"))
-                || value.isWord(value.find("/") + 1);
+        return ROUNDING.matcher(String.join(" ", value.list())).find() || value.isWord(value.find("/") + 1);
     }
 
     private boolean isCalculatedBy(String method, List<Tokens> arguments, String parameter) {
