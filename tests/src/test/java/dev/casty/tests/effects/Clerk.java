@@ -53,7 +53,7 @@ final class Clerk {
     List<String> mistakes = new ArrayList<>();
     int entries;
     int booked;
-    /** The number of distinct scheduled times. */
+    /** The number of distinct scheduled times from the first on. A clock that is set back adds earlier ones. */
     int rounds;
 
     Instant lastRound = Instant.EPOCH;
@@ -73,6 +73,7 @@ final class Clerk {
 
     @On
     void begin(Begin work, ClerkContext ctx) {
+        latestRound = work.first().minusMillis(1);
         ctx.remindEvery("round", work.first(), INTERVAL, new Round());
     }
 
@@ -112,7 +113,7 @@ final class Clerk {
     void round(Round round, ClerkContext ctx) {
         var time = ctx.reminderTime().orElseThrow();
         boolean isClockCorrected = !time.isAfter(lastRound.minus(CLOCK_TOLERANCE));
-        if (rounds > 0 && !isClockCorrected && !time.equals(lastRound.plus(INTERVAL))) {
+        if (!lastRound.equals(Instant.EPOCH) && !isClockCorrected && !time.equals(lastRound.plus(INTERVAL))) {
             mistakes.add("the round of " + time + " followed that of " + lastRound);
         }
         lastRound = time;

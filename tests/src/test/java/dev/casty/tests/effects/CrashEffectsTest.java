@@ -59,6 +59,12 @@ class CrashEffectsTest {
         crashAt(609_720_014, 8, false);
     }
 
+    /** Crashes prevent the first round, and the clock is then set back, so the series starts an hour early. */
+    @Test
+    void aSeriesThatHasNotFiredYetFollowsTheClockBack() {
+        run(927_511_288);
+    }
+
     private static void crashAtEachStep(long seed) {
         int crashes = 0;
         for (boolean isLastWritten : new boolean[] {false, true}) {
