@@ -23,16 +23,13 @@ module dev.casty {
     exports dev.casty.runtime.actor.delivery to
             dev.casty.cluster,
             dev.casty.postgres;
-    exports dev.casty.runtime.actor.dispatch to
-            dev.casty.testkit;
     exports dev.casty.runtime.actor.host to
             dev.casty.cluster,
             dev.casty.postgres,
             dev.casty.testkit;
     exports dev.casty.runtime.actor.telemetry to
             dev.casty.cluster;
-    exports dev.casty.runtime.actor.time to
-            dev.casty.cluster,
+    exports dev.casty.runtime.dispatch to
             dev.casty.testkit;
     exports dev.casty.runtime.durable.effects.stream to
             dev.casty.cluster;
@@ -68,6 +65,9 @@ module dev.casty {
             dev.casty.postgres,
             dev.casty.testkit;
     exports dev.casty.runtime.system to
+            dev.casty.testkit;
+    exports dev.casty.runtime.time to
+            dev.casty.cluster,
             dev.casty.testkit;
 
     uses dev.casty.runtime.storage.journal.StateForm;

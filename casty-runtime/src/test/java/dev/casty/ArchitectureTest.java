@@ -53,6 +53,9 @@ class ArchitectureTest {
             "operations", Set.of("actor", "storage", "durable", "cell"),
             "system", Set.of("actor", "storage", "durable", "cell", "readmodel", "operations"));
 
+    /** The clocks and threads, which every group may use. */
+    private static final Set<String> FOUNDATION = Set.of("time", "dispatch");
+
     /** A row of the architecture page's table of groups, whose last column has the subpackages. */
     private static final Pattern GROUP_ROW = Pattern.compile("\\| `runtime\\.(\\w+)` \\|.*\\|(.*)\\|");
 
@@ -150,6 +153,8 @@ class ArchitectureTest {
                 .resideInAnyPackage(INTERNALS)
                 .should()
                 .resideInAnyPackage(packagesOf(GROUPS.keySet()))
+                .orShould()
+                .resideInAnyPackage(packagesOf(FOUNDATION))
                 .check(CLASSES);
     }
 
@@ -164,6 +169,7 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat(resideInAnyPackage(INTERNALS)
                         .and(not(resideInAnyPackage(packagesOf(Set.of(group)))))
+                        .and(not(resideInAnyPackage(packagesOf(FOUNDATION))))
                         .and(not(resideInAnyPackage(packagesOf(used)))))
                 .check(CLASSES));
     }
@@ -189,15 +195,14 @@ class ArchitectureTest {
 
     @Test
     void mailboxesTimeAndDispatchStandAlone() {
-        for (var alone : Set.of("mailbox", "time", "dispatch")) {
+        for (var alone : Set.of("actor.mailbox", "time", "dispatch")) {
             noClasses()
                     .that()
-                    .resideInAPackage("dev.casty.runtime.actor." + alone)
+                    .resideInAPackage("dev.casty.runtime." + alone)
                     .should()
                     .dependOnClassesThat(resideInAnyPackage(INTERNALS)
                             .and(describe(
-                                    "are others",
-                                    type -> !type.getPackageName().equals("dev.casty.runtime.actor." + alone))))
+                                    "are others", type -> !type.getPackageName().equals("dev.casty.runtime." + alone))))
                     .check(CLASSES);
         }
     }

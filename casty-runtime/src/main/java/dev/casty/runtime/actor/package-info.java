@@ -1,5 +1,5 @@
 /**
- * The parts of an in-memory actor: mailboxes, asks, behaviors, timers and supervision, and the threads that run them.
+ * The parts of an in-memory actor: mailboxes, asks, behaviors, timers and supervision.
  * Nothing in this group knows about journals. {@code dev.casty.runtime.cell} assembles the parts.
  */
 @NullMarked

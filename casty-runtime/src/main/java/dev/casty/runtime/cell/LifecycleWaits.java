@@ -1,10 +1,10 @@
 package dev.casty.runtime.cell;
 
 import dev.casty.runtime.actor.ask.LocalDeadlockDetector;
-import dev.casty.runtime.actor.dispatch.Runner;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.MessageWait;
 import dev.casty.runtime.actor.host.WaitEdge;
+import dev.casty.runtime.dispatch.Runner;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

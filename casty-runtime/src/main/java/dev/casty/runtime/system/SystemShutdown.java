@@ -2,13 +2,13 @@ package dev.casty.runtime.system;
 
 import dev.casty.Health;
 import dev.casty.journal.OpenJournal;
-import dev.casty.runtime.actor.dispatch.Task;
 import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.actor.host.SystemConfig;
 import dev.casty.runtime.actor.telemetry.SystemListeners;
 import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.Drain;
 import dev.casty.runtime.cell.TopLevelActors;
+import dev.casty.runtime.dispatch.Task;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

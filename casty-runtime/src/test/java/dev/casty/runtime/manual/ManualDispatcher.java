@@ -1,8 +1,8 @@
 package dev.casty.runtime.manual;
 
-import dev.casty.runtime.actor.dispatch.Dispatcher;
-import dev.casty.runtime.actor.dispatch.Runner;
-import dev.casty.runtime.actor.dispatch.Task;
+import dev.casty.runtime.dispatch.Dispatcher;
+import dev.casty.runtime.dispatch.Runner;
+import dev.casty.runtime.dispatch.Task;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

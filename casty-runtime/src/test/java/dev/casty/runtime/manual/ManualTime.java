@@ -1,8 +1,8 @@
 package dev.casty.runtime.manual;
 
 import dev.casty.Cancellable;
-import dev.casty.runtime.actor.time.Clock;
-import dev.casty.runtime.actor.time.Scheduler;
+import dev.casty.runtime.time.Clock;
+import dev.casty.runtime.time.Scheduler;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.PriorityQueue;

@@ -1,7 +1,7 @@
 package dev.casty.testkit.scheduler;
 
 import dev.casty.Cancellable;
-import dev.casty.runtime.actor.dispatch.Task;
+import dev.casty.runtime.dispatch.Task;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.PriorityQueue;

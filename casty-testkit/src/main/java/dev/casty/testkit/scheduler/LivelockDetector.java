@@ -1,6 +1,6 @@
 package dev.casty.testkit.scheduler;
 
-import dev.casty.runtime.actor.dispatch.Task;
+import dev.casty.runtime.dispatch.Task;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.TreeMap;

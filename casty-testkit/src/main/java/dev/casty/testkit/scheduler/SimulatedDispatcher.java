@@ -1,7 +1,7 @@
 package dev.casty.testkit.scheduler;
 
-import dev.casty.runtime.actor.dispatch.Dispatcher;
-import dev.casty.runtime.actor.dispatch.Task;
+import dev.casty.runtime.dispatch.Dispatcher;
+import dev.casty.runtime.dispatch.Task;
 import java.util.List;
 
 /** The dispatcher of a simulated process, which runs actor turns as steps of the {@link SimulationScheduler}. */

@@ -1,8 +1,8 @@
 package dev.casty.testkit.scheduler;
 
 import dev.casty.Cancellable;
-import dev.casty.runtime.actor.dispatch.Task;
-import dev.casty.runtime.actor.time.Scheduler;
+import dev.casty.runtime.dispatch.Task;
+import dev.casty.runtime.time.Scheduler;
 
 /** A simulated process. Once it is killed, its blocked handlers never resume and its timers never fire. */
 public final class SimulatedProcess implements Scheduler {

@@ -1,7 +1,7 @@
 package dev.casty.testkit.scheduler;
 
-import dev.casty.runtime.actor.dispatch.Runner;
-import dev.casty.runtime.actor.dispatch.Task;
+import dev.casty.runtime.dispatch.Runner;
+import dev.casty.runtime.dispatch.Task;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package dev.casty.testkit.scheduler;
 
 import dev.casty.Cancellable;
-import dev.casty.runtime.actor.dispatch.Task;
-import dev.casty.runtime.actor.time.Scheduler;
+import dev.casty.runtime.dispatch.Task;
+import dev.casty.runtime.time.Scheduler;
 import dev.casty.testkit.seeds.Decisions;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

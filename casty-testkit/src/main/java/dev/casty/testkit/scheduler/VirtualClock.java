@@ -1,6 +1,6 @@
 package dev.casty.testkit.scheduler;
 
-import dev.casty.runtime.actor.time.Clock;
+import dev.casty.runtime.time.Clock;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;
 

@@ -1,7 +1,7 @@
 package dev.casty.testkit.trace;
 
 import dev.casty.SystemEvent;
-import dev.casty.runtime.actor.dispatch.Runner;
+import dev.casty.runtime.dispatch.Runner;
 import dev.casty.telemetry.ActorInfo;
 import dev.casty.telemetry.MessageInfo;
 import dev.casty.telemetry.MessageListener;

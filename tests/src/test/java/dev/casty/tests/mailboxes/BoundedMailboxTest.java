@@ -11,7 +11,7 @@ import dev.casty.Mailbox;
 import dev.casty.Mailbox.WhenFull;
 import dev.casty.MailboxFullException;
 import dev.casty.SystemEvent;
-import dev.casty.runtime.actor.dispatch.WakeUpBatch;
+import dev.casty.runtime.dispatch.WakeUpBatch;
 import dev.casty.testkit.Simulation;
 import dev.casty.tests.patience.PatientSystem;
 import dev.casty.tests.puppet.Puppet;

@@ -1,6 +1,6 @@
 package dev.casty.cluster.transport.netty;
 
-import dev.casty.runtime.actor.time.RateLimit;
+import dev.casty.runtime.time.RateLimit;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package dev.casty.runtime.actor.ask;
 
 import dev.casty.AskException;
-import dev.casty.runtime.actor.dispatch.Dispatcher;
 import dev.casty.runtime.actor.event.EventBus;
 import dev.casty.runtime.actor.host.ActorEndpoint;
-import dev.casty.runtime.actor.time.Clock;
-import dev.casty.runtime.actor.time.Scheduler;
+import dev.casty.runtime.dispatch.Dispatcher;
+import dev.casty.runtime.time.Clock;
+import dev.casty.runtime.time.Scheduler;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 

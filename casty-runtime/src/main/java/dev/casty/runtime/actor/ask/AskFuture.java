@@ -1,8 +1,8 @@
 package dev.casty.runtime.actor.ask;
 
-import dev.casty.runtime.actor.dispatch.Runner;
 import dev.casty.runtime.actor.host.EffectHolder;
 import dev.casty.runtime.actor.host.WaitEdge;
+import dev.casty.runtime.dispatch.Runner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;

@@ -2,13 +2,13 @@ package dev.casty.runtime.actor.ask;
 
 import dev.casty.AskException;
 import dev.casty.AskTimeoutException;
-import dev.casty.runtime.actor.dispatch.Dispatcher;
-import dev.casty.runtime.actor.dispatch.Runner;
-import dev.casty.runtime.actor.dispatch.WakeUpBatch;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
-import dev.casty.runtime.actor.time.Scheduler;
+import dev.casty.runtime.dispatch.Dispatcher;
+import dev.casty.runtime.dispatch.Runner;
+import dev.casty.runtime.dispatch.WakeUpBatch;
+import dev.casty.runtime.time.Scheduler;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

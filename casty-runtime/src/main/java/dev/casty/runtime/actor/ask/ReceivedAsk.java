@@ -1,11 +1,11 @@
 package dev.casty.runtime.actor.ask;
 
 import dev.casty.AskException;
-import dev.casty.runtime.actor.dispatch.Runner;
 import dev.casty.runtime.actor.event.EventBus;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.host.RemoteCaller;
+import dev.casty.runtime.dispatch.Runner;
 import org.jspecify.annotations.Nullable;
 
 /** The mailbox element for an ask that came from another node. It passes the outcome to a {@link RemoteCaller}. */

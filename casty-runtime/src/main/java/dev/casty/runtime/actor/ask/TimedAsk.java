@@ -3,7 +3,7 @@ package dev.casty.runtime.actor.ask;
 import dev.casty.AskException;
 import dev.casty.runtime.actor.event.EventBus;
 import dev.casty.runtime.actor.host.ActorEndpoint;
-import dev.casty.runtime.actor.time.Expiring;
+import dev.casty.runtime.time.Expiring;
 import org.jspecify.annotations.Nullable;
 
 /** An ask from a local caller, whose timeout is registered with the scheduler until there is an outcome. */

@@ -3,7 +3,7 @@ package dev.casty.runtime.actor.delivery;
 import dev.casty.ReplyTo;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
-import dev.casty.runtime.actor.dispatch.Runner;
+import dev.casty.runtime.dispatch.Runner;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

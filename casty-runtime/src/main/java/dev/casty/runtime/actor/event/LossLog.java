@@ -1,8 +1,8 @@
 package dev.casty.runtime.actor.event;
 
 import dev.casty.runtime.actor.telemetry.Descriptions;
-import dev.casty.runtime.actor.time.Clock;
-import dev.casty.runtime.actor.time.RateLimit;
+import dev.casty.runtime.time.Clock;
+import dev.casty.runtime.time.RateLimit;
 import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;

@@ -1,6 +1,6 @@
 package dev.casty.runtime.actor.host;
 
-import dev.casty.runtime.actor.dispatch.Runner;
+import dev.casty.runtime.dispatch.Runner;
 import org.jspecify.annotations.Nullable;
 
 /** A task that can defer its side effects, which in practice is a durable actor while its handler runs. */

@@ -1,10 +1,10 @@
 package dev.casty.runtime.actor.host;
 
-import dev.casty.runtime.actor.dispatch.Dispatcher;
-import dev.casty.runtime.actor.dispatch.WorkerPool;
-import dev.casty.runtime.actor.time.Clock;
-import dev.casty.runtime.actor.time.Scheduler;
-import dev.casty.runtime.actor.time.ThreadScheduler;
+import dev.casty.runtime.dispatch.Dispatcher;
+import dev.casty.runtime.dispatch.WorkerPool;
+import dev.casty.runtime.time.Clock;
+import dev.casty.runtime.time.Scheduler;
+import dev.casty.runtime.time.ThreadScheduler;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.random.RandomGenerator;

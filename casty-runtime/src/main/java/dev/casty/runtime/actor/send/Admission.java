@@ -9,12 +9,12 @@ import dev.casty.runtime.actor.ask.DeliveredMessage;
 import dev.casty.runtime.actor.ask.LocalDeadlockDetector;
 import dev.casty.runtime.actor.ask.RuntimeRequest;
 import dev.casty.runtime.actor.ask.WaitingActor;
-import dev.casty.runtime.actor.dispatch.Dispatcher;
-import dev.casty.runtime.actor.dispatch.Runner;
 import dev.casty.runtime.actor.mailbox.BoundedQueue;
 import dev.casty.runtime.actor.mailbox.Envelope;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
+import dev.casty.runtime.dispatch.Dispatcher;
+import dev.casty.runtime.dispatch.Runner;
 import org.jspecify.annotations.Nullable;
 
 /**

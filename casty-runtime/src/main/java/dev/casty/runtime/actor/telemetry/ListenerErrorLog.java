@@ -1,6 +1,6 @@
 package dev.casty.runtime.actor.telemetry;
 
-import dev.casty.runtime.actor.time.RateLimit;
+import dev.casty.runtime.time.RateLimit;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,6 +1,6 @@
 package dev.casty.runtime.actor.telemetry;
 
-import dev.casty.runtime.actor.dispatch.Runner;
+import dev.casty.runtime.dispatch.Runner;
 import dev.casty.telemetry.ClassTags;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.Measure;

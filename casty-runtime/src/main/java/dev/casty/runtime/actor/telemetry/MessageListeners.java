@@ -1,6 +1,6 @@
 package dev.casty.runtime.actor.telemetry;
 
-import dev.casty.runtime.actor.time.Clock;
+import dev.casty.runtime.time.Clock;
 import dev.casty.telemetry.ActorInfo;
 import dev.casty.telemetry.MessageInfo;
 import dev.casty.telemetry.MessageListener;

@@ -1,6 +1,6 @@
 package dev.casty.runtime.actor.telemetry;
 
-import dev.casty.runtime.actor.time.Scheduler;
+import dev.casty.runtime.time.Scheduler;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 

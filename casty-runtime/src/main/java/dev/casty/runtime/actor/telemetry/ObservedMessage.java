@@ -1,7 +1,7 @@
 package dev.casty.runtime.actor.telemetry;
 
-import dev.casty.runtime.actor.dispatch.Runner;
 import dev.casty.runtime.actor.mailbox.Envelope;
+import dev.casty.runtime.dispatch.Runner;
 import dev.casty.telemetry.ActorInfo;
 import dev.casty.telemetry.MessageInfo;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.casty.runtime.actor.telemetry;
 
 import dev.casty.Health;
-import dev.casty.runtime.actor.time.Clock;
+import dev.casty.runtime.time.Clock;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.Measure;
 import java.time.Instant;

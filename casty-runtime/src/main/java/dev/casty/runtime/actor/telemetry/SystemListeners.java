@@ -2,9 +2,9 @@ package dev.casty.runtime.actor.telemetry;
 
 import dev.casty.Cancellable;
 import dev.casty.SystemEvent;
-import dev.casty.runtime.actor.dispatch.Runner;
-import dev.casty.runtime.actor.time.Clock;
-import dev.casty.runtime.actor.time.Scheduler;
+import dev.casty.runtime.dispatch.Runner;
+import dev.casty.runtime.time.Clock;
+import dev.casty.runtime.time.Scheduler;
 import dev.casty.telemetry.ActorInfo;
 import dev.casty.telemetry.ClassTags;
 import dev.casty.telemetry.Figure;

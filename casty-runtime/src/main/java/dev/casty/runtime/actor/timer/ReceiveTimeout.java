@@ -3,7 +3,7 @@ package dev.casty.runtime.actor.timer;
 import dev.casty.Cancellable;
 import dev.casty.runtime.actor.send.ReceivingCell;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
-import dev.casty.runtime.actor.time.Scheduler;
+import dev.casty.runtime.time.Scheduler;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,7 +3,7 @@ package dev.casty.runtime.durable.format;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Surroundings;
 import dev.casty.codec.Unpacker;
-import dev.casty.runtime.actor.dispatch.Runner;
+import dev.casty.runtime.dispatch.Runner;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;

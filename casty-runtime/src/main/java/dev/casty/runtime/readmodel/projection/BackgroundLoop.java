@@ -1,8 +1,8 @@
 package dev.casty.runtime.readmodel.projection;
 
 import dev.casty.Cancellable;
-import dev.casty.runtime.actor.dispatch.Task;
 import dev.casty.runtime.actor.host.Platform;
+import dev.casty.runtime.dispatch.Task;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;

@@ -1,6 +1,6 @@
 package dev.casty.runtime.storage.file;
 
-import dev.casty.runtime.actor.dispatch.SpinPolicy;
+import dev.casty.runtime.dispatch.SpinPolicy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.Condition;

@@ -3,7 +3,7 @@ package dev.casty.runtime.actor.telemetry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.Cancellable;
-import dev.casty.runtime.actor.time.Scheduler;
+import dev.casty.runtime.time.Scheduler;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.stream.IntStream;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Surroundings;
-import dev.casty.runtime.actor.dispatch.Runner;
+import dev.casty.runtime.dispatch.Runner;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 

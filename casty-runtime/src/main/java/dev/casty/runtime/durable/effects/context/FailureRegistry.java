@@ -2,9 +2,9 @@ package dev.casty.runtime.durable.effects.context;
 
 import dev.casty.Cancellable;
 import dev.casty.runtime.actor.event.EventBus;
-import dev.casty.runtime.actor.time.Clock;
-import dev.casty.runtime.actor.time.Scheduler;
 import dev.casty.runtime.durable.effects.context.FailureTracker.Failing;
+import dev.casty.runtime.time.Clock;
+import dev.casty.runtime.time.Scheduler;
 import dev.casty.telemetry.StuckEffect;
 import java.time.Duration;
 import java.util.Comparator;

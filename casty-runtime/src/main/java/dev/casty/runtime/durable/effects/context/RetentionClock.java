@@ -1,6 +1,6 @@
 package dev.casty.runtime.durable.effects.context;
 
-import dev.casty.runtime.actor.time.Clock;
+import dev.casty.runtime.time.Clock;
 import java.util.concurrent.TimeUnit;
 
 /**

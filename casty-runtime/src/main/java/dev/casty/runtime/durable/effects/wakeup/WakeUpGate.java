@@ -1,7 +1,7 @@
 package dev.casty.runtime.durable.effects.wakeup;
 
 import dev.casty.Health;
-import dev.casty.runtime.actor.time.Clock;
+import dev.casty.runtime.time.Clock;
 import java.time.Duration;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
