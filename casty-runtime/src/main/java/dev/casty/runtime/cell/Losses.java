@@ -13,10 +13,12 @@ import org.jspecify.annotations.Nullable;
  * without having been asked to stop. Any other actor loses them only together with the state that they belong to.
  */
 final class Losses {
-    /** The only reason for which an actor keeps its watches. */
-    private static final String RESTARTING = "is restarting";
-
-    private static final String MOVING = "is moving to another node or being replaced";
+    private enum Transition {
+        STOP,
+        /** The only transition in which an actor keeps its watches. */
+        RESTART,
+        MOVE
+    }
 
     private Losses() {}
 
@@ -36,21 +38,22 @@ final class Losses {
     // Each of these covers the actor's descendants too, and must precede the stop or restart.
 
     static void beforeStop(Cell cell, String reason) {
-        report(cell, cell, reason, null);
+        report(cell, cell, Transition.STOP, reason, null);
     }
 
     static void beforeRestart(Cell cell) {
-        report(cell, cell, RESTARTING, () -> {});
+        report(cell, cell, Transition.RESTART, "is restarting", () -> {});
     }
 
     /** Has a running actor reactivated if it loses anything, so that its start hook can restore that. */
     static void beforeMove(Cell cell, ForwardingAddress forwarding) {
         // A failed actor might fail in the same way as soon as it is activated, again and again.
         Runnable reactivate = cell.is(CellState.RUNNING) ? forwarding::reactivate : null;
-        report(cell, cell, MOVING, reactivate);
+        report(cell, cell, Transition.MOVE, "is moving to another node or being replaced", reactivate);
     }
 
-    private static void report(Cell cell, Cell ending, String reason, @Nullable Runnable startAgain) {
+    private static void report(
+            Cell cell, Cell ending, Transition transition, String reason, @Nullable Runnable startAgain) {
         var cold = cell.coldIfAny();
         if (cold == null || cell.isStopping()) {
             return;
@@ -58,14 +61,14 @@ final class Losses {
         if (outlivesInstance(cell)) {
             var log = cell.environment().eventBus().losses();
             var timers = timerMessages(cold);
-            var watches = cell == ending && reason.equals(RESTARTING) ? List.of() : DeathWatch.messages(cell);
+            var watches = cell == ending && transition == Transition.RESTART ? List.of() : DeathWatch.messages(cell);
             if (!timers.isEmpty() || !watches.isEmpty()) {
                 var cause = (cell == ending ? "it" : ending.path()) + " " + reason;
                 boolean startsAgain = startAgain != null;
                 // The hook runs on another node, and may depend on the state, so this node can't tell what it restores.
                 boolean isLeftToHook = startsAgain
                         && cell == ending
-                        && reason.equals(MOVING)
+                        && transition == Transition.MOVE
                         && cell.persistence() != null
                         && cell.type().hasStartHook();
                 if (!isLeftToHook) {
@@ -79,7 +82,8 @@ final class Losses {
                 }
             }
         }
-        Children.list(cell).forEach(child -> child.runInTurn(() -> report(child, ending, reason, startAgain)));
+        Children.list(cell)
+                .forEach(child -> child.runInTurn(() -> report(child, ending, transition, reason, startAgain)));
     }
 
     private static List<Object> timerMessages(ColdFields cold) {
