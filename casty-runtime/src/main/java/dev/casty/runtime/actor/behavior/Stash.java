@@ -162,7 +162,7 @@ public final class Stash {
     }
 
     public boolean isEmpty() {
-        return elements().findAny().isEmpty();
+        return size() == 0 || elements().findAny().isEmpty();
     }
 
     /** Returns the number of messages. It includes canceled ones that have not been dropped yet. */
