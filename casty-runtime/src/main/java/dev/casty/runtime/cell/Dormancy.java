@@ -42,7 +42,7 @@ final class Dormancy {
         checkLater(cell, LINGER_NANOS);
     }
 
-    /** Whether the cell only keeps the books of an actor that has stopped. */
+    /** Whether the cell has no instance, and only processes the effects of an actor that has stopped. */
     static boolean isDormant(Cell cell) {
         return cell.cold().reactivation != null
                 && cell.instanceIfAny() == null

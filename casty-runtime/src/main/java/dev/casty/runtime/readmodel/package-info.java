@@ -1,6 +1,6 @@
 /**
  * Reads about actors without activating them: key listings, queries on views and on the event log, and projections.
- * What a journal stores for them is in {@code dev.casty.runtime.storage.readmodel}.
+ * Their storage types are in {@code dev.casty.runtime.storage.readmodel}.
  */
 @NullMarked
 package dev.casty.runtime.readmodel;

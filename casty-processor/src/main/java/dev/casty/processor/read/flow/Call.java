@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** What a call does with its receiver and arguments, judging by the name of the method. The first match applies. */
+/** The effect of a call on its receiver and arguments, inferred from the method name. The first match applies. */
 enum Call {
     /** Returns a live view of the receiver. */
     VIEW(

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What an actor's fields refer to during one run of its constructor, a handler or a hook. */
+/** The points-to sets of an actor's fields during one run of its constructor, a handler or a hook. */
 public final class Fields {
     /** The name under which the behavior stack counts as a field. */
     public static final String BEHAVIORS = "<behaviors>";

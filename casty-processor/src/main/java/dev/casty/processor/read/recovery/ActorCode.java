@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What the checks know about a durable actor. */
+/** The analyzed source of a durable actor, shared by the recovery checks. */
 final class ActorCode {
     private final Durable durable;
     private final TypeTable types;

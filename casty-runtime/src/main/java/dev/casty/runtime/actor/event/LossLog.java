@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /**
  * Logs the timers and watches that an actor loses although the actor itself lives on. Thread-safe.
  *
- * <p>They are told apart by the classes of their actor and their message, so an actor stores nothing for this. Once a
+ * <p>They are identified by the classes of their actor and their message, so an actor stores nothing for this. Once a
  * start hook has started one, its kind is assumed to come back whenever the hook runs again.
  */
 public final class LossLog {

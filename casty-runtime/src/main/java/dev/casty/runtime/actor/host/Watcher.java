@@ -5,7 +5,7 @@ public interface Watcher {
     /** Called on any thread. */
     void watchedStopped(Watchable watched);
 
-    /** Called instead if the actor has lost its place but may live on elsewhere. By default, that counts as a stop. */
+    /** Called instead if the actor has moved or its node has failed. By default, that counts as a stop. */
     default void watchedMoved(Watchable watched) {
         watchedStopped(watched);
     }

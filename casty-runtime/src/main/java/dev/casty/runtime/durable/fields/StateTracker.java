@@ -242,7 +242,7 @@ public final class StateTracker<A> {
         fields.forEach(each -> each.restore(actor));
         recorder.reset();
         var stack = readBehaviors(actor, behaviors, behaviorSignature);
-        // What the constructor of a behavior does to the actor was stored when it first ran, and must not happen again.
+        // Undo the side effects of the behaviors' constructors, which were persisted when they first ran.
         reverts.forEach(Runnable::run);
         recorder.reset();
         return stack;

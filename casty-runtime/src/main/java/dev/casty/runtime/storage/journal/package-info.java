@@ -1,5 +1,5 @@
 /**
- * What all kinds of journal have in common beyond the public SPI: a base class for wrappers, and the interfaces through
+ * Internal types that all journals share, beyond the public SPI: a base class for wrappers, and the interfaces through
  * which tools read, convert and scrub their states.
  */
 @NullMarked

@@ -1,5 +1,5 @@
 /**
- * What the components of a durable actor's effects have in common: the actor as an {@code EffectHost}, the timers,
+ * The shared context of the components of a durable actor's effects: the actor as an {@code EffectHost}, the timers,
  * stash and failure tracking of one activation, and the system-wide state that outlives it.
  */
 @NullMarked
