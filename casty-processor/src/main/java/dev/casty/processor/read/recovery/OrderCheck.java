@@ -105,8 +105,7 @@ final class OrderCheck {
                         .anyMatch(run -> run.assigned(field.name()).stream().anyMatch(each -> !each.isCreation())))
                 .flatMap(field -> code.flow().construction().assigned(field.name()).stream()
                         .map(Ordering::of)
-                        .filter(each -> each.isSorted() && slots.stream().anyMatch(slot -> fits(each, slot)))
-                        .filter(each -> slots.stream().noneMatch(slot -> fits(each, slot) && isStored(each, slot)))
+                        .filter(each -> each.isSorted() && isLostIn(slots, each))
                         .map(each -> new LostOrder(field.name(), each.collectionClass(), "", true, field.origin())));
     }
 
@@ -116,9 +115,14 @@ final class OrderCheck {
                 .flatMap(run -> run.ever(variable).elements().stream()
                         .filter(Site::isCreation)
                         .map(Ordering::of)
-                        .filter(each -> slots.stream().anyMatch(slot -> fits(each, slot)))
-                        .filter(each -> slots.stream().noneMatch(slot -> fits(each, slot) && isStored(each, slot)))
+                        .filter(each -> isLostIn(slots, each))
                         .map(each -> new LostOrder(field, each.collectionClass(), run.method(), true, origin)));
+    }
+
+    /** Returns whether some of the slots can hold the collection, but none of those restores its order. */
+    private static boolean isLostIn(List<Plain> slots, Ordering collection) {
+        var fitting = slots.stream().filter(slot -> fits(collection, slot)).toList();
+        return !fitting.isEmpty() && fitting.stream().noneMatch(slot -> isStored(collection, slot));
     }
 
     private Stream<Plain> collectionsIn(TypeName type) {

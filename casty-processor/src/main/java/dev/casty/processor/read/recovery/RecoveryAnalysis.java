@@ -44,11 +44,12 @@ public final class RecoveryAnalysis {
                         .toList());
         var code = new ActorCode(durable, types, mutable, source);
         var holders = new HolderCheck(code, new FieldTypes(compilation, files, actor));
+        var orders = new OrderCheck(code);
         var hazards = Stream.of(
                         holders.hazards(),
                         new DuplicationCheck(code).hazards(),
-                        new OrderCheck(code).hazards(),
-                        new OrderCheck(code).hazardsOfLoading(),
+                        orders.hazards(),
+                        orders.hazardsOfLoading(),
                         new InitializerCheck(code, provided(actor), holders::holdsFromConstruction).hazards(),
                         new RecordCheck(code).hazards(),
                         new BehaviorCheck(code).hazards())
