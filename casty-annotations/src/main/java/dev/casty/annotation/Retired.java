@@ -15,4 +15,13 @@ import java.lang.annotation.Target;
 @Documented
 @Retention(RetentionPolicy.CLASS)
 @Target(ElementType.METHOD)
-public @interface Retired {}
+public @interface Retired {
+    /** The value of {@link #replacedBy} for a step whose work no other step takes over. */
+    String NOTHING = "-";
+
+    /**
+     * The name of the step that takes over this step's work, or {@link #NOTHING}. Each saga runs exactly one of the two: it skips the
+     * replacement if it has run this step, and still runs this step if it was already past the replacement.
+     */
+    String replacedBy() default "";
+}

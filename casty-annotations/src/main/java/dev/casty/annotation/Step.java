@@ -36,4 +36,10 @@ public @interface Step {
 
     /** Whether the saga continues if this step fails. */
     boolean optional() default false;
+
+    /**
+     * Whether this step can't be undone. Once it may have taken effect, the saga only goes forward: it can't be canceled, and a failure
+     * waits for an operator. A step that has no undo method and follows a step with one is such a point without this declaration.
+     */
+    boolean pointOfNoReturn() default false;
 }

@@ -19,12 +19,25 @@ public final class SagaStep {
     private Callable<Boolean> condition = () -> true;
     private Callable<?> timeout = () -> null;
     private boolean isOptional;
+    private boolean isPointOfNoReturn;
+    private boolean isRetired;
+    private String replacement = "";
+    private Reach reach = Reach.BOTH;
 
     /** The annotation of the step's method. */
     public enum Kind {
         STEP,
         AWAIT,
         SLEEP
+    }
+
+    /** The ways in which a step can take effect. */
+    public enum Reach {
+        /** Only through calls and deliveries, which are committed with the step or not at all. */
+        ACTORS,
+        /** Only through work that no rollback reaches, such as a request to a service or a blocking ask. */
+        EXTERNAL,
+        BOTH
     }
 
     /** Calls a method of the user's class. */
@@ -76,6 +89,23 @@ public final class SagaStep {
         return this;
     }
 
+    public SagaStep pointOfNoReturn() {
+        isPointOfNoReturn = true;
+        return this;
+    }
+
+    /** Takes the stable name of the replacement, or an empty string. */
+    public SagaStep retired(String replacedBy) {
+        isRetired = true;
+        replacement = replacedBy;
+        return this;
+    }
+
+    public SagaStep reach(Reach ways) {
+        reach = ways;
+        return this;
+    }
+
     public String name() {
         return name;
     }
@@ -111,5 +141,21 @@ public final class SagaStep {
 
     public boolean isOptional() {
         return isOptional;
+    }
+
+    public boolean isPointOfNoReturn() {
+        return isPointOfNoReturn;
+    }
+
+    public boolean isRetired() {
+        return isRetired;
+    }
+
+    public String replacement() {
+        return replacement;
+    }
+
+    public Reach reach() {
+        return reach;
     }
 }

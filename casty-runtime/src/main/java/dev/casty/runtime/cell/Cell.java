@@ -151,7 +151,7 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
         } else {
             switch (envelope) {
                 case DeliveredMessage delivered
-                when type().limit(delivered.message()) != null -> HandlerInvoker.handleLimited(this, delivered);
+                when type().limit(delivered.message()) != null -> CellLimits.handleLimited(this, delivered);
                 case DeliveredMessage delivered -> HandlerInvoker.handleDelivery(this, delivered);
                 case RequestAttempt attempt -> HandlerInvoker.handleRequest(this, attempt);
                 case Ask ask when ask.message() instanceof EventRequest -> CellEffects.answerEventRequest(this, ask);

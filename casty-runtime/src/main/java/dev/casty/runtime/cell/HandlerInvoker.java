@@ -25,8 +25,6 @@ import dev.casty.runtime.durable.effects.context.EffectMessage;
 import dev.casty.runtime.durable.effects.stream.EventRequest;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Outcome;
-import dev.casty.spi.SagaActor;
-import dev.casty.spi.SagaRun;
 import dev.casty.telemetry.MessageInfo;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -121,14 +119,9 @@ final class HandlerInvoker {
 
     /** The result of a call goes to the actor itself, whatever its behavior. */
     private static Outcome invokeResult(Cell cell, Object message) throws Throwable {
-        if (!(message instanceof CallResult(var receiver, var type, var call, var result))
-                || !cell.type().handleResult(cell.instance(), receiver, type, call, result, cell.context())) {
-            return Outcome.UNHANDLED;
-        }
-        if (cell.instance() instanceof SagaActor<?> saga) {
-            SagaRun.of(saga, cell.context()).answered(result);
-        }
-        return Outcome.ACKNOWLEDGED;
+        return message instanceof CallResult result && CellSagas.handleResult(cell, result)
+                ? Outcome.ACKNOWLEDGED
+                : Outcome.UNHANDLED;
     }
 
     private static void failOrStop(
@@ -211,12 +204,6 @@ final class HandlerInvoker {
 
     // ---- deliveries, replies and reminders
 
-    /** Handles a delivery for a handler with a {@code @Limit}, once it has a permit. */
-    static void handleLimited(Cell cell, DeliveredMessage delivered) {
-        var limit = Objects.requireNonNull(cell.type().limit(delivered.message()), "limit");
-        cell.environment().limits().run(limit, delivered, () -> handleDelivery(cell, delivered));
-    }
-
     /** Handles a reliable delivery, unless it is a duplicate or out of order. */
     static void handleDelivery(Cell cell, DeliveredMessage delivered) {
         delivered.handledBy(cell.type());
@@ -256,18 +243,8 @@ final class HandlerInvoker {
     static void handleEffect(Cell cell, EffectMessage effect) {
         if (!skipIfCanceled(cell, effect) && effect.begin()) {
             cell.cold().element = effect;
-            process(cell, effect.message(), null, Marks.EFFECT, observedOf(cell, effect));
+            process(cell, effect.message(), null, Marks.EFFECT, CellSagas.observedOf(cell, effect));
         }
-    }
-
-    /** A saga stays in the trace of its start, also after a wait or a crash. */
-    private static @Nullable ObservedMessage observedOf(Cell cell, EffectMessage effect) {
-        var observed = effect.observed();
-        var progress =
-                observed != null && cell.instanceIfAny() instanceof SagaActor<?> saga ? saga.sagaProgress() : null;
-        return observed == null || progress == null
-                ? observed
-                : observed.inTrace(progress.origin().trace());
     }
 
     /** Commits the handler's change together with the fact that the effect is handled. */
