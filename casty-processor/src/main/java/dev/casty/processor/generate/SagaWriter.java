@@ -335,6 +335,9 @@ public final class SagaWriter {
                         saga.actor().nestedClass("Undo" + step.identifier()),
                         call(undo)));
         if (step.isRetired()) {
+            all.add(".retired($S)", step.replacement().orElse(""));
+        }
+        if (step.isRetired() && step.replacement().isEmpty()) {
             all.add(".when(() -> false)");
         } else if (step.when() != null) {
             all.add(".when(() -> $L)", call(step.when().candidates().getFirst()));
@@ -342,6 +345,11 @@ public final class SagaWriter {
         if (step.timeout() != null) {
             all.add(".timeout(() -> $L)", SupervisionWriter.duration(step.timeout()));
         }
-        return all.add(step.isOptional() ? ".optional()" : "").build();
+        if (step.kind() == SagaModel.Kind.STEP) {
+            all.add(".reach($T.$L)", STEP.nestedClass("Reach"), step.reach());
+        }
+        return all.add(step.isOptional() ? ".optional()" : "")
+                .add(step.isPointOfNoReturn() ? ".pointOfNoReturn()" : "")
+                .build();
     }
 }

@@ -11,6 +11,7 @@ import dev.casty.processor.model.declaration.Parameter;
 import dev.casty.processor.model.declaration.ProvidedParameter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +55,17 @@ public record SagaModel(
         }
     }
 
+    /** The ways in which a step can take effect. The runtime has constants with the same names. */
+    public enum Reach {
+        ACTORS,
+        EXTERNAL,
+        BOTH;
+
+        public static Reach of(boolean usesActors, boolean isExternal) {
+            return !usesActors ? EXTERNAL : isExternal ? BOTH : ACTORS;
+        }
+    }
+
     /**
      * A method that the generated actor calls. A parameter with the role {@code ARGUMENT} is a {@code StepId}.
      *
@@ -68,7 +80,11 @@ public record SagaModel(
     /** The name of another method, and the methods that have it. */
     public record Reference(String name, List<SagaMethod> candidates, Origin origin) {}
 
-    /** A step with its stable name. */
+    /**
+     * A step with its stable name.
+     *
+     * @param replacedBy the value of {@code @Retired(replacedBy = ...)}, or an empty string
+     */
     public record Step(
             String name,
             Kind kind,
@@ -77,7 +93,18 @@ public record SagaModel(
             @Nullable Reference when,
             @Nullable DurationText timeout,
             boolean isOptional,
-            boolean isRetired) {
+            boolean isPointOfNoReturn,
+            boolean isRetired,
+            String replacedBy,
+            Reach reach) {
+        /** The value of {@code Retired.NOTHING}. */
+        public static final String NOTHING = "-";
+
+        /** Returns the stable name of the step that takes over the work of this retired step. */
+        public Optional<String> replacement() {
+            return Optional.of(replacedBy).filter(each -> !each.isEmpty() && !each.equals(NOTHING));
+        }
+
         /** Returns the name as part of a generated identifier. */
         public String identifier() {
             return Character.toUpperCase(name.charAt(0)) + name.substring(1);

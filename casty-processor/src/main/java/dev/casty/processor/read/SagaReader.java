@@ -15,6 +15,7 @@ import dev.casty.processor.read.element.Sagas;
 import dev.casty.processor.read.element.StableNames;
 import dev.casty.processor.read.handler.LimitReader;
 import dev.casty.processor.read.handler.MethodReader;
+import dev.casty.processor.read.saga.ReachReader;
 import dev.casty.processor.read.type.TypeReader;
 import dev.casty.processor.read.type.TypeTableReader;
 import java.util.ArrayList;
@@ -40,6 +41,7 @@ public final class SagaReader {
     private final TypeElement saga;
     private final TypeReader types;
     private final MethodReader methods;
+    private final ReachReader reaches;
     private final List<ExecutableElement> declared;
 
     private SagaReader(Compilation compilation, TypeElement saga) {
@@ -47,6 +49,7 @@ public final class SagaReader {
         this.saga = saga;
         types = new TypeReader(compilation, saga);
         methods = new MethodReader(compilation, types, saga, GeneratedNames.name(saga, GeneratedNames.Role.CONTEXT));
+        reaches = new ReachReader(compilation, saga);
         declared = ElementFilter.methodsIn(saga.getEnclosedElements());
     }
 
@@ -127,17 +130,41 @@ public final class SagaReader {
     }
 
     private SagaModel.Step step(ExecutableElement method, SagaModel.Kind kind, AnnotationMirror annotation) {
+        var body = method(method);
         return new SagaModel.Step(
                 StableNames.of(method),
                 kind,
-                method(method),
+                body,
                 reference(method, annotation, "undo"),
                 reference(method, annotation, "when"),
                 text(annotation, "timeout").map(DurationParser::parse).orElse(null),
-                Annotations.value(annotation, "optional")
-                        .filter(each -> Boolean.TRUE.equals(each.getValue()))
-                        .isPresent(),
-                Annotations.has(method, RETIRED));
+                isSet(annotation, "optional"),
+                isSet(annotation, "pointOfNoReturn"),
+                Annotations.has(method, RETIRED),
+                Annotations.find(method, RETIRED)
+                        .flatMap(each -> text(each, "replacedBy"))
+                        .map(this::stableName)
+                        .orElse(""),
+                reaches.read(
+                        method,
+                        !body.method().parameters(Parameter.Role.CONTEXT).isEmpty()));
+    }
+
+    /** A step can be referred to by its stable name, or else by the name of its method. */
+    private String stableName(String reference) {
+        return declared.stream().map(StableNames::of).anyMatch(reference::equals)
+                ? reference
+                : declared.stream()
+                        .filter(each -> each.getSimpleName().contentEquals(reference))
+                        .map(StableNames::of)
+                        .findFirst()
+                        .orElse(reference);
+    }
+
+    private static boolean isSet(AnnotationMirror annotation, String member) {
+        return Annotations.value(annotation, member)
+                .filter(each -> Boolean.TRUE.equals(each.getValue()))
+                .isPresent();
     }
 
     private static Optional<String> text(AnnotationMirror annotation, String member) {
