@@ -32,4 +32,17 @@ public @interface Actor {
      * <p>If omitted, the actor accepts the message types of its {@link On} methods.
      */
     Class<?>[] value() default {};
+
+    /**
+     * The exceptions with which the actor's handlers refuse a message. Each must be unchecked and serializable, and
+     * stands for its subclasses too.
+     *
+     * <p>A refusal is an answer rather than a failure: it is not retried or logged as an error, and the actor doesn't
+     * restart. The caller gets the exception itself, not an {@code ActorFailedException}. If a handler of a durable
+     * actor throws a refusal, its changes and effects are rolled back. Any other actor has no committed state to
+     * return to, so it must refuse before it changes anything.
+     *
+     * <p>An exception from a hook, a continuation or an {@code @OnResult} method is always a failure.
+     */
+    Class<? extends Throwable>[] refusals() default {};
 }

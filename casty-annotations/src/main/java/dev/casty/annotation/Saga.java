@@ -36,4 +36,10 @@ import java.lang.annotation.Target;
 @Documented
 @Retention(RetentionPolicy.CLASS)
 @Target(ElementType.TYPE)
-public @interface Saga {}
+public @interface Saga {
+    /**
+     * The exceptions with which the saga's methods refuse; see {@link Actor#refusals}. A step that throws one is rolled
+     * back and fails without a retry.
+     */
+    Class<? extends Throwable>[] refusals() default {};
+}

@@ -64,6 +64,11 @@ public abstract class ActorType<A, R extends ActorRef> {
         return MessageCodecs.NONE;
     }
 
+    /** Returns whether the class declares this exception, or a superclass of it, as a refusal. */
+    public final boolean isRefusal(Throwable thrown) {
+        return standsFor().codecs().isRefusal(thrown.getClass());
+    }
+
     /** Returns the name that identifies the class in journals and between nodes; see {@code @StableName}. */
     public String stableName() {
         return actorClass().getName();

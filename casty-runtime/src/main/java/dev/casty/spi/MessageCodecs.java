@@ -25,13 +25,15 @@ public final class MessageCodecs {
 
     private final List<Entry> entries;
     private final List<ExceptionType<?>> exceptions;
+    private final List<Class<? extends RuntimeException>> refusals;
     private final Map<String, Integer> numbers = new HashMap<>();
     private final Map<String, Integer> aliases;
 
-    private MessageCodecs(List<Entry> entries, List<ExceptionType<?>> exceptions, Map<String, Integer> aliases) {
-        this.aliases = Map.copyOf(aliases);
-        this.entries = List.copyOf(entries);
-        this.exceptions = List.copyOf(exceptions);
+    private MessageCodecs(Builder builder) {
+        aliases = Map.copyOf(builder.aliases);
+        entries = List.copyOf(builder.entries);
+        exceptions = List.copyOf(builder.exceptions);
+        refusals = List.copyOf(builder.refusals);
         for (int number = 0; number < entries.size(); number++) {
             numbers.put(entries.get(number).stableName(), number);
         }
@@ -128,6 +130,21 @@ public final class MessageCodecs {
         return exceptions;
     }
 
+    /** Returns the exception classes that the actor declares as its refusals. */
+    public List<Class<? extends RuntimeException>> refusals() {
+        return refusals;
+    }
+
+    /** Returns whether a class is one of the {@link #refusals} or a subclass of one. */
+    public boolean isRefusal(Class<?> type) {
+        for (var each : refusals) {
+            if (each.isAssignableFrom(type)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns whether both a message and its reply are serializable. */
     public boolean isEncodable(int number) {
         var entry = entries.get(number);
@@ -171,6 +188,7 @@ public final class MessageCodecs {
     public static final class Builder {
         private final List<Entry> entries = new ArrayList<>();
         private final List<ExceptionType<?>> exceptions = new ArrayList<>();
+        private final List<Class<? extends RuntimeException>> refusals = new ArrayList<>();
         private final Map<String, Integer> aliases = new HashMap<>();
 
         private Builder() {}
@@ -199,9 +217,15 @@ public final class MessageCodecs {
             return this;
         }
 
+        /** Declares an exception class and its subclasses as refusals. */
+        public Builder refusal(Class<? extends RuntimeException> type) {
+            refusals.add(type);
+            return this;
+        }
+
         /** Builds the immutable set of codecs. */
         public MessageCodecs build() {
-            return new MessageCodecs(entries, exceptions, aliases);
+            return new MessageCodecs(this);
         }
     }
 }

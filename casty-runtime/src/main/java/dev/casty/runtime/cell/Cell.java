@@ -37,6 +37,7 @@ import dev.casty.spi.ActorType;
 import dev.casty.spi.GeneratedContext;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.Handlers;
+import dev.casty.spi.SagaActor;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.time.Duration;
@@ -229,6 +230,10 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
 
     void mark(int mark) {
         marks |= (byte) mark;
+    }
+
+    void unmark(int mark) {
+        marks &= (byte) ~mark;
     }
 
     /** Returns the marks and clears them. */
@@ -545,6 +550,13 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
         // Where states diverge, a tombstone would compete with the state that another node has created.
         boolean mayDiverge = isClustered() && persistence != null && !persistence.isCoordinated();
         return isKeyed() && !mayDiverge && Children.list(this).isEmpty();
+    }
+
+    @Override
+    public boolean rollsBackInPlace(Object recovered) {
+        return plan().durable()
+                && (recovered instanceof SagaActor<?>
+                        || !type().standsFor().codecs().refusals().isEmpty());
     }
 
     @Override

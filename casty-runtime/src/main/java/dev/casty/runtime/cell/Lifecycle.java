@@ -9,7 +9,9 @@ import dev.casty.runtime.actor.jfr.JfrEvents;
 import dev.casty.runtime.actor.timer.TimerMessage;
 import dev.casty.runtime.durable.EmptyStateType;
 import dev.casty.runtime.durable.Persistence;
+import dev.casty.runtime.durable.effects.RequestMessage;
 import dev.casty.runtime.durable.effects.context.EffectMessage;
+import dev.casty.spi.Restored;
 import dev.casty.spi.StateType;
 import java.util.List;
 import java.util.Objects;
@@ -103,10 +105,15 @@ final class Lifecycle {
     private static void recover(Cell cell, Object instance) {
         var persistence = cell.persistence();
         if (persistence != null) {
-            for (var each : persistence.recover(instance)) {
-                cell.behaviorStack(BehaviorStack.push(each.behavior(), each.handlers(), cell.behaviorStack()));
-            }
+            restoreBehaviors(cell, persistence.recover(instance));
             StoredSpecs.update(cell, persistence);
+        }
+    }
+
+    private static void restoreBehaviors(Cell cell, List<Restored<?>> stack) {
+        cell.behaviorStack(null);
+        for (var each : stack) {
+            cell.behaviorStack(BehaviorStack.push(each.behavior(), each.handlers(), cell.behaviorStack()));
         }
     }
 
@@ -153,6 +160,26 @@ final class Lifecycle {
         var persistence = cell.persistence();
         if (persistence != null) {
             persistence.fail(cause);
+        }
+    }
+
+    /**
+     * Rolls back the changes, the effects and the reply of the running handler, which may then continue on the same
+     * instance. Does nothing if the actor is not durable, because it has no committed state to return to.
+     *
+     * @throws dev.casty.StateException if the fields can't be restored, in which case the handler must fail
+     */
+    static void rollBackInPlace(Cell cell, Throwable refusal) {
+        var persistence = cell.plan().durable() ? cell.persistence() : null;
+        if (persistence == null) {
+            return;
+        }
+        var ask = cell.currentAsk();
+        persistence.rollBackInPlace(
+                refusal, effect -> ask != null && ask.isAnsweredBy(effect), stack -> restoreBehaviors(cell, stack));
+        cell.unmark(Marks.ANSWERED);
+        if (cell.element() instanceof RequestMessage request) {
+            request.rolledBack();
         }
     }
 

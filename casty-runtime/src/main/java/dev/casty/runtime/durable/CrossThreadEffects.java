@@ -65,6 +65,11 @@ final class CrossThreadEffects {
         nextStep(1);
     }
 
+    /** Records that the running handler continues after a rollback, so that later effects don't share its failure. */
+    void restartStep() {
+        nextStep(2);
+    }
+
     private void nextStep(int by) {
         long next = step + by;
         step = next;

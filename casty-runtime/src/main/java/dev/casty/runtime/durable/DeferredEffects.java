@@ -4,6 +4,7 @@ import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -114,9 +115,24 @@ public final class DeferredEffects {
 
     /** Discards the effects produced since the handler or hook started. */
     void discard(Throwable cause) {
-        queue.discard(cause);
+        queue.discard(EffectQueue.HANDLER_FAILED, cause, any -> false);
         if (isHolding()) {
             crossThread.fail(cause);
+        }
+    }
+
+    /**
+     * Like {@link #discard}, for a handler that goes on afterward.
+     *
+     * @param hadChanged whether the handler had changed the state. If not, effects from other threads, which may have
+     *     nothing to do with it, can't reveal anything that was rolled back, and are kept
+     */
+    void discardAndContinue(Throwable cause, Predicate<DeferredEffect> isSuperseded, boolean hadChanged) {
+        queue.discard(EffectQueue.HANDLER_REFUSED, cause, isSuperseded);
+        if (hadChanged) {
+            crossThread.fail(cause);
+            crossThread.restartStep();
+            crossThread.drainTo(queue);
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 final class EffectQueue {
     /** The reason given for a failed handler's effects. */
     static final String HANDLER_FAILED = "the handler that sent it has failed";
+    /** The reason given for the effects of a handler that has thrown a refusal. */
+    static final String HANDLER_REFUSED = "the handler that sent it has refused its own message";
 
     /** The reason given for effects that depend on a change that the journal has rejected. */
     static final String WRITE_FAILED = "an earlier state change could not be written";
@@ -124,10 +127,12 @@ final class EffectQueue {
         }
     }
 
-    /** Discards the effects of a handler that has failed. */
-    void discard(Throwable cause) {
+    /** Discards the running handler's effects, and refuses those that are not superseded. */
+    void discard(String reason, Throwable cause, Predicate<DeferredEffect> isSuperseded) {
         for (var effect = pollCurrent(); effect != null; effect = pollCurrent()) {
-            effect.refuse(HANDLER_FAILED, cause);
+            if (!isSuperseded.test(effect)) {
+                effect.refuse(reason, cause);
+            }
         }
     }
 

@@ -14,6 +14,8 @@ import dev.casty.spi.StateType;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -115,7 +117,11 @@ public final class Persistence {
         var current = loaded();
         rolledBack = false;
         isUnused = false;
-        return recoveryStep(() -> current.restore(instance));
+        var behaviors = recoveryStep(() -> current.restore(instance));
+        if (actor.rollsBackInPlace(instance)) {
+            current.keepBaselines(instance);
+        }
+        return behaviors;
     }
 
     /** Reads the state, unless a new instance can be restored from memory. */
@@ -335,12 +341,32 @@ public final class Persistence {
         effects.endFailed();
     }
 
+    /**
+     * Rolls back what the running handler has done so far, and keeps the instance. The handler may go on to make new
+     * changes, which are committed as usual.
+     *
+     * @param isSuperseded selects the effects that are dropped without being refused
+     * @param replaceBehaviors gets the recreated behavior stack, if the handler has changed it
+     * @throws StateException if the fields can't be restored, in which case the handler must fail
+     */
+    public void rollBackInPlace(
+            Throwable cause, Predicate<DeferredEffect> isSuperseded, Consumer<List<Restored<?>>> replaceBehaviors) {
+        var current = Objects.requireNonNull(state.tracker(), "state");
+        boolean hadChanged = current.rollBack(actor.instance(), actor.behaviors(), replaceBehaviors);
+        discardChanges();
+        effects.discardAndContinue(cause, isSuperseded, hadChanged);
+    }
+
     private void discard(Throwable cause) {
+        discardChanges();
+        effects.discard(cause);
+    }
+
+    private void discardChanges() {
         erasure = null;
         deleting = false;
         isRefusal = false;
         state.rollBack();
-        effects.discard(cause);
     }
 
     /** Deletes the state and stops the actor if the running handler or hook returns normally. */

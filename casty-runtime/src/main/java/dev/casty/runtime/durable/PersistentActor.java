@@ -24,6 +24,11 @@ public interface PersistentActor {
 
     void requestStop();
 
+    /** Whether a handler may be {@linkplain Persistence#rollBackInPlace rolled back in place}. */
+    default boolean rollsBackInPlace(Object instance) {
+        return false;
+    }
+
     /** Whether the actor is keyed, so that it exists only through its state, and has no children that depend on it. */
     default boolean existsOnlyByState() {
         return false;

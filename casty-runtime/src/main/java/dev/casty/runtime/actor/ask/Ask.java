@@ -152,6 +152,11 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
         return this;
     }
 
+    /** Whether an effect gives this ask its outcome, or announces that one will follow. */
+    public final boolean isAnsweredBy(DeferredEffect effect) {
+        return effect == this || effect instanceof ReplyEffect reply && reply.ask() == this;
+    }
+
     @Override
     public final void release() {
         answer(answer == NULL ? null : answer);

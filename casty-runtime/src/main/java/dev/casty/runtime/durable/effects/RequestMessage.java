@@ -113,6 +113,12 @@ public final class RequestMessage extends EffectMessage {
         answer(new Answer(null, cause));
     }
 
+    /** Forgets the reply and the {@code ReplyTo} of a handler that has been rolled back. */
+    public void rolledBack() {
+        stamp = 0;
+        answer = null;
+    }
+
     /** Notes that the handler has returned without the reply that the message requires. */
     public void leftUnanswered() {
         reply(receiver.noReply(message(), "its handler is void, and called neither ctx.reply nor ctx.refuse"));

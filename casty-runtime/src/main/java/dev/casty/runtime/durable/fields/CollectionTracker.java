@@ -1,10 +1,16 @@
 package dev.casty.runtime.durable.fields;
 
+import dev.casty.codec.Codec;
 import dev.casty.runtime.durable.format.FieldChange;
 import dev.casty.runtime.durable.format.StateEncoder;
 import dev.casty.runtime.durable.tracked.EditRecorder;
 import dev.casty.runtime.durable.tracked.TrackedCollection;
+import dev.casty.spi.Recorder;
 import dev.casty.spi.StateType;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +58,15 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
         return tracked.isEdited() ? edits(actor, tracked) : null;
     }
 
+    /** Puts the original collection back first, so that one that the handler has assigned is not overwritten. */
+    @Override
+    void rollBack(A actor, byte[] whole, List<byte[]> laterEdits) {
+        type.recorded(actor, field, new Assignment(collection));
+        if (isChanged(actor)) {
+            super.rollBack(actor, whole, laterEdits);
+        }
+    }
+
     @Override
     Copy copy(A actor) {
         if (collection instanceof TrackedCollection tracked && !hasForeignCodec) {
@@ -67,6 +82,31 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
         } catch (ClassCastException e) {
             // A removal was given an object that equals an element but is of another class.
             return new FieldChange(encode(actor), false);
+        }
+    }
+
+    /** Assigns a collection to the field, which a {@link StateType} only does with the result of a recorder. */
+    @SuppressWarnings("unchecked") // the collection was taken from the same field
+    private record Assignment(@Nullable Object collection) implements Recorder {
+        @Override
+        public <K extends @Nullable Object, V extends @Nullable Object> @Nullable Map<K, V> map(
+                @Nullable Map<K, V> map, Codec<K> key, Codec<V> value) {
+            return (Map<K, V>) collection;
+        }
+
+        @Override
+        public <E extends @Nullable Object> @Nullable List<E> list(@Nullable List<E> list, Codec<E> element) {
+            return (List<E>) collection;
+        }
+
+        @Override
+        public <E extends @Nullable Object> @Nullable Set<E> set(@Nullable Set<E> set, Codec<E> element) {
+            return (Set<E>) collection;
+        }
+
+        @Override
+        public <E extends @Nullable Object> @Nullable Deque<E> deque(@Nullable Deque<E> deque, Codec<E> element) {
+            return (Deque<E>) collection;
         }
     }
 }

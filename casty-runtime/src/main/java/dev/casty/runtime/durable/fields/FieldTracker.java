@@ -95,7 +95,9 @@ abstract class FieldTracker<A> {
         hasInitialOrder |= type.dependsOnInitialOrder(actor, field);
         try {
             if (edits != null) {
-                replay(actor, edits);
+                replay(actor, encoding, edits);
+                edits = null;
+                encoding = null;
             } else if (encoding != null && storedSignature != null) {
                 type.read(actor, field, encoder.reader(encoding));
             }
@@ -140,8 +142,7 @@ abstract class FieldTracker<A> {
         }
     }
 
-    private void replay(A actor, List<byte[]> all) {
-        var whole = encoding;
+    private void replay(A actor, byte @Nullable [] whole, List<byte[]> all) {
         if (whole == null) {
             throw new IllegalStateException("the journal has edits, but no collection to apply them to");
         }
@@ -152,8 +153,6 @@ abstract class FieldTracker<A> {
         if (type.detection(field) != Detection.EDITS) {
             type.read(actor, field, encoder.reader(encoder.encode(replay::write)));
         }
-        edits = null;
-        encoding = null;
     }
 
     /** Describes an exception, with its class if it comes from user code, whose message may be missing or vague. */
@@ -194,6 +193,25 @@ abstract class FieldTracker<A> {
         } catch (CodecException e) {
             throw unwritable(e);
         }
+    }
+
+    /** Whether the field differs from the baseline. A value that can't be encoded does. */
+    final boolean isChanged(A actor) {
+        try {
+            return detect(actor) != null;
+        } catch (RuntimeException e) { // from a codec, or from a @SaveState method
+            return true;
+        }
+    }
+
+    /** Sets the field back to the baseline, which is given as a whole value and the edits that followed it. */
+    void rollBack(A actor, byte[] whole, List<byte[]> laterEdits) {
+        if (laterEdits.isEmpty()) {
+            type.read(actor, field, encoder.reader(whole));
+        } else {
+            replay(actor, whole, laterEdits);
+        }
+        startTracking(actor);
     }
 
     /** Encodes the whole value, whether or not it has changed. */

@@ -76,6 +76,9 @@ public final class StateTracker<A> {
     /** Present while the state is written in an earlier version. */
     private @Nullable StateReversion<A> reversion;
 
+    /** Present only if handlers can be {@linkplain #rollBack rolled back} in place. */
+    private @Nullable FieldBaselines<A> baselines;
+
     public StateTracker(StateType<A> type, Surroundings surroundings) {
         this.type = type;
         encoder = new StateEncoder(surroundings);
@@ -359,6 +362,9 @@ public final class StateTracker<A> {
             var change = fieldChanges[field];
             if (change != null) {
                 fields.get(field).accept(actor, change);
+                if (baselines != null) {
+                    baselines.accept(actor, field, change);
+                }
             }
         }
         if (parts != null) {
@@ -409,6 +415,39 @@ public final class StateTracker<A> {
             }
         }
         return false;
+    }
+
+    // ---- rolling back in place
+
+    /** Prepares for {@link #rollBack}. The instance must have no undetected changes. */
+    public void keepBaselines(A actor) {
+        baselines = new FieldBaselines<>(fields, actor);
+    }
+
+    /**
+     * Sets the fields back to their values after the last handler, and returns whether the state had changed.
+     *
+     * @param stack the current behavior stack, bottom first
+     * @param replaceStack gets the recreated behaviors, if they have changed
+     */
+    public boolean rollBack(A actor, List<Behavior> stack, Consumer<List<Restored<?>>> replaceStack) {
+        var kept = Objects.requireNonNull(baselines, "baselines");
+        boolean hasChanged = kept.rollBack(actor);
+        if (isChanged(stack)) {
+            replaceStack.accept(readBehaviors(actor, behaviors, behaviorSignature));
+            kept.rollBack(actor); // the side effects of their constructors
+            hasChanged = true;
+        }
+        recorder.reset();
+        return hasChanged;
+    }
+
+    private boolean isChanged(List<Behavior> stack) {
+        try {
+            return encodeIfChanged(stack) != null;
+        } catch (CodecException e) {
+            return true;
+        }
     }
 
     // ---- parts

@@ -1,0 +1,81 @@
+package dev.casty.runtime.durable.fields;
+
+import dev.casty.StateException;
+import dev.casty.runtime.durable.format.FieldChange;
+import dev.casty.spi.StateType;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * Keeps an encoded copy of each field as of the last commit, from which a handler's changes are rolled back without a
+ * new instance and without reading the journal. Only actors that can refuse by throwing have one. Confined to the
+ * actor's thread.
+ *
+ * <p>A tracked collection is kept as a whole value and the edits that followed. It is encoded again when the edits have
+ * outgrown that value, so the cost of a commit stays proportional to its edits.
+ *
+ * @param <A> the actor's class
+ */
+final class FieldBaselines<A> {
+    /** The approximate size of an array's header and of the reference to it. */
+    private static final int EDIT_OVERHEAD_BYTES = 24;
+
+    private final List<Baseline> baselines = new ArrayList<>();
+
+    /** Copies the fields of an instance that has just been restored. */
+    FieldBaselines(List<FieldTracker<A>> fields, A actor) {
+        fields.forEach(each -> baselines.add(new Baseline(each, actor)));
+    }
+
+    /** Records a change that is being committed. */
+    void accept(A actor, int field, FieldChange change) {
+        baselines.get(field).accept(actor, change);
+    }
+
+    /** Restores the fields that have changed, and returns whether there were any. */
+    boolean rollBack(A actor) {
+        boolean hasChanged = false;
+        for (var each : baselines) {
+            if (each.tracker.isChanged(actor)) {
+                each.rollBack(actor);
+                hasChanged = true;
+            }
+        }
+        return hasChanged;
+    }
+
+    private final class Baseline {
+        private final FieldTracker<A> tracker;
+        private final List<byte[]> edits = new ArrayList<>();
+        private byte[] whole;
+        private long editBytes;
+
+        Baseline(FieldTracker<A> tracker, A actor) {
+            this.tracker = tracker;
+            whole = tracker.encodeFully(actor).value();
+        }
+
+        void accept(A actor, FieldChange change) {
+            editBytes += change.value().length + EDIT_OVERHEAD_BYTES;
+            if (change.isEdits() && editBytes <= whole.length) {
+                edits.add(change.value());
+                return;
+            }
+            whole = change.isEdits() ? tracker.encode(actor) : change.value();
+            edits.clear();
+            editBytes = 0;
+        }
+
+        void rollBack(A actor) {
+            tracker.rollBack(actor, whole, edits);
+            if (tracker.type.numberOf(StateType.CUSTOM) >= 0 && !Arrays.equals(whole, tracker.encode(actor))) {
+                throw new StateException(
+                        "a refusal of " + tracker.type.name() + " can't be rolled back, because its @LoadState method"
+                                + " doesn't replace the whole state of an instance that is in use. Clear the state in"
+                                + " that method, or refuse before changing anything",
+                        null);
+            }
+        }
+    }
+}
