@@ -40,6 +40,7 @@ final class DeliveryAttempt implements DeferredEffect, DeliveredMessage.Sender, 
     /** Wraps the message for this attempt. An earlier attempt may still be using its own wrapper. */
     DeliveryAttempt withContent(Object content, EffectContext activation) {
         var entry = delivery.entry;
+        delivery.isLimited = destination.type.limit(ObservedMessage.unwrap(content)) != null;
         var number = new DeliveryPosition(
                 entry.sequence().id(),
                 entry.number(),

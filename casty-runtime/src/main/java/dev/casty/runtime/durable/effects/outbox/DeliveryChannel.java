@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Deliveries of the same sequence are pipelined up to a window, because a durable receiver rejects any that arrives
  * early. The receiver can't relate two sequences, so the next one waits until the previous one is drained. After a
- * failure the channel backs off and then starts a new round from its oldest unconfirmed delivery (go-back-N).
+ * failure the channel backs off and then starts a new round from its oldest unconfirmed delivery (go-back-N). Nothing
+ * is pipelined behind a delivery that needs a permit, because it would be rejected for as long as that one waits.
  */
 final class DeliveryChannel {
     /** The window for a durable receiver, in {@linkplain PendingDelivery#places places}: 256 deliveries, or 4 MiB. */
@@ -90,7 +91,9 @@ final class DeliveryChannel {
                 && inFlight < window
                 && (head == null
                         || head == delivery
-                        || head.entry.sequence() == delivery.entry.sequence() && !delivery.entry.isResent());
+                        || head.entry.sequence() == delivery.entry.sequence()
+                                && !delivery.entry.isResent()
+                                && !head.isLimited);
     }
 
     /** Returns the number that the receiver must have handled first, encoded as in {@code DeliveryPosition}. */

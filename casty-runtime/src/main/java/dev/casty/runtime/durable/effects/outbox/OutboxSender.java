@@ -373,6 +373,27 @@ public final class OutboxSender {
         throttle.update();
     }
 
+    /**
+     * Makes the actor's deliveries to itself be attempted again as soon as the running handler has committed, if they
+     * are backing off or waiting for a permit.
+     */
+    public void retryOwnDeliveries() {
+        var own = destinations.get(Destination.keyOf(activation.host.self()));
+        var head = own == null ? null : own.channel.head();
+        if (own != null && head != null && head.isCommitted) {
+            activation.hold(DeferredEffect.of(() -> activation.runInTurn(() -> retryIfHeldUp(own, head))));
+        }
+    }
+
+    private void retryIfHeldUp(Destination destination, PendingDelivery head) {
+        if (destination.channel.head() == head) {
+            activation.failures.endBackoff(head.entry.id());
+            if (!recovered.contains(destination) && (destination.channel.isBackingOff() || head.isLimited)) {
+                retries.resumeAfterDeadLetter(destination);
+            }
+        }
+    }
+
     // ---- calls
 
     public CallSender calls() {

@@ -16,6 +16,9 @@ final class PendingDelivery {
     /** Whether the receiver has handled it. Confirmations may arrive out of order. */
     boolean isHandled;
 
+    /** Whether its handler has a {@code @Limit}. Known from the first attempt on. */
+    boolean isLimited;
+
     /** The message or an {@code ObservedMessage} with it; null until it is decoded. */
     @Nullable
     Object content;
