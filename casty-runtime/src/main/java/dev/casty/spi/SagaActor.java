@@ -32,4 +32,9 @@ public interface SagaActor<R extends @Nullable Object> {
 
     @Nullable
     StepInterceptor sagaInterceptor();
+
+    /** Returns whether a method takes a {@code StepId}, so that the number of a run has to outlive its deletion. */
+    default boolean sagaUsesStepIds() {
+        return true;
+    }
 }

@@ -2,6 +2,8 @@ package dev.casty.spi;
 
 import dev.casty.annotation.Sensitive;
 import dev.casty.saga.SagaStatus;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +34,13 @@ public record SagaProgress(SagaStatus status, @Nullable Calls calls, Map<String,
 
     /** The hashes of the start message and of its type, and its trace context. */
     public record Origin(int signature, long hash, Map<String, String> trace) {}
+
+    /** Returns the status of a saga, which is running at no step until its start has been handled. */
+    public static SagaStatus statusOf(@Nullable SagaProgress progress) {
+        return progress == null
+                ? new SagaStatus(SagaStatus.Phase.RUNNING, "", List.of(), "", Instant.EPOCH)
+                : progress.status();
+    }
 
     public SagaProgress with(SagaStatus next) {
         return new SagaProgress(next, calls, early, origin);

@@ -2,6 +2,7 @@ package dev.casty.spi;
 
 import dev.casty.ReplyTo;
 import dev.casty.Result;
+import dev.casty.saga.Resolve;
 import dev.casty.saga.SagaStatus;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +49,10 @@ public interface SagaRun<R extends @Nullable Object> {
     @Nullable
     SagaStatus resume() throws Exception;
 
+    /** Handles {@link Resolve}. */
+    @Nullable
+    SagaStatus resolve(Resolve decision) throws Exception;
+
     /** Makes an attempt of a step, unless the saga has left it. */
     void run(String step, Object trigger) throws Exception;
 
@@ -57,6 +62,6 @@ public interface SagaRun<R extends @Nullable Object> {
     /** Ends a step that has timed out, or deletes the saga if the name is empty. */
     void timeout(String step) throws Exception;
 
-    /** Called by the runtime after the {@code @OnResult} method. */
+    /** Handles the result of a call, which includes calling its {@code @OnResult} method. */
     void answered(Result<?> result) throws Exception;
 }

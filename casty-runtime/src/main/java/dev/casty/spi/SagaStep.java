@@ -23,6 +23,7 @@ public final class SagaStep {
     private boolean isRetired;
     private String replacement = "";
     private Reach reach = Reach.BOTH;
+    private Reach undoReach = Reach.ACTORS;
 
     /** The annotation of the step's method. */
     public enum Kind {
@@ -106,6 +107,11 @@ public final class SagaStep {
         return this;
     }
 
+    public SagaStep undoReach(Reach ways) {
+        undoReach = ways;
+        return this;
+    }
+
     public String name() {
         return name;
     }
@@ -157,5 +163,9 @@ public final class SagaStep {
 
     public Reach reach() {
         return reach;
+    }
+
+    public Reach undoReach() {
+        return undoReach;
     }
 }

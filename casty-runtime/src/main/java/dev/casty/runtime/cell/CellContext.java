@@ -21,7 +21,6 @@ import dev.casty.runtime.cell.spawn.SpawnRules;
 import dev.casty.runtime.durable.effects.ActorEffects;
 import dev.casty.runtime.durable.effects.RequestMessage;
 import dev.casty.runtime.durable.effects.context.EffectMessage;
-import dev.casty.runtime.durable.effects.saga.SagaInterpreter;
 import dev.casty.spi.ActorCell;
 import dev.casty.spi.GeneratedContext;
 import dev.casty.spi.GeneratedRef;
@@ -436,6 +435,6 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
     @Override
     default <R extends @Nullable Object> SagaRun<R> sagaRun(
             SagaActor<R> saga, GeneratedContext<?> context, SagaRun.Refusals refusals) {
-        return new SagaInterpreter<>(saga, context, this, refusals);
+        return CellSagas.interpreter(cell(), saga, context, refusals);
     }
 }

@@ -10,6 +10,7 @@ import dev.casty.runtime.actor.delivery.DeliveryTerms;
 import dev.casty.runtime.actor.delivery.StoredReplyTo;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.Barrier;
+import dev.casty.runtime.actor.host.CallResult;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.durable.Persistence;
@@ -24,6 +25,8 @@ import dev.casty.runtime.durable.effects.stream.EventReads;
 import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.spi.ActorPlan;
 import dev.casty.spi.GeneratedRef;
+import dev.casty.spi.SagaActor;
+import dev.casty.spi.SagaProgress;
 import dev.casty.spi.Target;
 import dev.casty.telemetry.MessageInfo;
 import java.time.Duration;
@@ -175,7 +178,9 @@ final class CellEffects implements EffectHost {
         }
         var persistence = cell.persistence();
         var parts = persistence == null ? null : persistence.state().partsIfAny();
-        if (persistence != null && parts != null && parts.hasRequests()) {
+        if (persistence != null
+                && parts != null
+                && (parts.hasRequests() || cell.instanceIfAny() instanceof SagaActor)) {
             of(cell, persistence); // a start or stop hook runs without the effects, which end the requests
         }
         if (cold.effects != null) {
@@ -295,6 +300,26 @@ final class CellEffects implements EffectHost {
     @Override
     public byte @Nullable [] storedSpec() {
         return StoredSpecs.own(cell);
+    }
+
+    @Override
+    public Object currentMessage() {
+        return cell.currentMessage("the current message");
+    }
+
+    @Override
+    public boolean handleResult(CallResult message) throws Throwable {
+        return CellSagas.callResultMethod(cell, message);
+    }
+
+    @Override
+    public void rollBackInPlace(Throwable refusal) {
+        Lifecycle.rollBackInPlace(cell, refusal);
+    }
+
+    @Override
+    public @Nullable SagaProgress sagaProgress() {
+        return cell.instanceIfAny() instanceof SagaActor<?> saga ? saga.sagaProgress() : null;
     }
 
     @Override

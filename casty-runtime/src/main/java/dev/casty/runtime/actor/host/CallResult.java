@@ -2,14 +2,23 @@ package dev.casty.runtime.actor.host;
 
 import dev.casty.Result;
 import dev.casty.runtime.actor.telemetry.Descriptions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The message for an {@code @OnResult} method. The name of this class appears in message metrics.
  *
  * @param receiver the actor class that was called
  * @param type the class of the call, as the receiver declares it
+ * @param id the call's delivery id
+ * @param refusal the exception with which the receiver has refused the call, if that is known
  */
-public record CallResult(Class<?> receiver, Class<?> type, Object call, Result<?> result) {
+public record CallResult(
+        Class<?> receiver,
+        Class<?> type,
+        Object call,
+        Result<?> result,
+        String id,
+        @Nullable Throwable refusal) {
     /** Leaves out the values, which may be sensitive. */
     @Override
     public String toString() {

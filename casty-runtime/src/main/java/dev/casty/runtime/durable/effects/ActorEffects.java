@@ -20,12 +20,14 @@ import dev.casty.runtime.durable.effects.outbox.OutboxSender;
 import dev.casty.runtime.durable.effects.outbox.RunningRepairs;
 import dev.casty.runtime.durable.effects.repair.ActorRepair;
 import dev.casty.runtime.durable.effects.repair.EffectListing;
+import dev.casty.runtime.durable.effects.saga.SagaSession;
 import dev.casty.runtime.durable.effects.wakeup.WakeUpPoller;
 import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.spi.GeneratedRef;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +45,7 @@ public final class ActorEffects {
     private @Nullable RequestReceiver requests;
     private @Nullable EventEmitter emitter;
     private @Nullable RunningRepairs repairs;
+    private final @Nullable SagaSession saga;
     private boolean isClosed;
 
     /** Whether this child has reminders, as last reported to its top-level ancestor; null if never reported. */
@@ -51,6 +54,7 @@ public final class ActorEffects {
     public ActorEffects(EffectHost host, SystemEffects system, StateParts parts) {
         activation = new EffectContext(host, system, parts);
         stashed = new StashedEffects(activation);
+        saga = activation.isSaga() ? new SagaSession(activation, this::sender, this::repairs) : null;
     }
 
     /** Whether these effects belong to the state that the actor has now. */
@@ -93,7 +97,20 @@ public final class ActorEffects {
     // ---- for handlers
 
     public void deliver(GeneratedRef to, Object message, DeliveryTerms.Kind kind) {
-        sender().deliver(to, message, kind, 0);
+        deliver(to, message, kind, 0);
+    }
+
+    private void deliver(GeneratedRef to, Object message, DeliveryTerms.Kind kind, long timeoutMillis) {
+        if (saga == null) {
+            sender().deliver(to, message, kind, timeoutMillis);
+        } else {
+            saga.deliver(to, message, kind, timeoutMillis);
+        }
+    }
+
+    /** Returns the session of an actor that is a saga. */
+    public SagaSession saga() {
+        return Objects.requireNonNull(saga, "saga");
     }
 
     public DeliveryBacklog backlog() {
@@ -104,7 +121,7 @@ public final class ActorEffects {
     public void call(GeneratedRef to, Object message, @Nullable Duration timeout) {
         long millis = timeout == null ? CallSender.NO_TIMEOUT : CallSender.millisOf(timeout);
         sender().calls().requireCapacity();
-        sender().deliver(to, message, DeliveryTerms.Kind.ORDINARY, millis);
+        deliver(to, message, DeliveryTerms.Kind.ORDINARY, millis);
     }
 
     /** Stores the deferred reply to a {@code once} request or a call. */
@@ -121,6 +138,9 @@ public final class ActorEffects {
 
     /** Makes the running handler end with an erasure. */
     public void eraseAtEnd() {
+        if (saga != null) {
+            saga.beforeErasure();
+        }
         activation.host.persistence().eraseAtEnd(new Erasure(activation));
     }
 
@@ -303,6 +323,9 @@ public final class ActorEffects {
     /** Called within the deleting handler's change. A dormant activation completes any remaining work. */
     public void deleted() {
         stashed.deleted();
+        if (saga != null) {
+            saga.deleted();
+        }
         if (activation.parts.hasRequests()) {
             requests().deleted();
         }

@@ -83,6 +83,11 @@ final class RequestExpiry {
         };
     }
 
+    /** Returns the expiry time of the answer to a withdrawal. */
+    long ofWithdrawal() {
+        return clock.latestMillis() + UNRELEASED_MILLIS;
+    }
+
     /** Returns the expiry time of a pending request that is being answered. */
     long ofAnswered(Request pending) {
         return pending.prefix().equals(RequestTable.ID)

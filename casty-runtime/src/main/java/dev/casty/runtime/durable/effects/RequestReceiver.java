@@ -20,6 +20,7 @@ import dev.casty.runtime.durable.effects.outbox.ReplyReleases;
 import dev.casty.runtime.durable.parts.Fingerprint;
 import dev.casty.runtime.durable.parts.RequestTable;
 import dev.casty.runtime.durable.parts.RequestTable.Request;
+import dev.casty.runtime.durable.parts.StoredReply;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -139,7 +140,7 @@ final class RequestReceiver {
         } else if (call.previous() > last || stashedDeliveries.holdsBack(call.delivery())) {
             call.rejectAsEarly();
         } else if (kind == RequestTag.Kind.WITHDRAWAL) {
-            return withdraw(call);
+            return withdraw(request, call);
         } else if (table.calls()
                 .hasCapacity(call.sequence(), !request.tag.name().isEmpty())) {
             return true;
@@ -158,13 +159,22 @@ final class RequestReceiver {
         }
     }
 
-    private boolean withdraw(DeliveredMessage call) {
+    private boolean withdraw(RequestMessage request, DeliveredMessage call) {
         if (activation.host.status() == EffectHost.Status.DORMANT
                 && !activation.host.persistence().isStored()) {
             call.rejectAsAbandoned(); // bookkeeping must not create a state
         } else {
             activation.parts.marks().mark(call.sequence(), call.number());
-            activation.commitRefusal(call.replyEffect(noReply(call.message(), "the call was withdrawn")));
+            // Stored like a reply, because a repetition could not tell a withdrawn call from a forgotten one.
+            var status = noReply(call.message(), RequestTag.WITHDRAWN);
+            expiry.put(new Request(
+                    request.key,
+                    RequestTable.IMMEDIATE,
+                    0,
+                    expiry.ofWithdrawal(),
+                    request.fingerprint(),
+                    StoredReply.none(status.text())));
+            activation.commitRefusal(call.replyEffect(status));
         }
         return false;
     }

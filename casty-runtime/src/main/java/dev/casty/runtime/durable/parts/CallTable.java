@@ -133,7 +133,11 @@ public final class CallTable extends KeyedPart<CallTable.Call> {
 
     /** Ends a call with an unknown outcome, as part of the current change. */
     public void abandon(Call call) {
-        add(call.with(call.isOrphan(), StoredReply.none("an operator has dropped the call")));
+        abandon(call, "an operator has dropped the call");
+    }
+
+    public void abandon(Call call, String reason) {
+        add(call.with(call.isOrphan(), StoredReply.none(reason)));
     }
 
     /** Keeps the results of all calls from reaching a later incarnation. */

@@ -97,6 +97,7 @@ public record PendingErasure(StateParts parts) {
                     .filter(RequestTable.Request::isCall)
                     .forEach(each -> messages.add(each.reply().value()));
         }
+        messages.addAll(new SagaNotes(parts).heldMessages());
         if (parts.hasStash()) {
             parts.stash().items().forEach(each -> messages.add(each.message()));
         }

@@ -276,7 +276,7 @@ public final class StateParts {
         return changes(encoder, false);
     }
 
-    /** With {@code ignoresReceipts}, deduplication marks and stored replies don't need an entry of their own. */
+    /** With {@code ignoresReceipts}, deduplication marks, stored replies and dead letters don't need an entry of their own. */
     public @Nullable PartChanges changes(StateEncoder encoder, boolean ignoresReceipts) {
         var values = new byte[all.length] @Nullable [];
         boolean needsEntry = false;
@@ -284,7 +284,8 @@ public final class StateParts {
             var part = all[index];
             if (part != null) {
                 values[index] = part.change(encoder);
-                boolean isIgnored = ignoresReceipts && (index == MARKS || index == REQUESTS);
+                boolean isIgnored = ignoresReceipts
+                        && (index == MARKS || index == REQUESTS || index == OUTBOX && outbox().pending() == 0);
                 needsEntry |= values[index] != null && !part.canWait() && !isIgnored;
             }
         }

@@ -15,6 +15,8 @@ import dev.casty.runtime.durable.parts.StoredMessage;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Addresses;
 import dev.casty.spi.GeneratedRef;
+import dev.casty.spi.SagaActor;
+import dev.casty.stream.Emitted;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -54,6 +56,10 @@ public final class EffectContext {
 
     public ActorType<?, ?> type() {
         return host.plan().type();
+    }
+
+    public boolean isSaga() {
+        return SagaActor.class.isAssignableFrom(type().actorClass());
     }
 
     public void count(Count count) {
@@ -173,6 +179,15 @@ public final class EffectContext {
         var codec = codecs.message(number);
         var bytes = host.persistence().state().encode(out -> codec.write(out, message));
         return new StoredMessage(codecs.stableName(number), codecs.signature(number), bytes);
+    }
+
+    /** Whether a delivery passes one of this actor's events to a follower. */
+    public boolean isEvent(ActorType<?, ?> receiver, Object message) {
+        var events = type().events();
+        return events != null
+                && events.followers().contains(receiver.standsFor().actorClass())
+                && (message instanceof Emitted<?>
+                        || events.protocol().messages().indexOf(message.getClass()) >= 0);
     }
 
     /** Decides the terms of an effect that this actor handles itself: a reply, a reminder or a stashed message. */

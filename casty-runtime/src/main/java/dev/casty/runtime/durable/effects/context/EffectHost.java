@@ -2,12 +2,14 @@ package dev.casty.runtime.durable.effects.context;
 
 import dev.casty.codec.Surroundings;
 import dev.casty.runtime.actor.host.Barrier;
+import dev.casty.runtime.actor.host.CallResult;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.durable.effects.ActorEffects;
 import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.spi.ActorPlan;
 import dev.casty.spi.GeneratedRef;
+import dev.casty.spi.SagaProgress;
 import dev.casty.telemetry.MessageInfo;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +56,19 @@ public interface EffectHost {
      * @throws dev.casty.codec.CodecException if a constructor argument can't be encoded
      */
     byte @Nullable [] storedSpec();
+
+    /** Returns the message that is being handled. */
+    Object currentMessage();
+
+    /** Passes the result of a call to its {@code @OnResult} method. Returns false if there is none. */
+    boolean handleResult(CallResult message) throws Throwable;
+
+    /** Discards the running handler's changes and effects so far. It may then make new ones. */
+    void rollBackInPlace(Throwable refusal);
+
+    /** Returns the position of a running saga, or null for any other actor. */
+    @Nullable
+    SagaProgress sagaProgress();
 
     /** Whether the mailbox has a message. May only be called between two messages. */
     boolean hasMessages();

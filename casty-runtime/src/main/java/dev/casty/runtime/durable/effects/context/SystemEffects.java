@@ -19,12 +19,15 @@ import dev.casty.telemetry.Measure;
 import dev.casty.telemetry.StuckEffect;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Holds the system-wide state of deliveries and reminders, and reports their metrics and health. Thread-safe. */
@@ -52,6 +55,7 @@ public final class SystemEffects {
     private final RetentionClock retentionClock;
     private final EventWatches eventWatches;
     private final FailureRegistry registry;
+    private final WaitingSagas waitingSagas;
     private final HandoverCache<CompletableFuture<AttemptResult>> attemptsInFlight;
     private final Set<List<Class<?>>> discardedResults = ConcurrentHashMap.newKeySet();
 
@@ -69,6 +73,7 @@ public final class SystemEffects {
         this.wakeControl = wakeControl;
         retentionClock = new RetentionClock(platform.clock());
         registry = new FailureRegistry(platform.clock(), platform.scheduler(), platform.callbacks(), events);
+        waitingSagas = new WaitingSagas(platform.clock());
         attemptsInFlight = new HandoverCache<>(platform.clock());
         holdCheck = wakeControl.isOpen()
                 ? () -> {}
@@ -152,6 +157,10 @@ public final class SystemEffects {
         return changedActors;
     }
 
+    public WaitingSagas waitingSagas() {
+        return waitingSagas;
+    }
+
     public StateLocks stateLocks() {
         return stateLocks;
     }
@@ -185,7 +194,9 @@ public final class SystemEffects {
 
     /** Returns the stuck effects, oldest first. */
     public List<StuckEffect> stuck() {
-        return registry.stuck();
+        return Stream.concat(registry.stuck().stream(), waitingSagas.stuck().stream())
+                .sorted(Comparator.comparing(StuckEffect::age).reversed())
+                .toList();
     }
 
     public List<Figure> figures() {
@@ -202,14 +213,23 @@ public final class SystemEffects {
         if (since != null && !wakeControl.isOpen()) {
             return Optional.of(Health.Reason.warning(STILL_HELD, since));
         }
-        var stuck = stuck();
-        return stuck.stream()
-                .findFirst()
-                .map(oldest -> Health.Reason.warning(
-                        "stuck deliveries, replies or reminders: " + stuck.size() + ". The oldest is "
-                                + oldest.message() + " from " + oldest.sender() + " to " + oldest.receiver()
-                                + "; the log has the cause",
-                        clock().instant().minus(oldest.age())));
+        var effects = registry.stuck();
+        var sagas = waitingSagas.stuck();
+        var text = new StringJoiner("; ", "", "; the log has the cause");
+        if (!effects.isEmpty()) {
+            var oldest = effects.getFirst();
+            text.add("stuck deliveries, replies or reminders: " + effects.size() + ". The oldest is " + oldest.message()
+                    + " from " + oldest.sender() + " to " + oldest.receiver());
+        }
+        if (!sagas.isEmpty()) {
+            text.add("sagas that wait for an operator: " + sagas.size() + ". The oldest is "
+                    + sagas.getFirst().sender() + " at " + sagas.getFirst().message());
+        }
+        return Stream.concat(effects.stream(), sagas.stream())
+                .map(StuckEffect::age)
+                .max(Comparator.naturalOrder())
+                .map(age ->
+                        Health.Reason.warning(text.toString(), clock().instant().minus(age)));
     }
 
     public void close() {

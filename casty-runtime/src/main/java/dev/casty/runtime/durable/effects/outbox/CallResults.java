@@ -1,6 +1,7 @@
 package dev.casty.runtime.durable.effects.outbox;
 
 import dev.casty.Result;
+import dev.casty.runtime.actor.delivery.RequestTag;
 import dev.casty.runtime.actor.host.CallResult;
 import dev.casty.runtime.actor.retry.RetryPolicy;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
@@ -60,7 +61,7 @@ final class CallResults {
             call.retry.setWithin(wait);
         } else if (call.stored().isOrphan()) {
             discard(call);
-        } else if (activation.canHandle()) {
+        } else if (activation.canHandle() && !call.awaitsWithdrawal()) {
             try {
                 activation.host.enqueueFirst(new ResultMessage(call, decode(call)));
                 waiting.remove(call);
@@ -80,10 +81,13 @@ final class CallResults {
             case DONE ->
                 new Result.Done<@Nullable Object>(outcome.reply(type.codecs(), number, activation.host.surroundings()));
             case REFUSED -> new Result.Refused<>(outcome.reason());
-            case PENDING, NO_REPLY -> new Result.Unknown<>();
+            case PENDING, NO_REPLY ->
+                call.needsCertainty() && outcome.reason().endsWith(RequestTag.WITHDRAWN)
+                        ? new Result.Refused<>(RequestTag.WITHDRAWN)
+                        : new Result.Unknown<>();
         };
-        var message =
-                new CallResult(type.standsFor().actorClass(), type.messages().classOf(number), sent, result);
+        var message = new CallResult(
+                type.standsFor().actorClass(), type.messages().classOf(number), sent, result, call.id, null);
         return call.content == null
                 ? activation.host.observe(MessageInfo.Kind.MESSAGE, message)
                 : ObservedMessage.followUp(

@@ -23,8 +23,8 @@ import java.util.Base64;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -64,7 +64,7 @@ public final class CallSender {
     /** The calls that are asking their receivers for a reply. */
     final Set<OpenCall> inquiring = new HashSet<>();
 
-    private final Map<String, OpenCall> open = new LinkedHashMap<>();
+    private final SequencedMap<String, OpenCall> open = new LinkedHashMap<>();
 
     /** The calls of an earlier activation, until background work may start. */
     private List<OpenCall> recovered;
@@ -139,6 +139,11 @@ public final class CallSender {
                 return true;
             }
         });
+    }
+
+    /** Returns the delivery id of the call that was added last. */
+    public String latestId() {
+        return open.lastEntry().getKey();
     }
 
     void closed(OpenCall call) {
@@ -225,10 +230,36 @@ public final class CallSender {
         return new AttemptResult(null, null, false);
     }
 
-    /** Ends a call without a deadline whose receiver has stopped for good. Any other call ends at its deadline. */
+    /** Called if the receiver of a call has stopped for good. */
     void undeliverable(OutboxEntry entry) {
-        if (waitsForever(entry)) {
-            Objects.requireNonNull(open.get(entry.id()), "call").resolve(StoredReply.none("the receiver has stopped"));
+        var call = open.get(entry.id());
+        if (call != null) {
+            call.undeliverable();
+        }
+    }
+
+    /**
+     * Withdraws the calls of a saga's step that their receivers have yet to confirm, as part of the running handler's change.
+     *
+     * @param mustBeCertain whether to leave out receivers that are not durable, whose result would be unknown
+     */
+    public void withdrawStepCalls(boolean mustBeCertain) {
+        for (var call : open.values()) {
+            if (call.isPending()
+                    && call.needsCertainty()
+                    && call.isUndelivered()
+                    && (!mustBeCertain || call.hasDurableReceiver())) {
+                table.abandon(call.stored(), OpenCall.GIVEN_UP);
+                activation.hold(DeferredEffect.of(() -> activation.runInTurn(() -> givenUp(call.id))));
+            }
+        }
+    }
+
+    /** The receiver may have answered while the withdrawal was being committed. */
+    private void givenUp(String id) {
+        var call = table.get(id);
+        if (call != null && call.reply().reason().equals(OpenCall.GIVEN_UP)) {
+            repaired(id);
         }
     }
 

@@ -10,6 +10,7 @@ import dev.casty.runtime.durable.effects.context.ActivationTimer;
 import dev.casty.runtime.durable.effects.context.EffectContext;
 import dev.casty.runtime.durable.effects.context.FailureTracker.Subject;
 import dev.casty.runtime.durable.parts.CallTable.Call;
+import dev.casty.runtime.durable.parts.SagaNotes;
 import dev.casty.runtime.durable.parts.StoredReply;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.MessageCodecs;
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If the receiver defers its reply, it usually promises to announce it, and the call does nothing until then.
  * Without a promise, the call polls. Either way the reply is fetched with an inquiry, which never reaches a handler.
+ *
+ * <p>The call of a saga's step must not be undone on a guess. If it ends without a reply, its result waits until a durable
+ * receiver has answered the withdrawal, and that answer replaces the outcome.
  */
 final class OpenCall {
     private static final long POLL_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -33,6 +37,9 @@ final class OpenCall {
 
     /** How long the last inquiry for a deferred reply may take. */
     private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** The reason of an outcome that gives way to a deferred reply. It is stored. */
+    static final String GIVEN_UP = "its step has been given up";
 
     final String id;
     final boolean hasDeadline;
@@ -50,6 +57,9 @@ final class OpenCall {
     private final long deadlineNanos;
     private long graceEndNanos;
     private boolean isInGrace;
+
+    /** Whether the delivery of the call or of its withdrawal has ended, although the outbox may still have it. */
+    private boolean isDelivered;
 
     /** Identifies the inquiry in flight, or is null. */
     private @Nullable Object inquiry;
@@ -98,6 +108,27 @@ final class OpenCall {
         return receiverType == null ? receiver().type() : receiverType;
     }
 
+    /** Whether this is the call of a saga's step or undo method. */
+    boolean needsCertainty() {
+        return activation.isSaga() && !new SagaNotes(activation.parts).isOutsideCall(id);
+    }
+
+    /** Whether the receiver may have yet to see the call. */
+    boolean isUndelivered() {
+        return !isDelivered && activation.parts.outbox().findPending(id) != null;
+    }
+
+    /** Whether the outcome is unknown only until the receiver answers the withdrawal. */
+    boolean awaitsWithdrawal() {
+        var call = sender.table.get(id);
+        return call != null
+                && call.reply().state() == StoredReply.State.NO_REPLY
+                && !call.isOrphan()
+                && needsCertainty()
+                && isUndelivered()
+                && hasDurableReceiver();
+    }
+
     private CallPeer receiver() {
         return CallPeer.at(stored().receiver(), activation);
     }
@@ -139,10 +170,41 @@ final class OpenCall {
 
     /** Takes the answer that has confirmed the call's delivery. */
     void confirmed(@Nullable Object reply, ActorType<?, ?> receiver, @Nullable Object sent) {
+        boolean wasWithdrawn = awaitsWithdrawal();
+        isDelivered = true;
+        if (wasWithdrawn) {
+            reopen(reply);
+        }
         if (isPending()) {
             content = sent;
             receiverType = receiver;
             answered(reply, false);
+        } else if (wasWithdrawn) {
+            sender.results.offer(this);
+        }
+    }
+
+    /** A receiver that has deferred its reply is waited for, but not beyond a deadline or against an operator's will. */
+    private void reopen(@Nullable Object reply) {
+        boolean isDeferred = reply instanceof RequestStatus status && status.kind() == RequestStatus.Kind.PENDING;
+        if (!isDeferred || stored().reply().reason().equals(GIVEN_UP)) {
+            sender.table.resolve(stored(), StoredReply.PENDING);
+            sender.results.forget(this);
+            isInGrace = false;
+            if (hasDeadline) {
+                deadline.setWithin(nanosLeft());
+            }
+        }
+    }
+
+    /** The receiver has stopped for good. A call with a deadline ends at that deadline. */
+    void undeliverable() {
+        boolean wasWithdrawn = awaitsWithdrawal();
+        isDelivered = true;
+        if (wasWithdrawn) {
+            sender.results.offer(this);
+        } else if (isPending() && !hasDeadline) {
+            resolve(StoredReply.none("the receiver has stopped"));
         }
     }
 
@@ -281,7 +343,7 @@ final class OpenCall {
         inquire();
     }
 
-    private boolean hasDurableReceiver() {
+    boolean hasDurableReceiver() {
         try {
             var receiver = receiver();
             return activation
@@ -301,12 +363,14 @@ final class OpenCall {
     void resolve(StoredReply outcome) {
         sender.table.resolve(stored(), outcome);
         sender.releases.count(outcome);
-        activation.count(
-                switch (outcome.state()) {
-                    case DONE -> Count.CALLS_DONE;
-                    case REFUSED -> Count.CALLS_REFUSED;
-                    case PENDING, NO_REPLY -> Count.CALLS_UNKNOWN;
-                });
+        if (!awaitsWithdrawal()) {
+            activation.count(
+                    switch (outcome.state()) {
+                        case DONE -> Count.CALLS_DONE;
+                        case REFUSED -> Count.CALLS_REFUSED;
+                        case PENDING, NO_REPLY -> Count.CALLS_UNKNOWN;
+                    });
+        }
         boolean hasExpired = hasDeadline && !deadline.isSet() || isInGrace;
         stopWaiting();
         sender.results.offer(this);

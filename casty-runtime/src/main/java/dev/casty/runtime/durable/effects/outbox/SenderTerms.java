@@ -45,7 +45,10 @@ final class SenderTerms {
 
     /** Decides the terms of a new delivery. Generated code passes events to followers as ordinary deliveries. */
     DeliveryTerms ofDelivery(Destination to, Object message, Kind requested) {
-        return decide(to, message, requested == Kind.ORDINARY && isEvent(to, message) ? Kind.EVENT : requested);
+        return decide(
+                to,
+                message,
+                requested == Kind.ORDINARY && activation.isEvent(to.type, message) ? Kind.EVENT : requested);
     }
 
     DeliveryTerms decide(Destination to, @Nullable Object message, Kind kind) {
@@ -65,7 +68,8 @@ final class SenderTerms {
             return terms;
         }
         var message = content == null ? null : ObservedMessage.unwrap(content);
-        boolean isEvent = !stored.isCall() && (message == null ? isEvent(to, stored.type()) : isEvent(to, message));
+        boolean isEvent = !stored.isCall()
+                && (message == null ? isEvent(to, stored.type()) : activation.isEvent(to.type, message));
         return decide(to, message, isEvent ? Kind.EVENT : Kind.ORDINARY);
     }
 
@@ -85,14 +89,6 @@ final class SenderTerms {
     private int durableAttempts(Destination to) {
         return RetryPolicy.defaultAttempts(
                 activation.host.receivers().planOf(to.receiver, to.type).supervision());
-    }
-
-    private boolean isEvent(Destination to, Object message) {
-        var events = activation.type().events();
-        return events != null
-                && events.followers().contains(to.type.standsFor().actorClass())
-                && (message instanceof Emitted<?>
-                        || events.protocol().messages().indexOf(message.getClass()) >= 0);
     }
 
     private boolean isEvent(Destination to, String storedType) {

@@ -1,0 +1,60 @@
+package dev.casty.runtime.durable.effects.context;
+
+import dev.casty.runtime.time.Clock;
+import dev.casty.telemetry.StuckEffect;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+
+/**
+ * The sagas on this node that can't continue by themselves. They needn't stay in memory: each reports itself again at an
+ * interval, and one that doesn't has moved to another node. Thread-safe.
+ */
+public final class WaitingSagas {
+    public static final Duration INTERVAL = Duration.ofMinutes(5);
+
+    private static final long EXPIRY_NANOS = INTERVAL.plusMinutes(1).toNanos();
+    private static final int MAX_LISTED = 10_000;
+
+    private final Clock clock;
+    private final SequencedMap<String, Report> reports = new LinkedHashMap<>();
+
+    private record Report(String path, String step, String reason, Instant since, long nanos) {}
+
+    WaitingSagas(Clock clock) {
+        this.clock = clock;
+    }
+
+    public synchronized void report(String path, String step, String reason, Instant since) {
+        reports.putLast(path, new Report(path, step, reason, since, clock.nanoTime()));
+        if (reports.size() > MAX_LISTED) {
+            reports.pollFirstEntry();
+        }
+    }
+
+    public synchronized boolean contains(String path) {
+        return reports.containsKey(path);
+    }
+
+    public synchronized void remove(String path) {
+        reports.remove(path);
+    }
+
+    /** Returns the sagas as stuck effects, oldest first. */
+    synchronized List<StuckEffect> stuck() {
+        reports.values().removeIf(each -> clock.nanoTime() - each.nanos() > EXPIRY_NANOS);
+        return reports.values().stream()
+                .sorted(Comparator.comparing(Report::since))
+                .map(each -> new StuckEffect(
+                        each.path(),
+                        each.path(),
+                        "the step " + each.step(),
+                        0,
+                        Duration.between(each.since(), clock.instant()),
+                        each.reason()))
+                .toList();
+    }
+}

@@ -1,0 +1,286 @@
+package dev.casty.runtime.durable.effects.saga;
+
+import dev.casty.codec.Unpacker;
+import dev.casty.runtime.actor.delivery.DeliveryTerms;
+import dev.casty.runtime.actor.host.DeferredEffect;
+import dev.casty.runtime.durable.effects.context.WaitingSagas;
+import dev.casty.runtime.durable.effects.outbox.CallSender;
+import dev.casty.runtime.durable.effects.saga.SagaMachine.Next;
+import dev.casty.runtime.durable.effects.saga.SagaState.Effect;
+import dev.casty.runtime.durable.effects.saga.SagaState.Stage;
+import dev.casty.saga.Resolve;
+import dev.casty.saga.Resume;
+import dev.casty.saga.SagaStatus;
+import dev.casty.spi.ActorCell;
+import dev.casty.spi.Addresses;
+import dev.casty.spi.GeneratedContext;
+import dev.casty.spi.GeneratedRef;
+import dev.casty.spi.SagaActor;
+import dev.casty.spi.SagaProgress;
+import dev.casty.spi.SagaStep;
+import io.netty.buffer.Unpooled;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Carries out the decisions of a {@link SagaMachine} with deliveries and reminders, as part of one handler's change. */
+final class SagaDriver<R extends @Nullable Object> {
+    /** The step name in the reminder with which a saga that can't continue reports itself. */
+    static final String REPORT = "(report)";
+
+    /** The step name in the reminder that deletes an ended saga. */
+    static final String DELETION = "";
+
+    private static final String REMINDER = "casty.saga";
+
+    final SagaPlan plan;
+    final SagaResults<R> results;
+
+    private final SagaActor<R> saga;
+    private final GeneratedContext<?> context;
+    private final ActorCell cell;
+    private final SagaSession session;
+    private @Nullable SagaMachine machine;
+
+    SagaDriver(SagaActor<R> saga, GeneratedContext<?> context, ActorCell cell, SagaSession session) {
+        this.saga = saga;
+        this.context = context;
+        this.cell = cell;
+        this.session = session;
+        plan = new SagaPlan(session.activation.path, saga.sagaSteps(context));
+        results = new SagaResults<>(saga, session);
+    }
+
+    // ---- the stored state
+
+    SagaProgress progress() {
+        return Objects.requireNonNull(saga.sagaProgress(), "progress");
+    }
+
+    SagaStatus status() {
+        return progress().status();
+    }
+
+    /** Returns the machine of a saga that has been started. */
+    SagaMachine machine() {
+        if (machine == null) {
+            var state = SagaLedger.read(progress(), session.notes.ledger(), plan);
+            boolean isUnattempted = state.isAttempting(session.unattempted, false);
+            machine = new SagaMachine(
+                    plan, isUnattempted ? state.with(state.work().with(Effect.NONE)) : state);
+        }
+        return machine;
+    }
+
+    SagaState state() {
+        return machine().state();
+    }
+
+    void start() throws Exception {
+        machine = new SagaMachine(plan, SagaState.NEW);
+        perform(machine.start(), true);
+    }
+
+    /**
+     * Makes it durable that an attempt of the current step may have begun, unless the commit that started the step has.
+     */
+    void beginAttempt() {
+        var state = state();
+        if (state.step().equals(session.attempted) && !state.step().equals(session.unattempted)) {
+            machine().attemptFailed();
+        }
+        var required = machine().beforeAttempt();
+        if (!required.equals(state()) && !state.step().equals(session.unattempted)) {
+            session.notes.setLedger(SagaLedger.write(required, progress()));
+            var persistence = session.activation.host.persistence();
+            persistence.end(saga);
+            persistence.begin();
+            persistence.awaitWrites();
+        }
+        session.unattempted = "";
+        session.attempted = state.step();
+    }
+
+    /** Records the failure of an attempt, whose handler is about to be rolled back. */
+    void attemptFailed() {
+        var before = state();
+        machine().attemptFailed();
+        if (!state().equals(before)) {
+            session.notes.setLedgerDespiteFailure(SagaLedger.write(state(), progress()));
+        }
+    }
+
+    private void saveProgress(Instant since) {
+        saga.sagaProgress(SagaLedger.progressOf(state(), progress(), since));
+    }
+
+    // ---- decisions
+
+    /** Carries out a decision that doesn't come from the current step's own trigger, which may still be pending. */
+    void interrupt(Next next) throws Exception {
+        if (next != Next.NOTHING) {
+            session.sender.get().retryOwnDeliveries();
+        }
+        perform(next, false);
+    }
+
+    /**
+     * Carries out a decision, and those that follow from it.
+     *
+     * @param mayFail whether the handler has done nothing yet that must not be repeated if a condition throws
+     */
+    void perform(Next first, boolean mayFail) throws Exception {
+        if (first != Next.NOTHING && first != Next.WITHDRAW && first != Next.BLOCK) {
+            leaveStep();
+        }
+        var next = first;
+        Object time = null;
+        while (next == Next.DECIDE) {
+            saveProgress(context.clock().instant());
+            boolean holds;
+            try {
+                holds = conditionHolds();
+                time = holds && !state().step().isEmpty() ? timeOf(machine().current()) : null;
+            } catch (Exception e) {
+                if (mayFail) {
+                    throw e;
+                }
+                trigger(new Resume()); // fails in the same way, and is retried and reported
+                break;
+            }
+            next = machine().decided(holds);
+        }
+        saveProgress(next == Next.BEGIN || next == Next.END ? context.clock().instant() : status().since());
+        switch (next) {
+            case BEGIN -> begin(first == Next.BEGIN ? timeoutOfRepetition() : time);
+            case WITHDRAW -> withdraw();
+            case REPEAT_CALLS -> repeatCalls();
+            case BLOCK -> block();
+            case END -> end();
+            case DECIDE, NOTHING -> {}
+        }
+        if (next != Next.END) {
+            boolean isPrepared = state().step().equals(session.unattempted);
+            session.notes.setLedger(SagaLedger.write(isPrepared ? machine().beforeAttempt() : state(), progress()));
+        }
+    }
+
+    private void leaveStep() {
+        context.cancelReminder(REMINDER);
+        if (state().reason().isEmpty()) {
+            session.notes.setRefusal(null);
+        }
+        if (state().stage() != Stage.CALLING) {
+            session.notes.clearRefusedCalls();
+        }
+        session.deadLetters.find(SagaStatus.NEEDS_OPERATOR).forEach(session.deadLetters::dropAfterCommit);
+        var waiting = session.activation.system.waitingSagas();
+        if (waiting.contains(plan.saga())) {
+            session.activation.hold(DeferredEffect.of(() -> waiting.remove(plan.saga())));
+        }
+    }
+
+    /** The result is computed before the end, so that a failing {@code @End} method doesn't repeat the last step. */
+    private boolean conditionHolds() throws Exception {
+        if (state().step().isEmpty()) {
+            results.prepare();
+            return true;
+        }
+        return machine().current().condition().call();
+    }
+
+    private static @Nullable Object timeOf(SagaStep step) throws Exception {
+        var time = step.timeout().call();
+        if (time == null && step.kind() == SagaStep.Kind.SLEEP) {
+            throw new IllegalStateException("the @Sleep method " + step.name() + " must not return null");
+        }
+        return time;
+    }
+
+    private @Nullable Object timeoutOfRepetition() throws Exception {
+        return state().work().isUndo() ? null : timeOf(machine().current());
+    }
+
+    private void begin(@Nullable Object time) {
+        var step = machine().current();
+        if (state().work().isUndo()) {
+            trigger(Objects.requireNonNull(step.undoTrigger(), "undoTrigger"));
+            return;
+        }
+        if (time instanceof Instant instant) {
+            cell.remind(REMINDER, instant, Duration.ZERO, saga.sagaTimeout(step.name()));
+        } else if (time instanceof Duration delay) {
+            remind(delay.isNegative() ? Duration.ZERO : delay, step.name());
+        }
+        var trigger = step.trigger();
+        if (trigger != null) {
+            boolean isImmediate = session.activation.type().limit(trigger) == null;
+            session.unattempted = isImmediate && state().work().effect() == Effect.NONE ? step.name() : "";
+            trigger(trigger);
+        } else if (progress().early().containsKey(step.name())) {
+            trigger(new Resume());
+        }
+    }
+
+    private void remind(Duration delay, String step) {
+        cell.remind(REMINDER, delay, Duration.ZERO, saga.sagaTimeout(step));
+    }
+
+    /** A delivery is sent only after the commit, and this kind is never given up. */
+    void trigger(Object message) {
+        session.sender.get().deliver(GeneratedRef.of(context.self()), message, DeliveryTerms.Kind.COMPENSATION, 0);
+    }
+
+    /** A final step would have to wait for an operator if a withdrawal left its outcome unknown. */
+    private void withdraw() {
+        boolean mustBeCertain = state().isPastPoint() || machine().isAtFinalStep();
+        session.sender.get().calls().withdrawStepCalls(mustBeCertain);
+        remind(WaitingSagas.INTERVAL, REPORT);
+    }
+
+    private void repeatCalls() {
+        var surroundings = session.activation.host.surroundings();
+        var refused = session.notes.refusedCalls();
+        session.notes.clearRefusedCalls();
+        for (var each : refused) {
+            var address = new Unpacker(Unpooled.wrappedBuffer(each.receiver()), surroundings);
+            var to = GeneratedRef.of(Addresses.of(surroundings).unpackAnyActor(address));
+            var message = each.message().decode(to.actorType(), surroundings);
+            session.sender.get().deliver(to, message, DeliveryTerms.Kind.ORDINARY, CallSender.NO_TIMEOUT);
+        }
+    }
+
+    private void block() {
+        if (session.deadLetters.find(SagaStatus.NEEDS_OPERATOR).isEmpty()) {
+            session.deadLetters.keep(takesResolve() ? Resolve.retry(state().step()) : new Resume(), status().reason());
+        }
+        report(status().reason());
+    }
+
+    /** A class that release 4e69c452 has compiled has no handler for it. */
+    boolean takesResolve() {
+        return session.activation.type().messages().indexOf(Resolve.class) >= 0;
+    }
+
+    /** Lists the saga as stuck, and has it reactivated to repeat that, on whichever node it is by then. */
+    void report(String reason) {
+        var waiting = session.activation.system.waitingSagas();
+        var status = status();
+        session.activation.hold(
+                DeferredEffect.of(() -> waiting.report(plan.saga(), status.step(), reason, status.since())));
+        remind(WaitingSagas.INTERVAL, REPORT);
+    }
+
+    private void end() throws Exception {
+        for (var step : List.copyOf(progress().early().keySet())) {
+            var early = Objects.requireNonNull(progress().early().get(step), step);
+            session.deadLetters.keep(early, "the saga has ended without running the step " + step);
+            saga.sagaProgress(progress().withEarly(step, null));
+        }
+        session.notes.ended();
+        remind(session.activation.type().requestRetention(), DELETION);
+        results.replyToWaiters();
+    }
+}

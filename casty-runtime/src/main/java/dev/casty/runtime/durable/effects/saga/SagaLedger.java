@@ -1,0 +1,190 @@
+package dev.casty.runtime.durable.effects.saga;
+
+import dev.casty.codec.Packer;
+import dev.casty.codec.Unpacker;
+import dev.casty.runtime.durable.effects.saga.SagaState.Completed;
+import dev.casty.runtime.durable.effects.saga.SagaState.Effect;
+import dev.casty.runtime.durable.effects.saga.SagaState.Replacements;
+import dev.casty.runtime.durable.effects.saga.SagaState.Stage;
+import dev.casty.runtime.durable.effects.saga.SagaState.Work;
+import dev.casty.saga.SagaStatus;
+import dev.casty.saga.SagaStatus.Phase;
+import dev.casty.spi.SagaProgress;
+import dev.casty.spi.SagaStep;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts a {@link SagaState} to and from its stored form: the {@link SagaProgress}, which every release understands,
+ * and a ledger with the rest. A node of release 4e69c452 changes only the former, so it takes precedence.
+ */
+final class SagaLedger {
+    private SagaLedger() {}
+
+    /** Returns the progress for a state whose step has begun at the given time. */
+    static SagaProgress progressOf(SagaState state, SagaProgress before, Instant since) {
+        var work = state.work();
+        var reason = state.stage() == Stage.BLOCKED
+                ? SagaStatus.NEEDS_OPERATOR + (work.calls() > 0 && work.isUndo() ? "undoing " : "") + state.step() + " "
+                        + work.failure()
+                : state.reason();
+        var completed = state.completed().stream().map(Completed::step).toList();
+        return before.with(new SagaStatus(state.phase(), state.step(), completed, reason, since))
+                .withCalls(
+                        state.stage() == Stage.CALLING
+                                ? new SagaProgress.Calls(work.effect() == Effect.COMMITTED, work.failure())
+                                : null);
+    }
+
+    @SuppressWarnings("EnumOrdinal") // part of the format
+    static byte[] write(SagaState state, SagaProgress progress) {
+        var out = new Packer(Unpooled.buffer());
+        var work = state.work();
+        out.packInt(positionOf(progress));
+        out.packInt(state.stage().ordinal());
+        out.packBoolean(work.isUndo());
+        out.packInt(work.effect().ordinal());
+        out.packBoolean(work.hasFailedAttempt());
+        out.packInt(work.calls());
+        out.packBoolean(work.hasUnknownCall());
+        out.packString(work.failure());
+        out.packString(work.givenUp());
+        out.packString(state.stage() == Stage.BLOCKED ? state.reason() : "");
+        out.packArrayHeader(state.completed().size());
+        for (var each : state.completed()) {
+            out.packString(each.step());
+            out.packInt(each.effect().ordinal());
+            out.packBoolean(each.owesUndo());
+        }
+        out.packString(state.point());
+        writeNames(state.replacements().settled(), out);
+        writeNames(state.replacements().promised(), out);
+        return ByteBufUtil.getBytes(out.buffer());
+    }
+
+    /** Identifies the position for which a ledger was written. These hash codes are specified, so they never change. */
+    private static int positionOf(SagaProgress progress) {
+        var status = progress.status();
+        return List.of(status.phase().name(), status.step(), status.since().toEpochMilli(), progress.calls() != null)
+                .hashCode();
+    }
+
+    private static void writeNames(Collection<String> names, Packer out) {
+        out.packArrayHeader(names.size());
+        names.forEach(out::packString);
+    }
+
+    private static Set<String> readNames(Unpacker in) {
+        var names = new TreeSet<String>();
+        for (int left = in.unpackArrayHeader(); left > 0; left--) {
+            names.add(in.unpackString());
+        }
+        return names;
+    }
+
+    /** Returns the state of a saga. Whatever the ledger lacks is derived from the running release. */
+    static SagaState read(SagaProgress progress, byte @Nullable [] ledger, SagaPlan plan) {
+        var status = progress.status();
+        var in = ledger == null ? null : new Unpacker(Unpooled.wrappedBuffer(ledger));
+        boolean isCurrent = in != null && in.unpackInt() == positionOf(progress);
+        var stored = in == null ? SagaState.NEW : read(in);
+        var completed = status.completed().stream()
+                .map(name -> completed(name, stored, plan))
+                .toList();
+        var stage = isCurrent ? stored.stage() : stageOf(progress, plan);
+        return new SagaState(
+                status.phase(),
+                status.step(),
+                stage,
+                withResults(isCurrent ? stored.work() : workOf(progress, stage, plan), progress.calls()),
+                stage == Stage.BLOCKED ? stored.reason() : status.reason(),
+                completed,
+                stored.isPastPoint() ? stored.point() : pointOf(completed, plan, isCurrent),
+                stored.replacements());
+    }
+
+    private static SagaState read(Unpacker in) {
+        var stage = Stage.values()[in.unpackInt()];
+        var work = new Work(
+                in.unpackBoolean(),
+                Effect.values()[in.unpackInt()],
+                in.unpackBoolean(),
+                in.unpackInt(),
+                in.unpackBoolean(),
+                in.unpackString(),
+                in.unpackString());
+        var reason = in.unpackString();
+        var completed = new ArrayList<Completed>();
+        for (int left = in.unpackArrayHeader(); left > 0; left--) {
+            completed.add(new Completed(in.unpackString(), Effect.values()[in.unpackInt()], in.unpackBoolean()));
+        }
+        var point = in.unpackString();
+        var replacements = new Replacements(readNames(in), readNames(in));
+        return new SagaState(Phase.RUNNING, "", stage, work, reason, completed, point, replacements);
+    }
+
+    private static Completed completed(String name, SagaState stored, SagaPlan plan) {
+        return stored.completed().stream()
+                .filter(each -> each.step().equals(name))
+                .findFirst()
+                .orElseGet(() -> new Completed(
+                        name,
+                        Effect.COMMITTED,
+                        plan.hasUndo(name) || plan.find(name).isEmpty()));
+    }
+
+    private static Stage stageOf(SagaProgress progress, SagaPlan plan) {
+        var status = progress.status();
+        if (status.hasEnded()) {
+            return Stage.ENDED;
+        } else if (progress.calls() != null) {
+            return Stage.CALLING;
+        }
+        return status.phase() == Phase.UNDOING || plan.step(status.step()).kind() == SagaStep.Kind.STEP
+                ? Stage.ATTEMPTING
+                : Stage.WAITING;
+    }
+
+    private static Work workOf(SagaProgress progress, Stage stage, SagaPlan plan) {
+        var status = progress.status();
+        boolean mayHaveBegun = stage == Stage.ATTEMPTING
+                && status.phase() == Phase.RUNNING
+                && plan.step(status.step()).reach() != SagaStep.Reach.ACTORS;
+        var work = status.phase() == Phase.UNDOING
+                ? Work.of(true, Effect.COMMITTED)
+                : Work.of(false, mayHaveBegun ? Effect.UNCERTAIN : Effect.NONE);
+        return work.withCalls(stage == Stage.CALLING ? Work.SEVERAL : 0, false);
+    }
+
+    private static Work withResults(Work work, SagaProgress.@Nullable Calls calls) {
+        if (calls == null) {
+            return work;
+        }
+        boolean hasUnrecordedFailure =
+                work.failure().isEmpty() && !calls.failure().isEmpty();
+        return (calls.hasEffect() ? work.with(Effect.COMMITTED) : work)
+                .withCalls(0, hasUnrecordedFailure)
+                .failed(calls.failure());
+    }
+
+    /** A declaration applies to the sagas that are already past it. Removing an undo method never makes a step final. */
+    private static String pointOf(List<Completed> completed, SagaPlan plan, boolean isCurrent) {
+        for (int at = 0; at < completed.size(); at++) {
+            var done = completed.get(at);
+            var earlier = isCurrent || done.owesUndo() ? List.<Completed>of() : completed.subList(0, at);
+            if (plan.find(done.step())
+                    .filter(each -> plan.isFinal(each, earlier))
+                    .isPresent()) {
+                return done.step();
+            }
+        }
+        return "";
+    }
+}

@@ -1,0 +1,397 @@
+package dev.casty.runtime.durable.effects.saga;
+
+import dev.casty.runtime.durable.effects.saga.SagaState.Completed;
+import dev.casty.runtime.durable.effects.saga.SagaState.Effect;
+import dev.casty.runtime.durable.effects.saga.SagaState.Replacements;
+import dev.casty.runtime.durable.effects.saga.SagaState.Stage;
+import dev.casty.runtime.durable.effects.saga.SagaState.Work;
+import dev.casty.saga.Resolve;
+import dev.casty.saga.SagaStatus.Phase;
+import dev.casty.spi.SagaStep;
+import dev.casty.spi.SagaStep.Kind;
+import dev.casty.spi.SagaStep.Reach;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Makes every decision of a saga, by the tables in {@code docs/decisions/sagas.md}. Each event changes the state and
+ * returns the work that follows. The class runs no user code, and has neither a clock nor storage.
+ */
+final class SagaMachine {
+    static final String CANCELED = "canceled: ";
+
+    private static final String TIMED_OUT = "timed out";
+
+    /** The work that follows an event. */
+    enum Next {
+        NOTHING,
+        /** Evaluate the condition of the current step, and report it with {@link #decided}. */
+        DECIDE,
+        /** Start the current step or its undo method. */
+        BEGIN,
+        /** Withdraw the open calls of the current step. */
+        WITHDRAW,
+        /** Make the refused calls of the current step again. */
+        REPEAT_CALLS,
+        /** Report that the saga needs an operator. */
+        BLOCK,
+        END
+    }
+
+    /** The result of one of the current step's calls. A withdrawn call has certainly had no effect. */
+    enum CallOutcome {
+        DONE,
+        REFUSED,
+        WITHDRAWN,
+        UNKNOWN
+    }
+
+    private final SagaPlan plan;
+    private final List<Completed> completed;
+    private Phase phase;
+    private String step;
+    private Stage stage;
+    private Work work;
+    private String reason;
+    private String point;
+    private Replacements replacements;
+
+    SagaMachine(SagaPlan plan, SagaState state) {
+        this.plan = plan;
+        completed = new ArrayList<>(state.completed());
+        phase = state.phase();
+        step = state.step();
+        stage = state.stage();
+        work = state.work();
+        reason = state.reason();
+        point = state.point();
+        replacements = state.replacements();
+    }
+
+    SagaState state() {
+        return new SagaState(phase, step, stage, work, reason, List.copyOf(completed), point, replacements);
+    }
+
+    SagaStep current() {
+        return plan.step(step);
+    }
+
+    /** Whether the saga can't be undone once the current step has taken effect. */
+    boolean isAtFinalStep() {
+        return phase == Phase.RUNNING && !step.isEmpty() && plan.isFinal(current(), completed);
+    }
+
+    // ---- choosing the next step
+
+    Next start() {
+        return decideFrom(0);
+    }
+
+    private Next decideFrom(int index) {
+        if (!reason.isEmpty()) {
+            return undoNext();
+        }
+        replacements.promised().forEach(plan::indexOf); // after a rollback, waits for the release that has them
+        int at = index;
+        for (; at < plan.steps().size() && !plan.applies(plan.steps().get(at), state()); at++) {
+            replacements = plan.after(plan.steps().get(at), state());
+        }
+        return moveTo(Phase.RUNNING, plan.nameAt(at), Stage.DECIDING, Work.NONE, Next.DECIDE);
+    }
+
+    /** The condition of the current step has been evaluated, or the saga's result if no step is left. */
+    Next decided(boolean holds) {
+        if (step.isEmpty()) {
+            return moveTo(Phase.COMPLETED, "", Stage.ENDED, Work.NONE, Next.END);
+        }
+        boolean runs = holds && plan.applies(current(), state());
+        replacements = plan.after(current(), state());
+        return runs ? begin() : proceed();
+    }
+
+    private Next begin() {
+        stage = current().kind() == Kind.STEP ? Stage.ATTEMPTING : Stage.WAITING;
+        return Next.BEGIN;
+    }
+
+    private Next proceed() {
+        return decideFrom(plan.indexOf(step) + 1);
+    }
+
+    private Next moveTo(Phase nextPhase, String nextStep, Stage nextStage, Work nextWork, Next next) {
+        phase = nextPhase;
+        step = nextStep;
+        stage = nextStage;
+        work = nextWork;
+        return next;
+    }
+
+    // ---- attempts and calls
+
+    /** Returns the state that must be durable before an attempt of the current step begins. */
+    SagaState beforeAttempt() {
+        boolean changes = stage == Stage.ATTEMPTING && work.effect() == Effect.NONE && isExternal();
+        return changes ? state().with(work.with(Effect.UNCERTAIN)) : state();
+    }
+
+    private boolean isExternal() {
+        return current().reach() != Reach.ACTORS;
+    }
+
+    /** An attempt has thrown an exception, and will be repeated. */
+    void attemptFailed() {
+        work = isExternal() && !work.isUndo() ? work.with(Effect.UNCERTAIN).withFailedAttempt() : work;
+    }
+
+    /**
+     * An attempt has returned, or has thrown a refusal. Call {@link #callsEnded} next.
+     *
+     * @param failure empty unless it has refused
+     */
+    void attemptEnded(int calls, String failure) {
+        if (failure.isEmpty() && calls == 0) {
+            work = work.with(Effect.COMMITTED);
+        } else if (failure.isEmpty() && isExternal() && mindsExternalWork()) {
+            work = work.with(Effect.UNCERTAIN);
+        } else if (failure.isEmpty() && !mindsExternalWork() || trustsRefusal()) {
+            work = work.with(Effect.NONE);
+        }
+        work = work.withCalls(calls, false).failed(failure);
+        stage = Stage.CALLING;
+    }
+
+    /** A step that makes calls often only reads from the services that it uses, unless its declaration says otherwise. */
+    private boolean mindsExternalWork() {
+        return current().isPointOfNoReturn()
+                || current().undo() != null && current().undoReach() != Reach.ACTORS;
+    }
+
+    /**
+     * Whether a refusal counts although a crash may have hidden an earlier attempt. A program that declares no point of
+     * no return must not start to wait for an operator after a restart.
+     */
+    boolean trustsRefusal() {
+        return work.effect() == Effect.UNCERTAIN
+                && !work.hasFailedAttempt()
+                && isAtFinalStep()
+                && !current().isPointOfNoReturn();
+    }
+
+    /**
+     * A call of the current step has its result. Call {@link #callsEnded} if it was the last.
+     *
+     * @param failure empty if it is done, and its {@code @OnResult} method has accepted that
+     * @param moreCalls the number of calls that this method has made
+     */
+    void answered(CallOutcome outcome, String failure, int moreCalls) {
+        if (outcome == CallOutcome.DONE || outcome == CallOutcome.UNKNOWN) {
+            work = work.with(Effect.COMMITTED);
+        }
+        work = work.withCalls(moreCalls, outcome == CallOutcome.UNKNOWN);
+        if (!failure.isEmpty()) {
+            work = work.failed(work.givenUp().isEmpty() ? failure : work.givenUp());
+        }
+    }
+
+    /** Whether the current step has an outcome that doesn't depend on calls that were made outside of it. */
+    boolean hasFailed() {
+        return !work.failure().isEmpty() || !work.givenUp().isEmpty();
+    }
+
+    /** None of the current step's calls is open. */
+    Next callsEnded() {
+        if (work.isUndo()) {
+            return work.failure().isEmpty() ? undone() : block();
+        }
+        boolean isLate = !work.givenUp().isEmpty() && work.calls() > 0 && !isAtFinalStep() && point.isEmpty();
+        return work.failure().isEmpty() && !isLate ? succeeded() : failed(work.givenUp());
+    }
+
+    // ---- waits, timeouts and cancellations
+
+    /**
+     * The method of the current {@code @Await} step has taken its message.
+     *
+     * @param failure empty unless it has refused the saga
+     */
+    Next received(String failure) {
+        work = Work.NONE;
+        if (failure.isEmpty()) {
+            return succeeded();
+        } else if (point.isEmpty()) {
+            fail(step + " " + failure);
+            return undoNext();
+        }
+        work = work.failed(failure);
+        return block();
+    }
+
+    Next timedOut() {
+        if (phase != Phase.RUNNING || work.isUndo()) {
+            return Next.NOTHING;
+        }
+        return switch (stage) {
+            case WAITING -> current().kind() == Kind.SLEEP ? succeeded() : failed(TIMED_OUT);
+            case ATTEMPTING -> failed(TIMED_OUT);
+            case CALLING -> giveUpCalls(TIMED_OUT);
+            case DECIDING, BLOCKED, ENDED -> Next.NOTHING;
+        };
+    }
+
+    /** Withdrawing some of several calls could leave a step half done, which only an undo method repairs. */
+    private Next giveUpCalls(String why) {
+        boolean mustFinish = !current().isOptional() && (isAtFinalStep() || !point.isEmpty());
+        if (!work.givenUp().isEmpty() || mustFinish && (work.calls() == Work.SEVERAL || work.effect() != Effect.NONE)) {
+            return Next.NOTHING;
+        }
+        work = work.givenUp(why);
+        return Next.WITHDRAW;
+    }
+
+    /** Returns why the saga refuses {@code Cancel} and {@code Abort}. */
+    Optional<String> whyNotCancelable() {
+        if (phase == Phase.COMPLETED) {
+            return Optional.of("is already completed");
+        } else if (phase != Phase.RUNNING) {
+            return Optional.empty();
+        } else if (!point.isEmpty()) {
+            return Optional.of(
+                    "can no longer be canceled, because its completed step " + point + " has no undo method");
+        }
+        return stage == Stage.BLOCKED && !work.isUndo()
+                ? Optional.of("can't be canceled, because its step " + step + " may have taken effect")
+                : Optional.empty();
+    }
+
+    Next cancel(String why, boolean givesUpStep) {
+        if (phase != Phase.RUNNING) {
+            return Next.NOTHING;
+        }
+        fail(CANCELED + why);
+        if (work.isUndo()) {
+            return Next.NOTHING;
+        } else if (stage == Stage.CALLING) {
+            return givesUpStep ? giveUpCalls("was given up") : Next.NOTHING;
+        }
+        return work.effect() == Effect.NONE || givesUpStep && !isAtFinalStep() ? undoWithCurrent() : Next.NOTHING;
+    }
+
+    // ---- the end of a step
+
+    private Next succeeded() {
+        if (point.isEmpty() && isAtFinalStep()) {
+            point = step;
+        }
+        if (!point.isEmpty()) {
+            reason = ""; // a cancellation came too late
+        }
+        completed.add(new Completed(step, Effect.COMMITTED, current().undo() != null));
+        return proceed();
+    }
+
+    private Next failed(String failure) {
+        work = work.failed(failure);
+        boolean hasEffect = work.effect() != Effect.NONE;
+        if (current().isOptional()) {
+            return hasEffect && current().undo() != null
+                    ? moveTo(phase, step, Stage.ATTEMPTING, Work.of(true, work.effect()), Next.BEGIN)
+                    : proceed();
+        } else if (!point.isEmpty() || hasEffect && isAtFinalStep()) {
+            return block();
+        }
+        fail(step + " " + work.failure());
+        return undoWithCurrent();
+    }
+
+    private void fail(String why) {
+        reason = reason.isEmpty() ? why : reason;
+    }
+
+    private Next block() {
+        stage = Stage.BLOCKED;
+        return Next.BLOCK;
+    }
+
+    // ---- undoing
+
+    private Next undoWithCurrent() {
+        if (work.effect() != Effect.NONE) {
+            completed.add(new Completed(step, work.effect(), current().undo() != null));
+        }
+        return undoNext();
+    }
+
+    private Next undoNext() {
+        while (!completed.isEmpty() && !plan.needsUndo(completed.getLast())) {
+            completed.removeLast();
+        }
+        if (completed.isEmpty()) {
+            return moveTo(Phase.UNDONE, "", Stage.ENDED, Work.NONE, Next.END);
+        }
+        var last = completed.getLast();
+        moveTo(Phase.UNDOING, last.step(), Stage.ATTEMPTING, Work.of(true, last.effect()), Next.BEGIN);
+        return plan.hasUndo(step) ? Next.BEGIN : undoIsMissing();
+    }
+
+    /** The running release has no method for the undo that is due. */
+    Next undoIsMissing() {
+        work = work.failed("needs an undo method, which this release doesn't have");
+        return block();
+    }
+
+    private Next undone() {
+        if (phase == Phase.RUNNING) {
+            return proceed();
+        }
+        completed.removeLast();
+        return undoNext();
+    }
+
+    // ---- an operator's decisions
+
+    /** Returns why the saga refuses a decision. */
+    Optional<String> whyNotResolvable(Resolve decision, boolean hasRefusedCalls) {
+        var action = decision.action();
+        if (stage == Stage.ENDED || !step.equals(decision.step())) {
+            return Optional.of("is not at the step " + decision.step());
+        } else if (stage == Stage.CALLING) {
+            return Optional.of(
+                    "waits for the results of calls. Drop those that must not be retried, which withdraws them");
+        } else if (action == Resolve.Action.UNDO && work.isUndo()) {
+            return Optional.of("is already undoing the step " + step + ", which can only be retried or skipped");
+        } else if (action == Resolve.Action.RETRY && work.calls() > 0 && (work.hasUnknownCall() || !hasRefusedCalls)) {
+            return Optional.of("can't repeat the step " + step + " safely, because its calls may have taken effect."
+                    + " Check their receivers, complete the work by hand, and skip the step");
+        }
+        return Optional.empty();
+    }
+
+    Next retry() {
+        if (stage == Stage.DECIDING) {
+            return Next.DECIDE;
+        }
+        work = work.retried();
+        if (work.calls() > 0) {
+            stage = Stage.CALLING;
+            return Next.REPEAT_CALLS;
+        } else if (work.isUndo()) {
+            stage = Stage.ATTEMPTING;
+            return plan.hasUndo(step) ? Next.BEGIN : undoIsMissing();
+        }
+        return begin();
+    }
+
+    Next skip() {
+        if (stage == Stage.DECIDING) {
+            return decided(false);
+        }
+        return work.isUndo() ? undone() : succeeded();
+    }
+
+    Next undoAnyway() {
+        point = "";
+        fail(work.failure().isEmpty() ? CANCELED + "by an operator" : step + " " + work.failure());
+        return undoWithCurrent();
+    }
+}

@@ -1,0 +1,115 @@
+package dev.casty.runtime.durable.effects.saga;
+
+import dev.casty.UnhandledMessageException;
+import dev.casty.runtime.actor.host.CallResult;
+import dev.casty.runtime.actor.retry.RetryPolicy;
+import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.durable.effects.saga.SagaSession.Scope;
+import dev.casty.saga.StepId;
+import dev.casty.saga.StepRefusedException;
+import dev.casty.spi.SagaActor;
+import dev.casty.spi.SagaRun;
+import dev.casty.spi.SagaStep;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/** Calls the methods of the user's class, and tells their refusals from their failures. */
+record SagaMethods(SagaActor<?> saga, SagaSession session, SagaRun.Refusals refusals) {
+    private static final int MAX_REASON_LENGTH = 450;
+
+    /** A call into the user's class. */
+    @FunctionalInterface
+    interface Body {
+        void run() throws Exception;
+    }
+
+    /**
+     * The outcome of a method that has not failed.
+     *
+     * @param isThrown whether the refusal was thrown, rather than passed to {@code ctx.refuse}
+     */
+    record Returned(int calls, @Nullable Throwable refusal, boolean isThrown) {
+        /** Returns the end of a sentence about the step, or an empty string. */
+        String failure() {
+            return refusal == null ? "" : refusedFor(refusal.getMessage());
+        }
+    }
+
+    static String refusedFor(@Nullable String reason) {
+        return "was refused: " + abbreviate(String.valueOf(reason));
+    }
+
+    static String abbreviate(String reason) {
+        return Descriptions.abbreviate(reason, MAX_REASON_LENGTH);
+    }
+
+    /** Makes an attempt of a step or an undo method, which a test may intercept. */
+    Returned attempt(Scope scope, SagaStep.Action action, String step, Object trigger) throws Exception {
+        var interceptor = saga.sagaInterceptor();
+        return call(scope, trigger, () -> {
+            if (interceptor != null) {
+                interceptor.before(idOf(step), scope != Scope.STEP);
+            }
+            action.run(idOf(step), trigger);
+        });
+    }
+
+    /** Passes a message to a {@code @Start} or {@code @Await} method. */
+    Returned receive(SagaStep.Action action, String step, Object message) throws Exception {
+        return call(Scope.OUTSIDE, message, () -> action.run(idOf(step), message));
+    }
+
+    /** Passes a result to its {@code @OnResult} method. */
+    void handleResult(CallResult message) throws Exception {
+        boolean isHandled;
+        try {
+            isHandled = session.activation.host.handleResult(message);
+        } catch (Exception | Error e) {
+            throw e;
+        } catch (Throwable e) {
+            throw new IllegalStateException(e);
+        }
+        if (!isHandled) {
+            throw new UnhandledMessageException(session.activation.path + " has no @OnResult method for " + message);
+        }
+    }
+
+    Returned call(Scope scope, Object message, Body body) throws Exception {
+        var type = session.activation.type();
+        var refusal = new AtomicReference<Throwable>();
+        refusals.divertTo(refusal::set);
+        session.enter(scope);
+        try {
+            body.run();
+            return new Returned(session.leave(), refusal.get(), false);
+        } catch (Exception e) {
+            if (e instanceof StepRefusedException || type.isRefusal(e) || RetryPolicy.aborts(message, type, e)) {
+                return new Returned(session.leave(), e, true);
+            }
+            throw e;
+        } finally {
+            session.leave();
+            refusals.divertTo(null);
+        }
+    }
+
+    /** Discards the changes and effects of a method that has thrown its refusal. The handler must have made no others. */
+    Returned rolledBackIfThrown(Returned returned) {
+        var refusal = returned.refusal();
+        if (refusal == null || !returned.isThrown()) {
+            return returned;
+        }
+        session.activation.host.rollBackInPlace(refusal);
+        return new Returned(0, refusal, true);
+    }
+
+    String name() {
+        var path = session.activation.path;
+        return path.substring(path.lastIndexOf('/') + 1);
+    }
+
+    private StepId idOf(String step) {
+        int run = session.notes.run();
+        return new StepId(run > 1 ? name() + "/" + run : name(), step);
+    }
+}

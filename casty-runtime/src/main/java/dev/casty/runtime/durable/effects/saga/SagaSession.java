@@ -1,0 +1,104 @@
+package dev.casty.runtime.durable.effects.saga;
+
+import dev.casty.runtime.actor.delivery.DeliveryTerms;
+import dev.casty.runtime.actor.retry.RetryPolicy;
+import dev.casty.runtime.durable.effects.context.EffectContext;
+import dev.casty.runtime.durable.effects.outbox.OutboxSender;
+import dev.casty.runtime.durable.effects.outbox.RunningRepairs;
+import dev.casty.runtime.durable.parts.SagaNotes;
+import dev.casty.spi.GeneratedRef;
+import java.util.function.Supplier;
+
+/**
+ * The part of a saga that lives as long as its activation, and so outlasts a failed handler. It knows which method is
+ * running, and attributes calls and deliveries to it. Confined to the actor's thread.
+ */
+public final class SagaSession {
+    /** The kind of method that is running. */
+    enum Scope {
+        OUTSIDE,
+        STEP,
+        UNDO,
+        /** The undo method of a step whose own calls and deliveries have had no effect. */
+        EXTERNAL_UNDO
+    }
+
+    final EffectContext activation;
+    final SagaNotes notes;
+    final SagaDeadLetters deadLetters;
+    final Supplier<OutboxSender> sender;
+
+    /** The step that this activation has started, until its first attempt begins. */
+    String unattempted = "";
+
+    /** The step of which this activation has begun an attempt. */
+    String attempted = "";
+
+    private Scope scope = Scope.OUTSIDE;
+    private int calls;
+
+    public SagaSession(EffectContext activation, Supplier<OutboxSender> sender, Supplier<RunningRepairs> repairs) {
+        this.activation = activation;
+        this.sender = sender;
+        notes = new SagaNotes(activation.parts);
+        deadLetters = new SagaDeadLetters(activation, repairs);
+    }
+
+    void enter(Scope entered) {
+        scope = entered;
+        calls = 0;
+    }
+
+    /** Returns the number of calls that were made in the scope. */
+    int leave() {
+        scope = Scope.OUTSIDE;
+        return calls;
+    }
+
+    /** Adds a delivery to the running handler's change. It is a call unless the timeout is zero. */
+    public void deliver(GeneratedRef to, Object message, DeliveryTerms.Kind kind, long timeoutMillis) {
+        if (scope == Scope.EXTERNAL_UNDO && to.actorType().standsFor().durable()) {
+            deadLetters.keepUnsent(to, message);
+        } else if (timeoutMillis == 0) {
+            sender.get()
+                    .deliver(to, message, mustArrive(to, message, kind) ? DeliveryTerms.Kind.COMPENSATION : kind, 0);
+        } else {
+            sender.get().deliver(to, message, kind, timeoutMillis);
+            notes.setOutsideCall(sender.get().calls().latestId(), scope == Scope.OUTSIDE);
+            calls++;
+        }
+    }
+
+    /** A step counts as done once it is committed, so its deliveries aren't given up unless their handler asks for that. */
+    private boolean mustArrive(GeneratedRef to, Object message, DeliveryTerms.Kind kind) {
+        if (scope == Scope.OUTSIDE
+                || kind != DeliveryTerms.Kind.ORDINARY
+                || activation.isEvent(to.actorType(), message)) {
+            return false;
+        }
+        var retry = RetryPolicy.settingsOf(message, to.actorType());
+        return scope != Scope.STEP
+                || retry.maxAttempts().isEmpty()
+                        && retry.timeLimit().isEmpty()
+                        && retry.abortOn().isEmpty();
+    }
+
+    /** Lets an erasure follow the messages that the saga has stored for later steps. */
+    public void beforeErasure() {
+        var progress = activation.host.sagaProgress();
+        if (progress != null) {
+            progress.early().forEach((step, early) -> notes.setEarly(step, early.encodedMessage()));
+        }
+        notes.setRefusal(null);
+    }
+
+    /** Called within the deleting handler's change. */
+    public void deleted() {
+        var progress = activation.host.sagaProgress();
+        if (progress != null) {
+            progress.early().values().forEach(each -> deadLetters.keep(each, "the saga was deleted before its step"));
+        }
+        notes.clear();
+        activation.system.waitingSagas().remove(activation.path);
+    }
+}

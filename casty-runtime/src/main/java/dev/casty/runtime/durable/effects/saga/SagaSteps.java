@@ -1,0 +1,143 @@
+package dev.casty.runtime.durable.effects.saga;
+
+import dev.casty.Result;
+import dev.casty.runtime.actor.delivery.RequestTag;
+import dev.casty.runtime.actor.host.CallResult;
+import dev.casty.runtime.durable.effects.saga.SagaMachine.CallOutcome;
+import dev.casty.runtime.durable.effects.saga.SagaMachine.Next;
+import dev.casty.runtime.durable.effects.saga.SagaMethods.Returned;
+import dev.casty.runtime.durable.effects.saga.SagaSession.Scope;
+import dev.casty.runtime.durable.effects.saga.SagaState.Effect;
+import dev.casty.runtime.durable.effects.saga.SagaState.Stage;
+import dev.casty.spi.GeneratedContext;
+import dev.casty.spi.SagaStep;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the attempts of a saga's steps and undo methods, and reports them and their calls to the {@link SagaMachine}. */
+record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?> driver, SagaMethods methods) {
+    void run(Object trigger) throws Exception {
+        var machine = driver.machine();
+        var step = machine.current();
+        driver.beginAttempt();
+        Returned returned;
+        try {
+            returned = methods.rolledBackIfThrown(methods.attempt(Scope.STEP, step.action(), step.name(), trigger));
+        } catch (Exception | Error e) {
+            driver.attemptFailed();
+            throw e;
+        }
+        if (returned.refusal() != null && machine.trustsRefusal()) {
+            warnOfTrust(step);
+        }
+        recordRefusal(returned.refusal());
+        machine.attemptEnded(returned.calls(), returned.failure());
+        driver.perform(nextIfDone(session.notes.countStepCalls()), false);
+    }
+
+    private void warnOfTrust(SagaStep step) {
+        var activation = session.activation;
+        activation
+                .system
+                .events()
+                .warn(
+                        activation.type().actorClass(),
+                        activation.path + " is undone because its final step " + step.name() + " was refused, but an"
+                                + " attempt before a restart may have taken effect. Check that, and declare the step"
+                                + " with pointOfNoReturn = true to have such a saga wait for an operator");
+    }
+
+    void undo(Object trigger) throws Exception {
+        var machine = driver.machine();
+        if (!driver.plan.hasUndo(driver.state().step())) {
+            driver.perform(machine.undoIsMissing(), false);
+            return;
+        }
+        var step = machine.current();
+        var returned = methods.attempt(scope(), Objects.requireNonNull(step.undo(), "undo"), step.name(), trigger);
+        if (returned.refusal() != null) {
+            throw new IllegalStateException(
+                    "the undo method of " + step.name() + " must not refuse", returned.refusal());
+        }
+        machine.attemptEnded(returned.calls(), "");
+        driver.perform(nextIfDone(session.notes.countStepCalls()), false);
+    }
+
+    private Scope scope() {
+        var work = driver.state().work();
+        if (!work.isUndo()) {
+            return Scope.STEP;
+        }
+        return work.effect() == Effect.UNCERTAIN && driver.machine().current().reach() != SagaStep.Reach.EXTERNAL
+                ? Scope.EXTERNAL_UNDO
+                : Scope.UNDO;
+    }
+
+    /**
+     * Runs the {@code @OnResult} method for a result. Its refusal fails the step but is not rolled back, because the undo
+     * method may need what it has recorded.
+     */
+    void answered(CallResult message) throws Exception {
+        boolean isOutside = session.notes.isOutsideCall(message.id());
+        if (isOutside || driver.state().stage() != Stage.CALLING) {
+            methods.handleResult(message);
+            session.notes.setOutsideCall(message.id(), false);
+            if (driver.state().stage() == Stage.CALLING) {
+                driver.perform(nextIfDone(session.notes.countStepCalls() - (isOutside ? 1 : 0)), false);
+            }
+            return;
+        }
+        var machine = driver.machine();
+        var returned = methods.call(scope(), message, () -> methods.handleResult(message));
+        var outcome = outcomeOf(message.result());
+        boolean isRefused = outcome == CallOutcome.REFUSED || outcome == CallOutcome.WITHDRAWN;
+        if (isRefused && mayBlock()) {
+            session.notes.addRefusedCall(
+                    Objects.requireNonNull(session.activation.parts.calls().get(message.id())));
+        }
+        recordRefusal(returned.refusal() != null ? returned.refusal() : message.refusal());
+        var failure = returned.refusal() != null ? returned.failure() : failureOf(message.result(), outcome);
+        machine.answered(outcome, failure, returned.calls());
+        driver.perform(nextIfDone(session.notes.countStepCalls() - 1), false);
+    }
+
+    private boolean mayBlock() {
+        var state = driver.state();
+        return state.work().isUndo() || state.isPastPoint() || driver.machine().isAtFinalStep();
+    }
+
+    private static CallOutcome outcomeOf(Result<?> result) {
+        return switch (result) {
+            case Result.Done<?> done -> CallOutcome.DONE;
+            case Result.Refused<?>(var reason) ->
+                reason.equals(RequestTag.WITHDRAWN) ? CallOutcome.WITHDRAWN : CallOutcome.REFUSED;
+            case Result.Unknown<?> unknown -> CallOutcome.UNKNOWN;
+        };
+    }
+
+    private static String failureOf(Result<?> result, CallOutcome outcome) {
+        return switch (outcome) {
+            case DONE -> "";
+            case REFUSED -> SagaMethods.refusedFor(((Result.Refused<?>) result).reason());
+            case WITHDRAWN -> "has a call that was withdrawn";
+            case UNKNOWN -> "has a call with an unknown result";
+        };
+    }
+
+    /** Only the first failure of a saga that nothing else is undoing explains its result. */
+    private void recordRefusal(@Nullable Throwable refusal) {
+        if (refusal != null
+                && !driver.machine().hasFailed()
+                && driver.state().reason().isEmpty()) {
+            driver.results.refusedWith(refusal);
+        }
+    }
+
+    /** Later steps may need the results of calls that were made outside of steps, so a step that succeeds awaits them. */
+    Next nextIfDone(int openStepCalls) {
+        var machine = driver.machine();
+        return openStepCalls <= 0 && (machine.hasFailed() || context.openCalls() == 0)
+                ? machine.callsEnded()
+                : Next.NOTHING;
+    }
+}

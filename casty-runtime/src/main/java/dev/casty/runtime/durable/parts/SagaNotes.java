@@ -1,0 +1,162 @@
+package dev.casty.runtime.durable.parts;
+
+import dev.casty.journal.WakeTime;
+import dev.casty.runtime.durable.parts.RequestTable.Request;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores a saga's obligations, as entries of the {@link RequestTable} that older versions keep but ignore. Changes are
+ * part of the running handler's change unless noted. Confined to the actor's thread.
+ */
+public record SagaNotes(StateParts parts) {
+    private static final String PREFIX = RequestTable.SKIPPED + "saga";
+    private static final String LEDGER = PREFIX;
+    private static final String REFUSAL = PREFIX + ":refusal";
+    private static final String OUTSIDE_CALL = PREFIX + ":outside:";
+    private static final String HELD = PREFIX + ":held:";
+    private static final String REFUSED_CALL = HELD + "call:";
+    private static final String EARLY = HELD + "early:";
+    private static final String RUN = RequestTable.SKIPPED + "run";
+
+    /** A deletion shortens the life of an entry that never expires, but not of one that expires in a century. */
+    private static final long RUN_MILLIS = TimeUnit.DAYS.toMillis(36_500);
+
+    /** A call that an operator can have repeated, with its receiver's encoded address. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    public record RefusedCall(byte[] receiver, StoredMessage message) {}
+
+    public byte @Nullable [] ledger() {
+        var note = get(LEDGER);
+        return note == null ? null : note.value().bytes();
+    }
+
+    public void setLedger(byte[] ledger) {
+        if (!Arrays.equals(ledger, ledger())) {
+            set(LEDGER, ofBytes(ledger));
+        }
+    }
+
+    /** Sets the ledger so that the failure of the running handler, which must not have set it, doesn't undo that. */
+    public void setLedgerDespiteFailure(byte[] ledger) {
+        if (!Arrays.equals(ledger, ledger())) {
+            parts.requests().note(LEDGER, entry(LEDGER, WakeTime.NEVER, ofBytes(ledger)));
+            parts.requests().writeSoon();
+        }
+    }
+
+    /** Returns the number of the latest run under this key, or 0. It survives a deletion. */
+    public int run() {
+        var note = get(RUN);
+        return note == null ? 0 : Integer.parseInt(note.reason());
+    }
+
+    public void setRun(int number, long nowMillis) {
+        parts.requests().edit(RUN, entry(RUN, nowMillis + RUN_MILLIS, StoredReply.none(Integer.toString(number))));
+    }
+
+    /** Returns the refusal for which the saga is undone, or null. */
+    public @Nullable StoredReply refusal() {
+        return get(REFUSAL);
+    }
+
+    public void setRefusal(@Nullable StoredReply refusal) {
+        set(REFUSAL, refusal);
+    }
+
+    // ---- calls
+
+    /** Whether a call was made by another method than a step, an undo method, or one that got their results. */
+    public boolean isOutsideCall(String id) {
+        return get(OUTSIDE_CALL + id) != null;
+    }
+
+    public void setOutsideCall(String id, boolean isOutside) {
+        set(OUTSIDE_CALL + id, isOutside ? StoredReply.none("") : null);
+    }
+
+    /** Returns the number of open calls that belong to the current step. */
+    public int countStepCalls() {
+        if (!parts.hasOpenCalls()) {
+            return 0;
+        }
+        long outside = withPrefix(OUTSIDE_CALL).stream()
+                .map(each -> parts.calls().get(each.key().substring(OUTSIDE_CALL.length())))
+                .filter(each -> each != null && !each.isOrphan())
+                .count();
+        return parts.calls().countOwn() - (int) outside;
+    }
+
+    public void addRefusedCall(CallTable.Call call) {
+        var receiver = Base64.getEncoder().encodeToString(call.receiver());
+        set(REFUSED_CALL + call.id(), new StoredReply(StoredReply.State.DONE, call.message(), receiver));
+    }
+
+    public List<RefusedCall> refusedCalls() {
+        return withPrefix(REFUSED_CALL).stream()
+                .map(Request::reply)
+                .map(each -> new RefusedCall(Base64.getDecoder().decode(each.reason()), each.value()))
+                .toList();
+    }
+
+    public void clearRefusedCalls() {
+        clear(REFUSED_CALL);
+    }
+
+    // ---- erasure and deletion
+
+    /** Lets an erasure follow a message that the saga's field holds for a later step, until that is null. */
+    public void setEarly(String step, byte @Nullable [] message) {
+        set(EARLY + step, message == null ? null : ofBytes(message));
+    }
+
+    /** Returns the messages that an erasure has to keep for now. */
+    List<StoredMessage> heldMessages() {
+        return withPrefix(HELD).stream().map(each -> each.reply().value()).toList();
+    }
+
+    /** Removes what only a running saga needs. */
+    public void ended() {
+        set(LEDGER, null);
+        clear(HELD);
+    }
+
+    /** Removes everything but the number of the run. */
+    public void clear() {
+        clear(PREFIX);
+    }
+
+    private void clear(String prefix) {
+        withPrefix(prefix).forEach(each -> set(each.key(), null));
+    }
+
+    private List<Request> withPrefix(String prefix) {
+        return parts.hasRequests()
+                ? parts.requests().all().stream()
+                        .filter(each -> each.key().startsWith(prefix))
+                        .toList()
+                : List.of();
+    }
+
+    private @Nullable StoredReply get(String key) {
+        var entry = parts.hasRequests() ? parts.requests().get(key) : null;
+        return entry == null ? null : entry.reply();
+    }
+
+    private void set(String key, @Nullable StoredReply value) {
+        if (value != null || get(key) != null) {
+            parts.requests().edit(key, value == null ? null : entry(key, WakeTime.NEVER, value));
+        }
+    }
+
+    private static Request entry(String key, long expiresMillis, StoredReply value) {
+        return new Request(key, 0, 0, expiresMillis, Fingerprint.ofType(""), value);
+    }
+
+    private static StoredReply ofBytes(byte[] bytes) {
+        return new StoredReply(StoredReply.State.DONE, new StoredMessage("", "", bytes), "");
+    }
+}
