@@ -96,7 +96,7 @@ abstract class Shipment(private val id: String) {
 
     @Step(undo = "recall")
     @Limit(name = "couriers", concurrent = 1)
-    fun pickUp(@Provided couriers: Couriers, step: StepId) {
+    internal fun pickUp(@Provided couriers: Couriers, step: StepId) {
         couriers.log += "$step"
     }
 
@@ -118,11 +118,11 @@ abstract class Shipment(private val id: String) {
 
     fun refund(ctx: ShipmentContext): Unit = ctx.call(DepositRef.of(ctx, id), Deposit.Take(-100, "Ada"))
 
-    fun recall(@Provided couriers: Couriers) {
+    internal fun recall(@Provided couriers: Couriers) {
         couriers.log += "recalled"
     }
 
-    fun needsSignature() = city != "Rome"
+    internal fun needsSignature() = city != "Rome"
 }
 
 class WorkflowTest {

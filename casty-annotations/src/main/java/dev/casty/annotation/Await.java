@@ -11,6 +11,8 @@ import java.lang.annotation.Target;
  * and one that arrives late is refused. If the method calls {@code ctx.refuse}, the saga keeps waiting; if it throws a
  * {@code StepRefusedException}, the saga is undone.
  *
+ * <p>If the method throws anything else, a delivered message is retried without a limit, unless the method's {@link Retry} sets one.
+ *
  * @since 0.1.0
  */
 @Documented

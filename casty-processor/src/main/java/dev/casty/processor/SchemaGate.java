@@ -219,7 +219,9 @@ final class SchemaGate {
                     .isEmpty()) {
                 addRemark(
                         Kind.NOTE,
-                        evolution.file() + " does not list all keys, routes, messages and replies, so changing them"
+                        evolution.file()
+                                + " does not list all keys, routes, undo methods, messages and replies, so changing"
+                                + " them"
                                 + advice);
             }
         }

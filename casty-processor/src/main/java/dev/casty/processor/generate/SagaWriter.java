@@ -5,7 +5,6 @@ import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.FieldSpec;
 import com.palantir.javapoet.MethodSpec;
-import com.palantir.javapoet.ParameterSpec;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
@@ -13,18 +12,11 @@ import dev.casty.processor.generate.output.GeneratedFile;
 import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.SagaModel;
-import dev.casty.processor.model.declaration.Parameter;
-import dev.casty.processor.model.declaration.ProvidedParameter;
-import dev.casty.processor.model.declaration.Visibility;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.lang.model.element.Modifier;
 
 /** Generates the durable actor for a saga: a subclass whose handlers pass each message to the runtime's {@code SagaRun}. */
 public final class SagaWriter {
@@ -32,21 +24,13 @@ public final class SagaWriter {
     private static final ClassName STEP = ClassName.get("dev.casty.spi", "SagaStep");
     private static final ClassName PROGRESS = ClassName.get("dev.casty.spi", "SagaProgress");
     private static final ClassName REPLY_TO = ClassName.get("dev.casty", "ReplyTo");
-    private static final ClassName STATUS = api("SagaStatus");
-    private static final ClassName INTERCEPTOR = api("StepInterceptor");
+    private static final ClassName STATUS = SagaModel.STATUS;
 
     private final SagaModel saga;
     private final TypeSpec.Builder type;
     private final TypeName result;
 
-    /** The field for each value that a method needs injected. */
-    private final Map<Injected, String> fields = new LinkedHashMap<>();
-
-    private record Injected(TypeName type, String name, boolean nullable) {
-        static Injected of(ProvidedParameter provided) {
-            return new Injected(provided.parameter().type().withoutAnnotations(), provided.name(), provided.nullable());
-        }
-    }
+    private final SagaConstructorWriter constructor;
 
     private SagaWriter(SagaModel saga, TypeSpec.Builder type) {
         this.saga = saga;
@@ -55,10 +39,7 @@ public final class SagaWriter {
                 .map(each -> each.method().returnType().box())
                 .findFirst()
                 .orElse(STATUS);
-        saga.methods()
-                .flatMap(each -> each.provided().stream())
-                .forEach(each ->
-                        fields.putIfAbsent(Injected.of(each), each.parameter().name() + "_" + fields.size()));
+        constructor = new SagaConstructorWriter(saga);
     }
 
     public static GeneratedFile write(SagaModel saga) {
@@ -66,7 +47,7 @@ public final class SagaWriter {
                 saga.declaration(), Set.of(), has(saga, "SuppressWarnings") ? Set.of() : saga.warnings());
         var writer = new SagaWriter(saga, file.visibleClassBuilder(saga.actor()));
         writer.addHeader();
-        writer.addConstructor();
+        writer.constructor.emit(writer.type);
         writer.addHandlers();
         writer.addAccessors();
         return new GeneratedFile.Source(file.build(writer.type));
@@ -108,8 +89,10 @@ public final class SagaWriter {
     // final class TripSaga extends Trip implements SagaActor<Booking> {
     private void addHeader() {
         var owner = saga.declaration().name();
+        var actor = AnnotationSpec.builder(annotation("Actor"));
+        saga.refusals().forEach(each -> actor.addMember("refusals", each));
         type.addJavadoc("The actor that runs a {@link $T}.\n", owner)
-                .addAnnotation(annotation("Actor"))
+                .addAnnotation(actor.build())
                 .addAnnotations(saga.annotations())
                 .superclass(owner)
                 .addSuperinterface(ParameterizedTypeName.get(ClassName.get("dev.casty.spi", "SagaActor"), result))
@@ -129,48 +112,6 @@ public final class SagaWriter {
         return ParameterizedTypeName.get(ClassName.get(List.class), ParameterizedTypeName.get(REPLY_TO, result));
     }
 
-    // TripSaga(String id, @Provided Agency agency_0, @Provided Optional<StepInterceptor> sagaInterceptor) {
-    //     super(id);
-    private void addConstructor() {
-        var inherited = saga.constructors().getFirst();
-        var constructor = MethodSpec.constructorBuilder().addExceptions(inherited.thrown());
-        if (inherited.visibility() == Visibility.PUBLIC
-                || saga.declaration().effectiveVisibility() == Visibility.PUBLIC) {
-            constructor.addModifiers(Modifier.PUBLIC);
-        }
-        for (var each : inherited.parameters()) {
-            constructor.addParameter(inherited.providedParameters().stream()
-                    .filter(provided -> provided.parameter().equals(each))
-                    .findFirst()
-                    .map(provided -> injected(Injected.of(provided), each.name()))
-                    .orElseGet(() ->
-                            ParameterSpec.builder(each.type(), each.name()).build()));
-        }
-        constructor.addStatement(
-                "super($L)",
-                inherited.parameters().stream().map(Parameter::name).collect(Collectors.joining(", ")));
-        var all = new LinkedHashMap<>(fields);
-        all.put(
-                new Injected(ParameterizedTypeName.get(ClassName.get(Optional.class), INTERCEPTOR), "", false),
-                "sagaInterceptor");
-        all.forEach((value, name) -> {
-            type.addField(value.type(), name, Modifier.PRIVATE, Modifier.FINAL, Modifier.TRANSIENT);
-            constructor.addParameter(injected(value, name)).addStatement("this.$1L = $1L", name);
-        });
-        type.addMethod(constructor.build());
-    }
-
-    private static ParameterSpec injected(Injected value, String name) {
-        var nullable = AnnotationSpec.builder(ClassName.get("org.jspecify.annotations", "Nullable"))
-                .build();
-        return ParameterSpec.builder(value.nullable() ? value.type().annotated(nullable) : value.type(), name)
-                .addAnnotation(
-                        value.name().isEmpty()
-                                ? AnnotationSpec.builder(annotation("Provided")).build()
-                                : annotation("Provided", value.name()))
-                .build();
-    }
-
     // @On
     // void sagaRunCar(RunCar message, TripContext ctx) throws Exception {
     //     SagaRun.of(this, ctx).run("car", message);
@@ -178,16 +119,17 @@ public final class SagaWriter {
     private void addHandlers() {
         var start = saga.starts().getFirst();
         add(
-                handler("Start", start.messages().getFirst().type(), STATUS),
+                handler("Start", start.messages().getFirst().type(), STATUS).addAnnotation(retry(List.of())),
                 "start(message, (id, body) -> $L)",
                 call(start));
         for (var step : saga.steps()) {
             if (step.kind() == SagaModel.Kind.AWAIT) {
                 add(
                         handler(
-                                "Await" + step.identifier(),
-                                step.body().messages().getFirst().type(),
-                                STATUS),
+                                        "Await" + step.identifier(),
+                                        step.body().messages().getFirst().type(),
+                                        STATUS)
+                                .addAnnotation(retry(step.body().settings())),
                         "offer($S, message)",
                         step.name());
             } else if (step.kind() == SagaModel.Kind.STEP) {
@@ -202,19 +144,31 @@ public final class SagaWriter {
                         .build());
         add(
                 handler("Timeout", saga.actor().nestedClass("StepTimeout"), TypeName.VOID)
-                        .addAnnotation(AnnotationSpec.builder(annotation("Retry"))
-                                .addMember("maxAttempts", "$T.MAX_VALUE", Integer.class)
-                                .build()),
+                        .addAnnotation(retry(List.of())),
                 "timeout(message.step())");
         add(handler("Status", api("GetStatus"), STATUS), "status()");
-        add(handler("Cancel", api("Cancel"), STATUS), "cancel(message.reason(), false)");
-        add(handler("Abort", api("Abort"), STATUS), "cancel(message.reason(), true)");
+        add(
+                handler("Cancel", api("Cancel"), STATUS).addAnnotation(retry(List.of())),
+                "cancel(message.reason(), false)");
+        add(handler("Abort", api("Abort"), STATUS).addAnnotation(retry(List.of())), "cancel(message.reason(), true)");
         add(handler("Resume", api("Resume"), STATUS), "resume()");
         add(
                 handler("Await", api("GetResult"), TypeName.VOID)
                         .addParameter(ParameterizedTypeName.get(REPLY_TO, result), "replyTo")
                         .addException(api("SagaFailedException")),
                 "result(replyTo)");
+    }
+
+    /** Giving up a delivery would leave the saga waiting, so it has no limit unless the declared {@code @Retry} sets one. */
+    private static AnnotationSpec retry(List<AnnotationSpec> declared) {
+        var retry = declared.stream()
+                .findFirst()
+                .orElseGet(() -> AnnotationSpec.builder(annotation("Retry")).build());
+        return retry.members().containsKey("maxAttempts")
+                ? retry
+                : retry.toBuilder()
+                        .addMember("maxAttempts", "$T.UNLIMITED", annotation("Retry"))
+                        .build();
     }
 
     private static Optional<SagaModel.SagaMethod> undoOf(SagaModel.Step step) {
@@ -267,7 +221,7 @@ public final class SagaWriter {
                                         target.provided().stream()
                                                 .filter(provided ->
                                                         provided.parameter().equals(each))
-                                                .map(provided -> fields.get(Injected.of(provided)))
+                                                .map(constructor::field)
                                                 .findFirst()
                                                 .orElseThrow());
                         })
@@ -306,7 +260,10 @@ public final class SagaWriter {
                                         .orElse(CodeBlock.of("sagaProgress.status()")))
                         .addException(Exception.class)
                         .build())
-                .addMethod(getter("sagaInterceptor", INTERCEPTOR, CodeBlock.of("sagaInterceptor.orElse(null)"))
+                .addMethod(getter(
+                                "sagaInterceptor",
+                                SagaConstructorWriter.INTERCEPTOR,
+                                CodeBlock.of("sagaInterceptor.orElse(null)"))
                         .build());
     }
 

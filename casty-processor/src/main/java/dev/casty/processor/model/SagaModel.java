@@ -2,6 +2,7 @@ package dev.casty.processor.model;
 
 import com.palantir.javapoet.AnnotationSpec;
 import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.CodeBlock;
 import dev.casty.processor.model.SupervisionModel.DurationText;
 import dev.casty.processor.model.declaration.Constructor;
 import dev.casty.processor.model.declaration.Declaration;
@@ -9,8 +10,10 @@ import dev.casty.processor.model.declaration.Method;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.declaration.Parameter;
 import dev.casty.processor.model.declaration.ProvidedParameter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -20,8 +23,11 @@ import org.jspecify.annotations.Nullable;
  * Describes a {@code @Saga} class.
  *
  * @param actor the name of the actor class to generate
+ * @param refusals the class literals of the exceptions that it declares as refusals
  * @param annotations the annotations that the actor class takes over
  * @param unannotated the methods that no annotation of Casty gives a role, which include the undo and when methods
+ * @param statusMethods the names of the abstract methods that return the saga's status
+ * @param qualifiers the annotations by which a container selects the value of a {@code @Provided} parameter
  * @param steps the {@code @Step}, {@code @Await} and {@code @Sleep} methods in source order
  */
 public record SagaModel(
@@ -30,15 +36,21 @@ public record SagaModel(
         String stableName,
         ClassName context,
         boolean isFinal,
+        List<CodeBlock> refusals,
         List<AnnotationSpec> annotations,
         List<Constructor> constructors,
         List<SagaMethod> starts,
         List<Step> steps,
         List<SagaMethod> ends,
         List<SagaMethod> unannotated,
+        List<String> statusMethods,
+        Set<String> fieldNames,
+        Map<Origin, List<AnnotationSpec>> qualifiers,
         boolean resolved,
         Set<String> warnings) {
     public static final ClassName STEP_ID = ClassName.get("dev.casty.saga", "StepId");
+    public static final ClassName STATUS = ClassName.get("dev.casty.saga", "SagaStatus");
+    public static final ClassName RESOLVE = ClassName.get("dev.casty.saga", "Resolve");
 
     /** The annotation of a step. The names of the constants are stored in schema files. */
     public enum Kind {
@@ -81,6 +93,16 @@ public record SagaModel(
     public record Reference(String name, List<SagaMethod> candidates, Origin origin) {}
 
     /**
+     * A summary of the source of a {@code when} method and of the methods that it calls.
+     *
+     * @param checksum covers everything but comments and string literals; empty if the source is unavailable
+     * @param readsProgress whether it asks which steps the saga has completed
+     */
+    public record ConditionCode(String checksum, boolean readsProgress) {
+        public static final ConditionCode NONE = new ConditionCode("", false);
+    }
+
+    /**
      * A step with its stable name.
      *
      * @param replacedBy the value of {@code @Retired(replacedBy = ...)}, or an empty string
@@ -96,7 +118,9 @@ public record SagaModel(
             boolean isPointOfNoReturn,
             boolean isRetired,
             String replacedBy,
-            Reach reach) {
+            Reach reach,
+            Reach undoReach,
+            ConditionCode conditionCode) {
         /** The value of {@code Retired.NOTHING}. */
         public static final String NOTHING = "-";
 
@@ -105,10 +129,47 @@ public record SagaModel(
             return Optional.of(replacedBy).filter(each -> !each.isEmpty() && !each.equals(NOTHING));
         }
 
-        /** Returns the name as part of a generated identifier. */
-        public String identifier() {
-            return Character.toUpperCase(name.charAt(0)) + name.substring(1);
+        public boolean isReplacedBy(Step other) {
+            return replacedBy.equals(other.name);
         }
+
+        /** Returns whether every new saga that gets this far runs the step. */
+        public boolean isAlwaysRun() {
+            return when == null && !isRetired;
+        }
+
+        public boolean sharesConditionWith(Step other) {
+            return when != null && other.when != null && when.name().equals(other.when.name());
+        }
+
+        public String identifier() {
+            return SagaModel.identifier(name);
+        }
+    }
+
+    /** Returns the name of a step as part of a generated identifier. */
+    public static String identifier(String step) {
+        return Character.toUpperCase(step.charAt(0)) + step.substring(1);
+    }
+
+    /** Returns whether a saga can't be undone after a step, either by declaration or because only earlier steps could be. */
+    public static boolean isFinal(List<Step> steps, Step step) {
+        return step.isPointOfNoReturn()
+                || step.kind() == Kind.STEP
+                        && step.undo() == null
+                        && !step.isOptional()
+                        && steps.subList(0, steps.indexOf(step)).stream().anyMatch(each -> each.undo() != null);
+    }
+
+    /** Returns the final steps that can be the first one that a new saga runs. */
+    public static List<Step> pointsOfNoReturn(List<Step> steps) {
+        var points = new ArrayList<Step>();
+        for (var each : steps) {
+            if (!each.isRetired() && isFinal(steps, each) && points.stream().noneMatch(Step::isAlwaysRun)) {
+                points.add(each);
+            }
+        }
+        return points;
     }
 
     /** Returns every method that may have {@code @Provided} parameters. */

@@ -6,6 +6,7 @@ import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.NestedBehaviors;
+import dev.casty.processor.read.element.Sagas;
 import dev.casty.processor.read.element.Suppressions;
 import dev.casty.processor.read.element.TypeHierarchy;
 import java.util.LinkedHashSet;
@@ -53,7 +54,7 @@ public final class IgnoredAnnotationReader {
             case CONSTRUCTOR ->
                 ((ExecutableElement) member)
                         .getParameters().stream()
-                                .filter(each -> Annotations.has(type, KnownTypes.ACTOR)
+                                .filter(each -> (Annotations.has(type, KnownTypes.ACTOR) || Sagas.isSaga(type))
                                         && !Annotations.has(each, KnownTypes.annotation("Provided")));
             default -> Stream.empty();
         };

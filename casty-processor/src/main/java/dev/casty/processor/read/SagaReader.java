@@ -11,18 +11,30 @@ import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.DurationParser;
 import dev.casty.processor.read.element.GeneratedNames;
 import dev.casty.processor.read.element.KnownTypes;
+import dev.casty.processor.read.element.KotlinClass;
+import dev.casty.processor.read.element.Members;
 import dev.casty.processor.read.element.Sagas;
 import dev.casty.processor.read.element.StableNames;
+import dev.casty.processor.read.element.TypeHierarchy;
 import dev.casty.processor.read.handler.LimitReader;
 import dev.casty.processor.read.handler.MethodReader;
+import dev.casty.processor.read.saga.ConditionReader;
 import dev.casty.processor.read.saga.ReachReader;
+import dev.casty.processor.read.saga.SagaSource;
 import dev.casty.processor.read.type.TypeReader;
 import dev.casty.processor.read.type.TypeTableReader;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
@@ -41,6 +53,7 @@ public final class SagaReader {
     private final TypeElement saga;
     private final TypeReader types;
     private final MethodReader methods;
+    private final SagaSource source;
     private final ReachReader reaches;
     private final List<ExecutableElement> declared;
 
@@ -49,7 +62,8 @@ public final class SagaReader {
         this.saga = saga;
         types = new TypeReader(compilation, saga);
         methods = new MethodReader(compilation, types, saga, GeneratedNames.name(saga, GeneratedNames.Role.CONTEXT));
-        reaches = new ReachReader(compilation, saga);
+        source = new SagaSource(compilation, saga);
+        reaches = new ReachReader(source, saga);
         declared = ElementFilter.methodsIn(saga.getEnclosedElements());
     }
 
@@ -83,14 +97,62 @@ public final class SagaReader {
                 Sagas.stableName(saga),
                 GeneratedNames.name(saga, GeneratedNames.Role.CONTEXT),
                 saga.getModifiers().contains(Modifier.FINAL),
+                copy(Annotations.find(saga, Sagas.SAGA).orElseThrow()).members().getOrDefault("refusals", List.of()),
                 annotations(),
                 new ConstructorReader(types, new TypeTableReader(compilation, types, saga)).read(saga),
                 methods(each -> Annotations.has(each, START)),
                 steps,
                 methods(each -> Annotations.has(each, END)),
                 methods(SagaReader::isUnannotated),
+                statusMethods(),
+                fieldNames(),
+                qualifiers(),
                 types.isResolved(),
                 types.warnings());
+    }
+
+    private List<String> statusMethods() {
+        return Members.of(compilation.elements(), saga, TypeHierarchy.of(saga)).stream()
+                .map(Members.Member::method)
+                .filter(each -> each.getModifiers().contains(Modifier.ABSTRACT)
+                        && each.getParameters().isEmpty()
+                        && compilation
+                                .classOf(each.getReturnType())
+                                .map(ClassName::get)
+                                .equals(Optional.of(SagaModel.STATUS)))
+                .map(each -> each.getSimpleName().toString())
+                .distinct()
+                .toList();
+    }
+
+    private Set<String> fieldNames() {
+        return StreamSupport.stream(TypeHierarchy.of(saga).classes().spliterator(), false)
+                .flatMap(each -> ElementFilter.fieldsIn(each.getEnclosedElements()).stream())
+                .map(each -> each.getSimpleName().toString())
+                .collect(Collectors.toSet());
+    }
+
+    private Map<Origin, List<AnnotationSpec>> qualifiers() {
+        var qualifiers = new HashMap<Origin, List<AnnotationSpec>>();
+        Stream.concat(ElementFilter.constructorsIn(saga.getEnclosedElements()).stream(), declared.stream())
+                .flatMap(each -> each.getParameters().stream())
+                .filter(each -> Annotations.has(each, KnownTypes.PROVIDED))
+                .forEach(parameter -> qualifiers.put(
+                        types.origin(parameter),
+                        parameter.getAnnotationMirrors().stream()
+                                .filter(SagaReader::isForContainer)
+                                .map(this::copy)
+                                .toList()));
+        return qualifiers;
+    }
+
+    /** The generated parameter gets its own {@code @Provided} and {@code @Nullable}. */
+    private static boolean isForContainer(AnnotationMirror annotation) {
+        var retention = annotation.getAnnotationType().asElement().getAnnotation(Retention.class);
+        return retention != null
+                && retention.value() == RetentionPolicy.RUNTIME
+                && !nameOf(annotation).equals(KnownTypes.PROVIDED)
+                && !nameOf(annotation).simpleName().equals("Nullable");
     }
 
     private static boolean isUnannotated(ExecutableElement method) {
@@ -130,13 +192,14 @@ public final class SagaReader {
     }
 
     private SagaModel.Step step(ExecutableElement method, SagaModel.Kind kind, AnnotationMirror annotation) {
-        var body = method(method);
+        var undo = reference(method, annotation, "undo");
+        var when = reference(method, annotation, "when");
         return new SagaModel.Step(
-                StableNames.of(method),
+                stepName(method),
                 kind,
-                body,
-                reference(method, annotation, "undo"),
-                reference(method, annotation, "when"),
+                method(method),
+                undo,
+                when,
                 text(annotation, "timeout").map(DurationParser::parse).orElse(null),
                 isSet(annotation, "optional"),
                 isSet(annotation, "pointOfNoReturn"),
@@ -145,20 +208,43 @@ public final class SagaReader {
                         .flatMap(each -> text(each, "replacedBy"))
                         .map(this::stableName)
                         .orElse(""),
-                reaches.read(
-                        method,
-                        !body.method().parameters(Parameter.Role.CONTEXT).isEmpty()));
+                reach(method),
+                Stream.ofNullable(undo)
+                        .flatMap(each -> named(each.name()))
+                        .map(this::reach)
+                        .findFirst()
+                        .orElse(SagaModel.Reach.BOTH),
+                when == null ? SagaModel.ConditionCode.NONE : ConditionReader.read(source, when.name()));
+    }
+
+    private SagaModel.Reach reach(ExecutableElement method) {
+        return reaches.read(
+                method,
+                !method(method).method().parameters(Parameter.Role.CONTEXT).isEmpty());
+    }
+
+    private String stepName(ExecutableElement method) {
+        return StableNames.of(method, sourceName(method));
+    }
+
+    /** Kotlin appends the name of the module to that of an internal function, as in {@code debit$shop}. */
+    private String sourceName(ExecutableElement method) {
+        var name = method.getSimpleName().toString();
+        return KotlinClass.isKotlin(saga) ? name.replaceFirst("\\$.*", "") : name;
+    }
+
+    private Stream<ExecutableElement> named(String name) {
+        boolean isJvmName =
+                declared.stream().anyMatch(each -> each.getSimpleName().contentEquals(name));
+        return declared.stream()
+                .filter(each -> name.contentEquals(isJvmName ? each.getSimpleName() : sourceName(each)));
     }
 
     /** A step can be referred to by its stable name, or else by the name of its method. */
     private String stableName(String reference) {
-        return declared.stream().map(StableNames::of).anyMatch(reference::equals)
+        return declared.stream().map(this::stepName).anyMatch(reference::equals)
                 ? reference
-                : declared.stream()
-                        .filter(each -> each.getSimpleName().contentEquals(reference))
-                        .map(StableNames::of)
-                        .findFirst()
-                        .orElse(reference);
+                : named(reference).map(this::stepName).findFirst().orElse(reference);
     }
 
     private static boolean isSet(AnnotationMirror annotation, String member) {
@@ -178,7 +264,7 @@ public final class SagaReader {
         return text(annotation, member)
                 .map(name -> new SagaModel.Reference(
                         name,
-                        methods(each -> each.getSimpleName().contentEquals(name)),
+                        named(name).map(this::method).toList(),
                         compilation.isSource(from) ? Origin.of(from, annotation) : types.origin(from)))
                 .orElse(null);
     }

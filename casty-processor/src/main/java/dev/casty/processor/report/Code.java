@@ -123,6 +123,8 @@ public enum Code {
     INVALID_STEP("0772", "A method of a saga is invalid"),
     UNKNOWN_SAGA_METHOD("0773", "An undo or when method does not exist"),
     STRANDED_SAGA("0774", "A change would strand running sagas"),
+    HALF_DONE_SAGA("0775", "A saga could end half done"),
+    INCONSISTENT_SAGA("0776", "A change could make running sagas skip or repeat work"),
     INVALID_LIMIT("0781", "A @Limit is invalid");
 
     private final String number;

@@ -11,6 +11,7 @@ import dev.casty.processor.model.EventModel.Emits;
 import dev.casty.processor.model.KeyModel;
 import dev.casty.processor.model.Message;
 import dev.casty.processor.model.Migration;
+import dev.casty.processor.model.SagaModel;
 import dev.casty.processor.model.declaration.Constructor;
 import dev.casty.processor.model.declaration.TypeNames;
 import dev.casty.processor.model.declaration.Visibility;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Converts an actor into schema facts that describe the data that journals and other nodes may hold for it. */
 public final class ActorFacts {
@@ -68,6 +70,7 @@ public final class ActorFacts {
         var facts = collect(actor, isClustered || actor.expectsStoredMessages());
         facts.addKey();
         facts.addRoutes();
+        facts.stepTraits().forEach(facts.facts::add);
         if (!isClustered) {
             actor.calls().results().forEach(facts::addCalledMessage);
         }
@@ -80,6 +83,9 @@ public final class ActorFacts {
      */
     public static Schema required(ActorModel actor, boolean isClustered, Schema recorded) {
         var facts = collect(actor, isClustered);
+        facts.stepTraits()
+                .filter(each -> new StepFacts(recorded, facts.subject, each.name()).requires(each))
+                .forEach(facts.facts::add);
         if (recorded.of(facts.subject).stream().anyMatch(each -> each.verb() == Verb.ROUTES)) {
             facts.addRoutes();
             // Removing the last follower adds nothing that needs protection.
@@ -159,13 +165,18 @@ public final class ActorFacts {
                 each.followed().stream()
                         .filter(event -> serializability.isSerializable(event.message()))
                         .forEach(event -> add(subject, Verb.FOLLOWS, event.stableName(), text(event.name())));
-            } else if (serializability.isSerializable(each.type())) {
+            } else if (serializability.isSerializable(each.type()) && !isBuiltIn(each)) {
                 add(subject, Verb.TAKES, each.stableName(), text(each.type()));
                 if (hasReplies) {
                     addReply(each);
                 }
             }
         }
+    }
+
+    /** Every saga takes {@code Resolve}. A line for it would fail the build after a rollback to a release of Casty without it. */
+    private boolean isBuiltIn(Message message) {
+        return !actor.steps().isEmpty() && message.type().equals(SagaModel.RESOLVE);
     }
 
     // shop.Account routes shop.Account$Paid: shop.Ledger(event.owner)
@@ -194,6 +205,11 @@ public final class ActorFacts {
             add(subject, Verb.RUNS, step.name(), step.kind().word() + predecessor);
             predecessor = " after " + step.name();
         }
+    }
+
+    // shop.TripSaga runs car: step (undo)
+    private Stream<Fact> stepTraits() {
+        return actor.steps().stream().flatMap(each -> StepFacts.traits(subject, actor.steps(), each));
     }
 
     // shop.Trip calls shop.Hotel$Book: shop.Hotel

@@ -28,7 +28,7 @@ public enum Verb {
     ANSWERS,
     /** A durable actor has an {@code @OnResult} method for a message. The type is the receiver's stable name. */
     CALLS,
-    /** A saga has a step. The type is its kind and its predecessor, such as {@code await after car}. */
+    /** A saga has a step. The type is its kind, with its predecessor or a trait. See {@link StepFacts}. */
     RUNS,
     /** A durable actor emits an event. */
     EMITS,

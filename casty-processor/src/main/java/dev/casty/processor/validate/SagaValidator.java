@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks that an actor can be generated for a saga. That actor is then validated like any other. */
 public final class SagaValidator {
+    private static final ClassName RETRY = ClassName.get("dev.casty.annotation", "Retry");
     private static final Set<ClassName> TIMES = Set.of(ClassName.get(Duration.class), ClassName.get(Instant.class));
 
     private final SagaModel saga;
@@ -40,6 +41,7 @@ public final class SagaValidator {
         saga.ends().forEach(validator::checkEnd);
         if (validator.violations.isEmpty()) {
             saga.unannotated().forEach(validator::checkUsed);
+            new SagaReplacementCheck(saga.steps()).check().forEach(validator.violations::add);
         }
         return validator.violations;
     }
@@ -121,6 +123,12 @@ public final class SagaValidator {
                     "its timeout is \"" + timeout.text() + "\"",
                     "use a positive duration, such as \"10m\" or \"3d\"");
         }
+        if (step.isPointOfNoReturn() && (step.undo() != null || step.isOptional())) {
+            invalid(
+                    body,
+                    "a point of no return can't " + (step.isOptional() ? "be optional" : "have an undo method"),
+                    "remove either pointOfNoReturn or " + (step.isOptional() ? "optional" : "undo"));
+        }
         resolve(step.undo(), "undo").ifPresent(each -> checkWorker(each, "undo"));
         resolve(step.when(), "when")
                 .ifPresent(each -> checkGetter(
@@ -170,7 +178,7 @@ public final class SagaValidator {
         if (hasWorkerForm
                 && saga.steps().stream()
                         .map(SagaModel.Step::undo)
-                        .noneMatch(undo -> undo != null && undo.name().equals(name))) {
+                        .noneMatch(undo -> undo != null && undo.candidates().contains(each))) {
             violations.add(Violation.of(
                             Code.INVALID_STEP,
                             each.method().origin(),
@@ -181,15 +189,17 @@ public final class SagaValidator {
     }
 
     private void checkReceiver(SagaModel.SagaMethod receiver, String what, Set<TypeName> messages) {
+        boolean mayRetry = what.equals("@Await");
         if (!isProcedure(receiver)
                 || receiver.messages().size() != 1
                 || !receiver.method().parameters(Parameter.Role.ARGUMENT).isEmpty()
-                || !receiver.settings().isEmpty()) {
+                || !receiver.settings().stream()
+                        .allMatch(each -> mayRetry && each.type().equals(RETRY))) {
             invalid(
                     receiver,
                     "it doesn't have the form of a " + what + " method",
-                    "declare a void method without @Retry or @Limit that is not private, static or generic, and takes"
-                            + " one message, and optionally a "
+                    "declare a void method without " + (mayRetry ? "" : "@Retry or ")
+                            + "@Limit that is not private, static or generic, and takes one message, and optionally a "
                             + saga.context().simpleName());
         } else if (!messages.add(receiver.messages().getFirst().type().withoutAnnotations())) {
             invalid(receiver, "an earlier method takes the same message", "give each of them its own message class");

@@ -33,7 +33,7 @@ abstract class Dunning {
     }
 
     // region limit
-    @Step
+    @Step(pointOfNoReturn = true)
     @Limit(name = "provider", concurrent = 8, starts = 100, per = "1s")
     void charge(@Provided PaymentProvider provider, StepId id) {
         isPaid = provider.charge(id.toString(), customer, cents);

@@ -21,31 +21,22 @@ final class MethodEffects {
 
     private final Tokens body;
     private final NameScope scope;
-    private final Set<String> readable;
+    private final SagaSource source;
     private final Set<String> injected;
 
     /** The names of the parameters and variables that hold a context. */
     private final Set<String> contexts = new HashSet<>();
 
-    /**
-     * Reads a method.
-     *
-     * @param readable the names of the class's methods whose source is available
-     * @param injected the names of the constructor's {@code @Provided} parameters
-     */
-    MethodEffects(SourceMember method, NameScope scope, Set<String> readable, Set<String> injected) {
+    /** {@code injected} has the names of the constructor's {@code @Provided} parameters. */
+    MethodEffects(SourceMember method, SagaSource source, Set<String> injected) {
         this.body = method.body();
-        this.scope = scope;
-        this.readable = readable;
+        this.source = source;
+        this.scope = source.scope();
         this.injected = injected;
         var code = method.tokens().simplified();
         IntStream.range(0, code.size())
                 .filter(at -> code.isWord(at + 1) && scope.isContext(code.at(at)))
                 .forEach(at -> contexts.add(code.at(at + 1)));
-    }
-
-    static boolean isOwnMember(Tokens code, int name) {
-        return code.is(name - 2, "this", "super");
     }
 
     /** Returns whether it may make a call or a delivery, or emit an event, all of which are committed with the step. */
@@ -69,7 +60,8 @@ final class MethodEffects {
     }
 
     private boolean startsName(int at) {
-        return !SourceVersion.isKeyword(body.at(at)) && (!body.is(at - 1, ".", "::") || isOwnMember(body, at));
+        return !SourceVersion.isKeyword(body.at(at))
+                && (!body.is(at - 1, ".", "::") || SagaSource.isOwnMember(body, at));
     }
 
     private boolean isContext(int at) {
@@ -87,7 +79,7 @@ final class MethodEffects {
         }
         int callee = enclosingBracket(context) - 1;
         boolean createsRef = body.is(callee - 1, ".") && body.at(callee - 2).endsWith("Ref");
-        return !createsRef && !(startsName(callee) && readable.contains(body.at(callee)));
+        return !createsRef && !(startsName(callee) && source.hasMethod(body.at(callee)));
     }
 
     /** Returns whether the expression that ends at an index is the result of {@code deliverTo} or a similar method. */
@@ -132,7 +124,7 @@ final class MethodEffects {
                 (field.getModifiers().contains(Modifier.TRANSIENT) || injected.contains(body.at(start)))
                         && !InertCode.isClock(field.asType());
             case ExecutableElement method ->
-                !(end == start + 1 && readable.contains(body.at(start)))
+                !(end == start + 1 && source.hasMethod(body.at(start)))
                         && !(method.getEnclosingElement() instanceof TypeElement holder && InertCode.isInert(holder));
             case TypeElement type -> !InertCode.isInert(type) && isRun(start, end);
             default -> false;

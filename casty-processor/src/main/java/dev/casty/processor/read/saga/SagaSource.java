@@ -1,0 +1,56 @@
+package dev.casty.processor.read.saga;
+
+import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.KotlinClass;
+import dev.casty.processor.read.element.TypeHierarchy;
+import dev.casty.processor.read.source.ClassSource;
+import dev.casty.processor.read.source.SourceMember;
+import dev.casty.processor.read.source.Tokens;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.StreamSupport;
+import javax.lang.model.element.TypeElement;
+
+/** The source of a saga's methods. There is none under ECJ, and none for a Kotlin class, whose stub has no bodies. */
+public final class SagaSource {
+    private final List<SourceMember> methods;
+    private final NameScope scope;
+
+    public SagaSource(Compilation compilation, TypeElement saga) {
+        var readable = StreamSupport.stream(TypeHierarchy.of(saga).classes().spliterator(), false)
+                .filter(each -> !KotlinClass.isKotlin(each))
+                .toList();
+        methods = new ClassSource(compilation.names().sourceFiles(), readable, List.of()).methods(List.of());
+        scope = new NameScope(compilation, saga);
+    }
+
+    /** Returns whether the name at an index is qualified by {@code this} or {@code super}. */
+    static boolean isOwnMember(Tokens code, int name) {
+        return code.is(name - 2, "this", "super");
+    }
+
+    NameScope scope() {
+        return scope;
+    }
+
+    boolean hasMethod(String name) {
+        return methods.stream().anyMatch(each -> each.name().equals(name));
+    }
+
+    /** Returns a method's source, followed by that of every method of the class that it may call. */
+    List<SourceMember> calledFrom(String method) {
+        var reached = new ArrayList<SourceMember>();
+        var remaining = new ArrayList<>(methods);
+        remaining.removeIf(each -> each.name().equals(method) && reached.add(each));
+        for (int at = 0; at < reached.size(); at++) {
+            var body = reached.get(at).body();
+            remaining.removeIf(each -> calls(body, each.name()) && reached.add(each));
+        }
+        return reached;
+    }
+
+    private static boolean calls(Tokens body, String method) {
+        return body.indexesOf(method)
+                .anyMatch(at -> body.is(at - 1, ".", "::") ? isOwnMember(body, at) : body.is(at + 1, "("));
+    }
+}

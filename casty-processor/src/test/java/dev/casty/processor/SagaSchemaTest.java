@@ -1,0 +1,152 @@
+package dev.casty.processor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The schema file records a saga's undo methods, point of no return, retired steps and conditions. */
+class SagaSchemaTest {
+    @TempDir
+    Path temp;
+
+    /** Expands steps such as {@code a:undo b:by=c go}, where {@code go} waits for a message. */
+    private static String saga(String steps) {
+        return """
+            @Saga @Keyed("job") abstract class Job {
+                static final int LARGE = 500;
+                int cents;
+                Job(int number) {}
+                @Start void begin(Ping ping) {}
+                abstract dev.casty.saga.SagaStatus status();
+                void back() {}
+                void reverse() {}
+                boolean isLarge() { return cents > LARGE; }
+                boolean isBig() { return cents > 500; }
+                boolean isHuge() { return cents > 5000; }
+                boolean ranA() { return status().completed().contains("a"); }
+                %s
+            }
+            """.formatted(
+                        Stream.of(steps.split(" +")).map(SagaSchemaTest::step).collect(Collectors.joining("\n")));
+    }
+
+    private static String step(String text) {
+        var words = List.of(text.split(":", -1));
+        var elements = words.stream()
+                .skip(1)
+                .filter(each -> !each.matches("retired|by=.*"))
+                .map(each -> each.equals("undo") ? "undo=back" : each)
+                .map(each -> each.contains("=") ? each.replace("=", "=\"") + "\"" : each + "=true")
+                .collect(Collectors.joining(", "));
+        var retired = words.stream()
+                .filter(each -> each.matches("retired|by=.*"))
+                .map(each -> each.equals("retired") ? "@Retired" : "@Retired(replacedBy=\"" + each.substring(3) + "\")")
+                .collect(Collectors.joining());
+        return retired
+                + (text.startsWith("go")
+                        ? " @Await(%s) void go(String go) {}".formatted(elements)
+                        : " @Step(%s) void %s() {}".formatted(elements, words.getFirst()));
+    }
+
+    /** Accepts all releases but the last, and returns the errors of that one. */
+    private List<String> deploy(String releases) {
+        var module = new SchemaModule(temp);
+        var all = List.of(releases.split(" *-> *"));
+        all.subList(0, all.size() - 1).forEach(each -> module.release(saga(each)));
+        return module.update(saga(all.getLast()));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        a:undo go -> a go                                     | 0774] the step a has lost its undo method
+        a:undo go -> a:by=b b:undo go                         | 0774] the step a has lost its undo method
+        a:undo b -> a:undo b:optional                         | 0774] the step b is no longer a point of no return
+        a:pointOfNoReturn go -> a go                          | 0774] the step a is no longer a point of no return
+        a go -> go a                                          | restore a as and where it was
+        go a -> b go a:retired                                | 0776] the step a is retired and b is new
+        a go -> a:retired go -> a:retired go b                | 0776] the step a is retired and b is new
+        a go b:retired -> a:retired go b                      | 0776] the step a is retired and b is new
+        a:by=b go b -> a go b                                 | 0776] the step a is no longer replaced by b
+        a go b -> a:by=b go b                                 | 0776] the step a is replaced by the existing step b
+        go -> a go b                                          | 0776] the step b is added together with a
+        a b go -> a:retired b:retired go                      | 0776] the step b is retired as well as a
+        a:retired b:when=ranA -> a:retired b:when=ranA:retired | 0776] the step b is retired as well as a
+        a go b -> a:when=isLarge go b:when=isLarge            | 0776] the step b shares a changed condition with a
+        a:when=isLarge b:when=isLarge -> a b                  | 0776] the step b shares a changed condition with a
+        a:by=c go                                             | 0772] a cannot be replaced by c, which is not a step
+        a:by=b b:by=b                                         | 0772] b cannot be replaced by b, which leads back to b
+        a:by=c b:by=c c                                       | 0772] b cannot be replaced by c, which already replaces a
+        a:undo:pointOfNoReturn                                | a point of no return can't have an undo method
+        a:optional:pointOfNoReturn                            | a point of no return can't be optional
+        """)
+    void anUnsafeChangeIsAnError(String releases, String error) {
+        assertThat(deploy(releases)).singleElement().asString().contains(error).doesNotContain("JobSaga.java");
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+        a:undo b -> a:undo=reverse b:pointOfNoReturn -> a:undo b:undo
+        a go -> a:by=- go b -> a:by=- go b c d
+        a go -> a go b:by=a -> a:by=b go b -> a:by=b go b:by=c c
+        a:when=isLarge b:when=isLarge -> a:when=isBig b:when=isBig -> a:when=isHuge b:when=ranA
+        go -> a go b:when=ranA -> a:retired go b:when=ranA
+        """)
+    void aSafeChangeIsAccepted(String releases) {
+        assertThat(deploy(releases)).isEmpty();
+    }
+
+    @Test
+    void editingASharedConditionIsAnErrorUntilItsLineIsDeleted() {
+        var before = saga("a:when=isLarge go b:when=isLarge");
+        var after = before.replace("LARGE = 500", "LARGE = 900");
+        var module = new SchemaModule(temp).release(before);
+
+        assertThat(module.check(after)).singleElement().asString().contains("b shares a changed condition with a");
+        module.deleteLines("runs b: step (when=");
+        assertThat(module.update(after)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"go, a go b", "a go b, a:retired go b:retired"})
+    void theSuggestedLineAcceptsAChangeToIndependentSteps(String before, String after) throws IOException {
+        var module = new SchemaModule(temp).release(saga(before));
+        var line = module.check(saga(after))
+                .getFirst()
+                .replaceFirst("(?s).*add this line to casty.schema: (.*?)\n.*", "$1");
+
+        Files.writeString(temp.resolve("casty.schema"), module.text() + line);
+
+        assertThat(module.update(saga(after))).isEmpty();
+    }
+
+    @Test
+    void aFileWithoutTraitsAcceptsTheUnchangedSagaAndStillProtectsItsUndoMethods() {
+        var steps = "a:undo b:retired c:retired d:when=isLarge e:when=isLarge";
+        var module = new SchemaModule(temp).release(saga(steps));
+        assertThat(module.text()).doesNotContain("Resolve");
+        module.deleteLines("step (");
+
+        assertThat(module.check(saga(steps))).isEmpty();
+        assertThat(module.check(saga(steps.replace(":undo", ""))))
+                .singleElement()
+                .asString()
+                .contains("a has lost its undo method");
+    }
+
+    @Test
+    void aNewTraitMustBeRecorded() {
+        assertThat(new SchemaModule(temp).release(saga("a go")).check(saga("a:retired go")))
+                .singleElement()
+                .asString()
+                .contains("new: shop.JobSaga runs a: step (retired)");
+    }
+}

@@ -1,0 +1,115 @@
+package dev.casty.processor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Checks the actor, the diagram and the warnings that the processor produces for a saga. */
+class SagaTest {
+    private static final String PAY = "@Step void pay(StepId id) {}";
+
+    @TempDir
+    Path temp;
+
+    private Compiled compile(String members) {
+        var sources = new Sources(temp).add("shop/Job.java", """
+            package shop;
+            import dev.casty.annotation.*;
+            import dev.casty.saga.*;
+            import java.lang.annotation.*;
+            @Saga(refusals = IllegalStateException.class) @Keyed("job") abstract class Job {
+                @Retention(RetentionPolicy.RUNTIME) @interface Named { String value(); }
+                Job(int number, @Provided @Named("house") Runnable house) {}
+                @Start void begin(Long cents) {}
+                void back() {}
+                %s
+            }
+            """.formatted(members));
+        return Compiler.JAVAC.compile(
+                sources.files(),
+                temp.resolve("out"),
+                Compiler.libraries(),
+                List.of(new CastyProcessor()),
+                List.of("-Acasty.print=diagram"));
+    }
+
+    private static String actor(Compiled compiled) {
+        assertThat(compiled.problems()).isEmpty();
+        return compiled.generated().getOrDefault("shop/JobSaga.java", "").replaceAll("\\s+", " ");
+    }
+
+    private static List<String> messages(Compiled compiled) {
+        return compiled.diagnostics().stream()
+                .map(each -> each.getMessage(Locale.ROOT))
+                .toList();
+    }
+
+    @Test
+    void theActorGetsTheRefusalsAndTheAnnotationsAndNamesOfProvidedParameters() {
+        var actor = actor(compile("""
+            @Step(undo = "cancel") void book(@Provided @Named("${trial}") Runnable bank, @Provided Runnable live) {}
+            void cancel(@Provided @Named("real") Runnable bank) {}
+            """));
+
+        assertThat(actor)
+                .contains(
+                        "@Actor( refusals = IllegalStateException.class )",
+                        "@Job.Named(\"house\") Runnable house",
+                        "@Job.Named(\"${trial}\") Runnable bank,",
+                        "@Provided Runnable live,",
+                        "@Job.Named(\"real\") Runnable bank_2",
+                        "this.book(bank_0, live_1)",
+                        "this.cancel(bank_2)");
+    }
+
+    @Test
+    void aDeliveredMessageIsRetriedWithoutALimitUnlessItsAwaitMethodSetsOne() {
+        var actor = actor(compile("""
+            @Await void plain(String message) {}
+            @Await @Retry(maxBackoff = "1s") void quick(Integer message) {}
+            @Await @Retry(maxAttempts = 5) void limited(Boolean message) {}
+            """));
+
+        assertThat(List.of("Start", "Cancel", "Abort", "AwaitPlain", "AwaitQuick"))
+                .allMatch(each -> actor.contains("maxAttempts = Retry.UNLIMITED ) SagaStatus saga" + each));
+        assertThat(actor).contains("maxBackoff = \"1s\"", "maxAttempts = 5 ) SagaStatus sagaAwaitLimited");
+    }
+
+    @Test
+    void theDiagramShowsThatAFailurePastThePointOfNoReturnWaitsForAnOperator() {
+        var compiled = compile("@Step(undo = \"back\") void hold() {} @Step void pay() {} @Step void mail() {}");
+
+        assertThat(String.join("\n", messages(compiled)))
+                .contains(
+                        "s_pay[\"pay (point of no return)\"]",
+                        "s_pay -.->|failed without effect| u_hold",
+                        "s_pay -.->|may have taken effect| operator",
+                        "s_mail -.->|refused| operator([waits for an operator])")
+                .doesNotContain("s_mail -.->|refused| u_hold");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        1 | PAY @Step void mail(StepId id) {}
+        1 | PAY @Await(timeout = "1d") void signed(String name) {}
+        1 | PAY @Step(pointOfNoReturn = true) void ship(StepId id) {} @Step void mail(StepId id) {}
+        0 | PAY @Step void note() {} @Await void signed(String name) {} @Step(optional = true) void mail(StepId id) {}
+        0 | @Step(pointOfNoReturn = true) void ship() {} PAY @Step void mail(StepId id) {}
+        0 | @SuppressWarnings("CASTY-0775") PAY @Step void mail(StepId id) {}
+        """)
+    void aStepWhoseEffectWouldOutliveALaterFailureGetsAWarning(int warnings, String steps) {
+        var compiled = compile(steps.replace("PAY", PAY));
+
+        assertThat(messages(compiled))
+                .noneMatch(each -> each.contains("cannot find"))
+                .filteredOn(each -> each.contains("CASTY-0775"))
+                .hasSize(warnings)
+                .allMatch(each -> each.contains("pay has no undo method"));
+    }
+}
