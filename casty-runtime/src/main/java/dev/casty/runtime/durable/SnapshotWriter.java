@@ -119,6 +119,11 @@ final class SnapshotWriter {
         hasNewestMarker = false;
     }
 
+    /** Returns the size of the last snapshot and of the changes after it. */
+    long storedBytes() {
+        return bytes + changeBytes;
+    }
+
     /** Abandons any background snapshot. */
     void cancel() {
         inProgress = null;
