@@ -69,6 +69,22 @@ class SagaTest {
     }
 
     @Test
+    void aViewCanReadTheStatusThroughAnAbstractMethod() {
+        var actor = actor(compile("""
+            record Row(String step) {}
+            abstract SagaStatus progress();
+            @View Row row() { return new Row(progress().step()); }
+            @Step(undo = "back") void note() {}
+            """));
+
+        assertThat(actor)
+                .contains(
+                        "SagaStatus progress() { return SagaProgress.statusOf(sagaProgress); }",
+                        "sagaUsesStepIds() { return false; }",
+                        ".undoReach(SagaStep.Reach.EXTERNAL)");
+    }
+
+    @Test
     void aDeliveredMessageIsRetriedWithoutALimitUnlessItsAwaitMethodSetsOne() {
         var actor = actor(compile("""
             @Await void plain(String message) {}

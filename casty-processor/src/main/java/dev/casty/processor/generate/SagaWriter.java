@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 public final class SagaWriter {
     private static final ClassName RUN = ClassName.get("dev.casty.spi", "SagaRun");
     private static final ClassName STEP = ClassName.get("dev.casty.spi", "SagaStep");
+    private static final ClassName REACH = STEP.nestedClass("Reach");
     private static final ClassName PROGRESS = ClassName.get("dev.casty.spi", "SagaProgress");
     private static final ClassName REPLY_TO = ClassName.get("dev.casty", "ReplyTo");
     private static final ClassName STATUS = SagaModel.STATUS;
@@ -50,6 +51,7 @@ public final class SagaWriter {
         writer.constructor.emit(writer.type);
         writer.addHandlers();
         writer.addAccessors();
+        writer.addStatusMethods();
         return new GeneratedFile.Source(file.build(writer.type));
     }
 
@@ -151,6 +153,7 @@ public final class SagaWriter {
                 handler("Cancel", api("Cancel"), STATUS).addAnnotation(retry(List.of())),
                 "cancel(message.reason(), false)");
         add(handler("Abort", api("Abort"), STATUS).addAnnotation(retry(List.of())), "cancel(message.reason(), true)");
+        add(handler("Resolve", SagaModel.RESOLVE, STATUS).addAnnotation(retry(List.of())), "resolve(message)");
         add(handler("Resume", api("Resume"), STATUS), "resume()");
         add(
                 handler("Await", api("GetResult"), TypeName.VOID)
@@ -229,6 +232,9 @@ public final class SagaWriter {
     }
 
     private void addAccessors() {
+        boolean usesStepIds = saga.methods()
+                .anyMatch(each ->
+                        !each.method().parameters(Parameter.Role.ARGUMENT).isEmpty());
         type.addMethod(SourceFile.overriding("sagaSteps", ParameterizedTypeName.get(ClassName.get(List.class), STEP))
                         .addParameter(RuntimeTypes.ANY_CONTEXT, "context")
                         .addStatement("var ctx = ($T) context", saga.context())
@@ -242,6 +248,8 @@ public final class SagaWriter {
                 .addMethod(SourceFile.overriding("sagaProgress")
                         .addParameter(PROGRESS, "progress")
                         .addStatement("sagaProgress = progress")
+                        .build())
+                .addMethod(getter("sagaUsesStepIds", TypeName.BOOLEAN, CodeBlock.of("$L", usesStepIds))
                         .build())
                 .addMethod(getter("sagaWaiters", waiters(), CodeBlock.of("sagaWaiters"))
                         .build())
@@ -267,6 +275,17 @@ public final class SagaWriter {
                         .build());
     }
 
+    // @Override
+    // public SagaStatus status() {
+    //     return SagaProgress.statusOf(sagaProgress);
+    // }
+    private void addStatusMethods() {
+        for (var name : saga.statusMethods()) {
+            type.addMethod(getter(name, STATUS, CodeBlock.of("$T.statusOf(sagaProgress)", PROGRESS))
+                    .build());
+        }
+    }
+
     private static MethodSpec.Builder getter(String name, TypeName returned, CodeBlock value) {
         return SourceFile.overriding(name, returned).addStatement("return $L", value);
     }
@@ -288,22 +307,22 @@ public final class SagaWriter {
         var all = code.toBuilder();
         undoOf(step)
                 .ifPresent(undo -> all.add(
-                        ".undo(new $T(), (id, body) -> $L)",
+                        ".undo(new $T(), (id, body) -> $L).undoReach($T.$L)",
                         saga.actor().nestedClass("Undo" + step.identifier()),
-                        call(undo)));
+                        call(undo),
+                        REACH,
+                        step.undoReach()));
         if (step.isRetired()) {
             all.add(".retired($S)", step.replacement().orElse(""));
         }
-        if (step.isRetired() && step.replacement().isEmpty()) {
-            all.add(".when(() -> false)");
-        } else if (step.when() != null) {
+        if (step.when() != null) {
             all.add(".when(() -> $L)", call(step.when().candidates().getFirst()));
         }
         if (step.timeout() != null) {
             all.add(".timeout(() -> $L)", SupervisionWriter.duration(step.timeout()));
         }
         if (step.kind() == SagaModel.Kind.STEP) {
-            all.add(".reach($T.$L)", STEP.nestedClass("Reach"), step.reach());
+            all.add(".reach($T.$L)", REACH, step.reach());
         }
         return all.add(step.isOptional() ? ".optional()" : "")
                 .add(step.isPointOfNoReturn() ? ".pointOfNoReturn()" : "")
