@@ -12,6 +12,7 @@ import dev.casty.processor.generate.output.GeneratedFile;
 import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.SagaModel;
+import dev.casty.processor.model.declaration.Parameter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
