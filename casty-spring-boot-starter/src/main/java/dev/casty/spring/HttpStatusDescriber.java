@@ -29,7 +29,7 @@ public final class HttpStatusDescriber implements FailureDescriber {
     @Override
     public Map<String, String> describe(Throwable exception) {
         return hasSpringWeb
-                ? DeclaredStatus.inChainOf(exception)
+                ? DeclaredStatus.inPlaceOf(exception)
                         .map(DeclaredStatus::toAttributes)
                         .orElse(Map.of())
                 : Map.of();

@@ -29,7 +29,7 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 /**
  * Turns a failed ask into a problem details response that tells the client whether a retry is safe. Actor names and
  * exception messages are only logged, because they may contain private data. An exception that declares its own status
- * keeps it, and the application's {@code @ExceptionHandler} methods take precedence.
+ * keeps it. The application's {@code @ExceptionHandler} methods and Spring Security take precedence.
  */
 @RestControllerAdvice
 @Order(Ordered.LOWEST_PRECEDENCE)
@@ -45,6 +45,9 @@ public final class AskProblems {
         JournalUnavailableException.class
     })
     ResponseEntity<ProblemDetail> handle(Exception thrown) throws Exception {
+        if (SecurityFailure.decides(thrown)) {
+            throw thrown;
+        }
         for (var each : DeclaredStatus.chain(thrown).toList()) {
             if (each instanceof AskException failure) {
                 return DeclaredStatus.inChainOf(failure)

@@ -38,8 +38,16 @@ public record DeclaredStatus(HttpStatusCode status, HttpHeaders headers, Problem
     }
 
     /** Returns the status of the outermost exception in the chain that declares one. */
-    public static Optional<DeclaredStatus> inChainOf(Throwable exception) {
+    static Optional<DeclaredStatus> inChainOf(Throwable exception) {
         return chain(exception).flatMap(each -> of(each).stream()).findFirst();
+    }
+
+    /** Returns the status for an exception that can't be sent to another node, where Spring Security won't see it. */
+    public static Optional<DeclaredStatus> inPlaceOf(Throwable exception) {
+        return inChainOf(exception)
+                .or(() -> SecurityFailure.inChainOf(exception)
+                        .map(SecurityFailure::status)
+                        .map(status -> new DeclaredStatus(status, new HttpHeaders(), ProblemDetail.forStatus(status))));
     }
 
     static Optional<DeclaredStatus> of(Throwable exception) {
