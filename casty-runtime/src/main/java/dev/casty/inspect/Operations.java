@@ -1,5 +1,6 @@
 package dev.casty.inspect;
 
+import dev.casty.saga.Resolve;
 import dev.casty.saga.SagaStatus;
 import java.util.Collections;
 import java.util.List;
@@ -136,6 +137,28 @@ public interface Operations {
     }
 
     /**
+     * Like {@link #sagas()}, but also reports each saga that {@linkplain SagaStatus#needsOperator waits for an operator}.
+     *
+     * @param waiting is called for one saga at a time, in no particular order, before the future completes; it must not block
+     */
+    default CompletableFuture<SagaOverview> sagas(Consumer<SagaOverview.Waiting> waiting) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support sagas");
+    }
+
+    /**
+     * Sends a saga an operator's decision, and returns its status once that is durable. The future fails with an
+     * {@link IllegalStateException} that has the reason if nothing was changed, because the saga has refused the decision or
+     * has not received it, as when its class or its node is from a release without {@link Resolve}. After any other failure,
+     * check the saga's status.
+     *
+     * @param path the saga's name or path
+     * @throws IllegalArgumentException if this program has no saga with such a name
+     */
+    default CompletableFuture<SagaStatus> resolveSaga(String path, Resolve decision) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support sagas");
+    }
+
+    /**
      * Retries a saga's failing effects at once, and continues it if one has been dropped.
      *
      * @param path the saga's name or path
@@ -147,6 +170,7 @@ public interface Operations {
 
     /**
      * Sends a saga a {@link dev.casty.saga.Cancel} message, or an {@link dev.casty.saga.Abort} if {@code givesUpStep} is true.
+     * A saga refuses both once it is past its point of no return, which fails the future.
      *
      * @throws IllegalArgumentException if this program has no saga with such a name
      */

@@ -32,4 +32,13 @@ public record SagaOverview(List<Group> groups, List<String> gaps) {
             oldest = List.copyOf(oldest);
         }
     }
+
+    /**
+     * A saga that {@linkplain SagaStatus#needsOperator waits for an operator}.
+     *
+     * @param reason why it waits, shortened to 200 characters
+     * @param since when its step began
+     */
+    public record Waiting(
+            String path, String actorType, SagaStatus.Phase phase, String step, String reason, Instant since) {}
 }

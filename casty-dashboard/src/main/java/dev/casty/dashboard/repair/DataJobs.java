@@ -90,7 +90,8 @@ record DataJobs(ActorSystem system) {
 
     Work onSaga(Function<Operations, CompletableFuture<SagaStatus>> action) {
         return noted((progress, note) -> action.apply(operations()).thenApply(status -> {
-            note.accept((status.phase().name().toLowerCase(Locale.ROOT) + " " + status.step()).strip());
+            note.accept((status.phase().name().toLowerCase(Locale.ROOT) + " " + status.step()).strip()
+                    + (status.needsOperator() ? "; " + status.reason() : ""));
             return DONE;
         }));
     }

@@ -15,6 +15,7 @@ import dev.casty.dashboard.web.WriteGate;
 import dev.casty.inspect.Operations;
 import dev.casty.inspect.RepairAction;
 import dev.casty.inspect.RepairResult;
+import dev.casty.saga.Resolve;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -139,13 +140,23 @@ public final class RepairApi implements AutoCloseable {
                 yield data.onSaga(
                         operations -> operations.cancelSaga(saga, "by an operator", action.equals("abort-saga")));
             }
+            case "retry-step" -> resolution(Resolve.Action.RETRY, request);
+            case "skip-step" -> resolution(Resolve.Action.SKIP, request);
+            case "undo-saga" -> resolution(Resolve.Action.UNDO, request);
             default ->
                 throw new IllegalArgumentException(
                         "action must be one of retry, resend, drop, fire, cancel, restart, passivate, erase, scrub,"
-                            + " check-migration, migrate, rebuild, resume-saga, cancel-saga, abort-saga, stop, but was"
-                            + " '"
-                                + action + "'");
+                                + " check-migration, migrate, rebuild, resume-saga, cancel-saga, abort-saga,"
+                                + " retry-step, skip-step, undo-saga, stop, but was '" + action + "'");
         };
+    }
+
+    /** The request names the step, so that repeating it, or sending it from an outdated page, can't affect another. */
+    private Work resolution(Resolve.Action action, Request request) {
+        checkFields(request, List.of("actor", "step"));
+        var saga = request.required("actor");
+        var decision = new Resolve(request.required("step"), action);
+        return data.onSaga(operations -> operations.resolveSaga(saga, decision));
     }
 
     private Work onEffects(RepairAction action, Request request) {

@@ -7,10 +7,8 @@ import dev.casty.dashboard.web.Futures;
 import dev.casty.dashboard.web.Request;
 import dev.casty.dashboard.web.Response;
 import dev.casty.dashboard.web.StatusException;
-import dev.casty.inspect.SagaOverview;
 import dev.casty.journal.JournalException;
 import java.time.Duration;
-import java.util.Locale;
 
 /** The views of sagas, projections and the event log. Every node answers them for the whole cluster. */
 final class DataViews {
@@ -18,34 +16,17 @@ final class DataViews {
     private static final int EVENTS_PER_PAGE = 50;
 
     private final ActorSystem system;
-    private final SlowReads<SagaOverview> scans = new SlowReads<>();
+    private final SlowReads<Object> scans = new SlowReads<>();
 
     DataViews(ActorSystem system) {
         this.system = system;
     }
 
     Object sagas() {
-        var overview = scans.await(
-                "the sagas", SCAN_TIMEOUT, () -> system.inspector().operations().sagas());
-        return object(
-                "groups",
-                overview.groups().stream()
-                        .map(each -> object(
-                                "type",
-                                each.actorType(),
-                                "phase",
-                                each.phase().name().toLowerCase(Locale.ROOT),
-                                "step",
-                                each.step(),
-                                "count",
-                                each.count(),
-                                "since",
-                                each.since(),
-                                "oldest",
-                                each.oldest()))
-                        .toList(),
-                "gaps",
-                overview.gaps());
+        return scans.await(
+                "the sagas",
+                SCAN_TIMEOUT,
+                () -> new SagaScan().run(system.inspector().operations()));
     }
 
     Object data() {

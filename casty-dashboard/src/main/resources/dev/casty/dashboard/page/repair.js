@@ -18,8 +18,11 @@ const ACTIONS = {
   migrate: { verb: "Migrate", done: "migrated", effect: "Rewrites every outdated state. A release without this version can no longer read them.", destructive: true },
   rebuild: { verb: "Rebuild", done: "rebuilt", effect: "Clears the projection's tables and processes the whole log again. They are incomplete until it has caught up.", destructive: true },
   "resume-saga": { verb: "Retry", label: "Retry step", done: "resumed", effect: "Ends the backoff of the current step, or continues the saga if its effect was dropped." },
-  "cancel-saga": { verb: "Cancel", label: "Cancel saga", done: "canceled", effect: "The saga is undone as soon as its current step has ended.", destructive: true },
-  "abort-saga": { verb: "Abort", label: "Abort saga", done: "aborted", effect: "The current step is given up, and is undone with the others although it may never have taken effect.", destructive: true },
+  "cancel-saga": { verb: "Cancel", label: "Cancel saga", done: "canceled", effect: "The saga is undone as soon as its current step has ended. It refuses if it is past its point of no return.", destructive: true },
+  "abort-saga": { verb: "Abort", label: "Abort saga", done: "aborted", effect: "The current step is given up, and the saga is undone. That includes the step, if it may have taken effect. The saga refuses if it is past its point of no return.", destructive: true },
+  "retry-step": { verb: "Retry the step of", label: "Retry", done: "retried", effect: "Runs the step or its undo method again, so fix the cause first. Calls that were done are not repeated." },
+  "skip-step": { verb: "Skip the step of", label: "Skip", done: "resolved", effect: "The saga continues as if the step or its undo method had succeeded. You take over that work: check how much of it was done, and do the rest by hand.", destructive: true },
+  "undo-saga": { verb: "Undo", done: "resolved", effect: "The saga runs its undo methods, even if it is past its point of no return. You take over the steps that have no undo method, including this one: check what they did, and reverse it by hand.", destructive: true },
   stop: { verb: "Stop", effect: "The repair stops after its current batch. Nothing is undone." },
 };
 const JOB_CHIPS = { running: "accent", completed: "good", stopped: "doubtful", incomplete: "bad" };

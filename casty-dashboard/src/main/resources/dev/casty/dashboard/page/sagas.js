@@ -1,4 +1,4 @@
-/** The stored sagas, grouped by their current step. */
+/** The stored sagas, grouped by their current step, and those that wait for an operator. */
 import { actorLink, card, facts, gaps, loaded, none, table } from "./parts.js";
 import { h } from "./preact.js";
 import { repairButton } from "./repair.js";
@@ -7,6 +7,10 @@ import { ago, number } from "./text.js";
 
 const PHASES = { running: "accent", completed: "good", undoing: "doubtful", undone: "" };
 const SHOWN_SAGAS = 3;
+/** SagaStatus.NEEDS_OPERATOR */
+const NEEDS_OPERATOR = "waits for an operator: ";
+
+const phaseChip = (phase) => h("span", { class: `chip ${PHASES[phase]}` }, phase);
 
 function sagaLinks({ oldest, count }) {
   const links = oldest.map((path) => h("div", null, actorLink(path)));
@@ -18,31 +22,54 @@ const groupRow = (group) =>
   h(
     "tr",
     null,
-    h("td", null, h("span", { class: `chip ${PHASES[group.phase]}` }, group.phase)),
+    h("td", null, phaseChip(group.phase)),
     h("td", { class: "mono" }, group.step),
     h("td", { class: "number" }, number(group.count)),
     h("td", null, ago(group.since)),
     h("td", null, sagaLinks(group)),
   );
 
-function groupCards({ groups, gaps: reasons }) {
+const waitingRow = (saga) =>
+  h("tr", null, h("td", null, actorLink(saga.path)), h("td", null, phaseChip(saga.phase)), h("td", { class: "mono" }, saga.step), h("td", null, ago(saga.since)), h("td", null, saga.reason));
+
+function waitingCard(waiting, count) {
+  const heads = [["Saga"], ["Phase"], ["Step"], ["Since"], ["Reason"]];
+  const total = count > waiting.length ? `the oldest ${waiting.length} of ${number(count)}` : number(count);
+  return count ? card("Waiting for an operator", table(heads, waiting.map(waitingRow)), h("span", { class: "chip bad" }, total)) : null;
+}
+
+function groupCards({ groups, waiting, waitingCount, gaps: reasons }) {
   const types = [...new Set(groups.map((each) => each.type))];
   const heads = [["Phase"], ["Step"], ["Sagas", "number"], ["Oldest since"], ["Oldest"]];
-  return [gaps(reasons), types.length ? types.map((type) => card(type, table(heads, groups.filter((each) => each.type === type).map(groupRow)))) : card("Sagas", none("No saga is stored."))];
+  return [gaps(reasons), waitingCard(waiting, waitingCount), types.length ? types.map((type) => card(type, table(heads, groups.filter((each) => each.type === type).map(groupRow)))) : card("Sagas", none("No saga is stored."))];
 }
 
 const statusOf = (stored) => stored?.fields.find((each) => each.name === "sagaProgress")?.value?.status;
 
+const needsOperator = (status) => status.reason.startsWith(NEEDS_OPERATOR);
+
+/** A saga that is being undone can only retry or skip its undo method. */
+function decisions(path, { phase, step }) {
+  const actions = phase === "UNDOING" ? ["retry-step", "skip-step"] : ["retry-step", "skip-step", "undo-saga"];
+  return [h("span", { class: "chip bad" }, "waits for an operator"), actions.map((action) => repairButton(action, path, { actor: path, step }))];
+}
+
 /** Shows the position in an actor's stored state, if it is a saga. */
 export function sagaCard(stored) {
   const status = statusOf(stored);
-  const phase = status?.phase.toLowerCase();
-  return status ? card("Saga", h("div", { class: "body" }, facts([["Phase", h("span", { class: `chip ${PHASES[phase]}` }, phase)], ["Step", status.step], ["Since", ago(Date.parse(status.since))], ["Completed steps", status.completed.join(", ")], ["Reason", status.reason]]))) : null;
+  if (!status) {
+    return null;
+  }
+  const position = facts([["Phase", phaseChip(status.phase.toLowerCase())], ["Step", status.step], ["Since", ago(Date.parse(status.since))], ["Completed steps", status.completed.join(", ")], ["Reason", status.reason.replace(NEEDS_OPERATOR, "")]]);
+  return card("Saga", h("div", { class: "body" }, position), needsOperator(status) ? decisions(stored.path, status) : null);
 }
 
-/** Returns the repair buttons for an actor's stored state, if it is a saga. */
-export const sagaButtons = (stored) =>
-  ["RUNNING", "UNDOING"].includes(statusOf(stored)?.phase) ? ["resume-saga", "cancel-saga", "abort-saga"].map((action) => repairButton(action, stored.path, { actor: stored.path })) : null;
+/** Returns the repair buttons for an actor's stored state, if it is a saga that continues by itself. */
+export function sagaButtons(stored) {
+  const status = statusOf(stored);
+  const isActive = ["RUNNING", "UNDOING"].includes(status?.phase) && !needsOperator(status);
+  return isActive ? ["resume-saga", "cancel-saga", "abort-saga"].map((action) => repairButton(action, stored.path, { actor: stored.path })) : null;
+}
 
 /** Counting reads every saga, so it happens once for each visit. */
 async function* scan() {

@@ -1,5 +1,7 @@
 package dev.casty.runtime.operations;
 
+import dev.casty.ActorFailedException;
+import dev.casty.AskException;
 import dev.casty.codec.Codecs;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
@@ -7,6 +9,7 @@ import dev.casty.inspect.SagaOverview;
 import dev.casty.journal.Entry;
 import dev.casty.runtime.durable.inspection.StoredState;
 import dev.casty.runtime.storage.readmodel.LogRecord;
+import dev.casty.saga.Resolve;
 import dev.casty.saga.SagaStatus;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.KeyType;
@@ -17,15 +20,21 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Lists stored sagas, and sends them an operator's commands. Thread-safe. */
 record SagaOperations(NodeCalls calls, ActorAccess actors) {
     private static final int MAX_PATHS = 20;
+    /** Keeps a page of waiting sagas within the size of an admin reply. */
+    private static final int MAX_REASON_LENGTH = 200;
 
     private record Position(String actorType, SagaStatus.Phase phase, String step) {
         static final Comparator<Position> ORDER = Comparator.comparing(Position::actorType)
@@ -33,7 +42,12 @@ record SagaOperations(NodeCalls calls, ActorAccess actors) {
                 .thenComparing(Position::step);
     }
 
-    private record Found(String path, Position position, Instant since) {
+    /** @param waitsFor why the saga needs an operator, empty if it doesn't, or null if its node doesn't report that */
+    private record Found(
+            String path,
+            Position position,
+            Instant since,
+            @Nullable String waitsFor) {
         static final Comparator<Found> ORDER =
                 Comparator.comparing(Found::since).thenComparing(Found::path);
 
@@ -45,7 +59,8 @@ record SagaOperations(NodeCalls calls, ActorAccess actors) {
                             saga.position.actorType(),
                             saga.position.phase().name(),
                             saga.position.step(),
-                            saga.since.toString()));
+                            saga.since.toString(),
+                            Objects.requireNonNull(saga.waitsFor)));
         }
 
         static Found read(Unpacker in) {
@@ -53,17 +68,30 @@ record SagaOperations(NodeCalls calls, ActorAccess actors) {
             return new Found(
                     parts.get(0),
                     new Position(parts.get(1), SagaStatus.Phase.valueOf(parts.get(2)), parts.get(3)),
-                    Instant.parse(parts.get(4)));
+                    Instant.parse(parts.get(4)),
+                    parts.size() > 5 ? parts.get(5) : null);
+        }
+
+        void report(Consumer<SagaOverview.Waiting> waiting, Consumer<String> gaps) {
+            if (waitsFor == null && !position.step().isEmpty()) {
+                gaps.accept("a node of an earlier release doesn't report which of its sagas wait for an operator");
+            } else if (waitsFor != null && !waitsFor.isEmpty()) {
+                waiting.accept(new SagaOverview.Waiting(
+                        path, position.actorType(), position.phase(), position.step(), waitsFor, since));
+            }
         }
     }
 
-    CompletableFuture<SagaOverview> overview() {
+    CompletableFuture<SagaOverview> overview(@Nullable Consumer<SagaOverview.Waiting> waiting) {
         var counts = new HashMap<Position, Long>();
         var oldest = new TreeMap<Position, TreeSet<Found>>(Position.ORDER);
         var gaps = new LinkedHashSet<String>();
         return new StateScan(calls, actors.states().isShared(), gaps::add)
                 .run(AdminWire.Call.SAGAS, "", Found::read, page -> {
                     for (var each : page) {
+                        if (waiting != null) {
+                            each.report(waiting, gaps::add);
+                        }
                         counts.merge(each.position(), 1L, Long::sum);
                         var first = oldest.computeIfAbsent(each.position(), any -> new TreeSet<>(Found.ORDER));
                         if (first.add(each) && first.size() > MAX_PATHS) {
@@ -109,7 +137,21 @@ record SagaOperations(NodeCalls calls, ActorAccess actors) {
                 StoredState.withoutPackage(state.type()),
                 SagaStatus.Phase.valueOf(ofStatus(progress, "phase").unpackString()),
                 ofStatus(progress, "step").unpackString());
-        return Optional.of(new Found(path, position, Codecs.INSTANT.read(ofStatus(progress, "since"))));
+        return Optional.of(new Found(
+                path,
+                position,
+                Codecs.INSTANT.read(ofStatus(progress, "since")),
+                waitsFor(ofStatus(progress, "reason").unpackString())));
+    }
+
+    private static String waitsFor(String reason) {
+        if (!reason.startsWith(SagaStatus.NEEDS_OPERATOR)) {
+            return "";
+        }
+        var why = reason.substring(SagaStatus.NEEDS_OPERATOR.length());
+        return why.codePointCount(0, why.length()) <= MAX_REASON_LENGTH
+                ? why
+                : why.substring(0, why.offsetByCodePoints(0, MAX_REASON_LENGTH)) + "...";
     }
 
     private static Unpacker ofStatus(byte[] progress, String component) {
@@ -121,6 +163,35 @@ record SagaOperations(NodeCalls calls, ActorAccess actors) {
             }
         }
         return in;
+    }
+
+    CompletableFuture<SagaStatus> resolve(String path, Resolve decision) {
+        var saga = refOf(path);
+        var type = Objects.requireNonNull(keyOf(actors, path)).type();
+        if (type.messages().indexOf(Resolve.class) < 0) {
+            return CompletableFuture.failedFuture(new IllegalStateException(path + " can't be resolved, because "
+                    + type.name() + " was compiled with an earlier release of Casty. Recompile and deploy it"));
+        }
+        return saga.askUntypedAsync(decision, null)
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(explain(path, failure)))
+                .thenApply(SagaStatus.class::cast);
+    }
+
+    /** Turns the failures that have changed nothing into an {@link IllegalStateException} with the reason. */
+    private static Throwable explain(String path, Throwable failure) {
+        var cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        if (cause instanceof AskException ask && !ask.mayHaveBeenProcessed()) {
+            return new IllegalStateException(
+                    path
+                            + " did not receive the decision. If its node or its class is from an earlier release of"
+                            + " Casty, finish the rollout first. The cause: "
+                            + ask.getMessage(),
+                    ask);
+        }
+        var refusal = cause instanceof ActorFailedException ? cause.getCause() : null;
+        return refusal instanceof IllegalStateException || refusal instanceof NoSuchElementException
+                ? new IllegalStateException(refusal.getMessage(), cause)
+                : failure;
     }
 
     GeneratedRef refOf(String path) {

@@ -26,6 +26,7 @@ import dev.casty.runtime.operations.AdminWire.Call;
 import dev.casty.runtime.storage.readmodel.LogRecord;
 import dev.casty.saga.Abort;
 import dev.casty.saga.Cancel;
+import dev.casty.saga.Resolve;
 import dev.casty.saga.Resume;
 import dev.casty.saga.SagaStatus;
 import dev.casty.telemetry.Figure;
@@ -248,7 +249,17 @@ public final class SystemOperations implements Operations {
 
     @Override
     public CompletableFuture<SagaOverview> sagas() {
-        return new SagaOperations(calls, actors).overview();
+        return new SagaOperations(calls, actors).overview(null);
+    }
+
+    @Override
+    public CompletableFuture<SagaOverview> sagas(Consumer<SagaOverview.Waiting> waiting) {
+        return new SagaOperations(calls, actors).overview(Objects.requireNonNull(waiting, "waiting"));
+    }
+
+    @Override
+    public CompletableFuture<SagaStatus> resolveSaga(String path, Resolve decision) {
+        return new SagaOperations(calls, actors).resolve(path, Objects.requireNonNull(decision, "decision"));
     }
 
     @Override

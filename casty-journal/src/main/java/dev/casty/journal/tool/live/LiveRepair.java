@@ -21,6 +21,15 @@ record LiveRepair(DashboardClient client, String action, Map<String, String> tar
             "fire", Map.of("kind", "reminder"),
             "cancel", Map.of("kind", "reminder"));
 
+    /** The work that an operator takes over with each action. */
+    private static final Map<String, String> DUTIES = Map.of(
+            "skip-step",
+            "The saga continues as if the step or its undo method had succeeded. Check how much of it was done, and do"
+                    + " the rest by hand.",
+            "undo-saga",
+            "The saga runs its undo methods, even past its point of no return. Reverse the steps without an undo"
+                    + " method by hand.");
+
     int run(boolean confirmed) {
         if (!confirmed) {
             preview();
@@ -42,6 +51,9 @@ record LiveRepair(DashboardClient client, String action, Map<String, String> tar
     }
 
     private void preview() {
+        if (DUTIES.containsKey(action)) {
+            out.println(DUTIES.get(action));
+        }
         var scope = SCOPES.get(action);
         if (scope != null) {
             var filter = new HashMap<>(scope);

@@ -137,7 +137,17 @@ record LiveReports(DashboardClient client, PrintStream out) {
                         time(each, "since"),
                         each.texts("oldest").getFirst()));
         table.print(out);
+        overview.get("waiting").items().forEach(this::printWaiting);
+        if (overview.number("waitingCount") > 0) {
+            out.println(Text.count(overview.number("waitingCount"), "saga waits", "sagas wait") + " for an operator");
+        }
         return printGaps(overview);
+    }
+
+    private void printWaiting(JsonValue saga) {
+        out.println(saga.text("path") + " waits at " + saga.text("step") + " (" + saga.text("phase") + ", since "
+                + time(saga, "since") + ")");
+        out.println("  " + saga.text("reason"));
     }
 
     int repairs() {

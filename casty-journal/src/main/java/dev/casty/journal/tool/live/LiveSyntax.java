@@ -43,10 +43,21 @@ final class LiveSyntax {
         confirmed(operand(add(live, "migrate", "Migrates the outdated states of a class."), "TYPE", TYPE));
         add(live, "projections", "Shows the progress of each projection.");
         confirmed(operand(add(live, "rebuild", "Rebuilds a projection from the log."), "PROJECTION", "Its name."));
-        add(live, "sagas", "Counts the sagas at each step.");
+        add(live, "sagas", "Counts the sagas at each step, and lists those that wait for an operator.");
         confirmed(operand(add(live, "resume-saga", "Retries a saga's current step."), "ACTOR", PATH));
         confirmed(operand(add(live, "cancel-saga", "Undoes a saga when its current step has ended."), "ACTOR", PATH));
-        confirmed(operand(add(live, "abort-saga", "Gives up a saga's current step, and undoes it."), "ACTOR", PATH));
+        confirmed(operand(
+                add(
+                        live,
+                        "abort-saga",
+                        "Gives up a saga's current step and undoes the saga, unless it is past its point of no"
+                                + " return."),
+                "ACTOR",
+                PATH));
+        decision(add(live, "retry-step", "Runs a waiting saga's step or undo method again."));
+        decision(add(live, "skip-step", "Continues a waiting saga. You complete its step or undo method by hand."));
+        decision(
+                add(live, "undo-saga", "Undoes a waiting saga. You reverse the steps without an undo method by hand."));
         add(live, "repairs", "Lists the recent repairs that were requested on this node.");
         confirmed(operand(add(live, "stop", "Stops a running repair."), "JOB", "Its id, as `repairs` shows it.")
                 .addOption(condition("--node", "ADDRESS", "The node that runs it, if it is another one.")));
@@ -101,6 +112,10 @@ final class LiveSyntax {
                 .paramLabel("N")
                 .description("The maximum number of results; " + DEFAULT_LIMIT + " by default.")
                 .build());
+    }
+
+    private static void decision(CommandSpec spec) {
+        confirmed(operand(operand(spec, "ACTOR", PATH), "STEP", "The step at which it waits, as `sagas` shows it."));
     }
 
     private static void confirmed(CommandSpec spec) {
