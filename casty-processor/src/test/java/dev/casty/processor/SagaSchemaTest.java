@@ -143,6 +143,14 @@ class SagaSchemaTest {
     }
 
     @Test
+    void aReplacedStepCanBeDeletedWithTheLinesThatMentionIt() {
+        var module = new SchemaModule(temp).release(saga("old:undo go")).release(saga("old:undo:by=b go b:undo"));
+        List.of(" old", "Old").forEach(module::deleteLines);
+
+        assertThat(module.update(saga("go b:undo"))).isEmpty();
+    }
+
+    @Test
     void aNewTraitMustBeRecorded() {
         assertThat(new SchemaModule(temp).release(saga("a go")).check(saga("a:retired go")))
                 .singleElement()

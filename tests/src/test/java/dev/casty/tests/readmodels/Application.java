@@ -32,8 +32,10 @@ public final class Application extends URLClassLoader {
      * Compiles classes in the package {@code app}.
      *
      * @param commands the cases of a switch over {@code words[0]}, which may use {@code system} and {@code words}
+     * @param options javac options
      */
-    public static Application compile(Path folder, String classes, String commands) throws IOException {
+    public static Application compile(Path folder, String classes, String commands, String... options)
+            throws IOException {
         var driver = """
             public final class Driver implements java.util.function.BiFunction<ActorSystem, String[], Object> {
                 public Object apply(ActorSystem system, String[] words) {
@@ -42,7 +44,9 @@ public final class Application extends URLClassLoader {
             }
             """.formatted(commands);
         var compiled = Compiled.withCasty(
-                Files.createTempDirectory(folder, "release"), Map.of("app/Driver.java", IMPORTS + classes + driver));
+                Files.createTempDirectory(folder, "release"),
+                Map.of("app/Driver.java", IMPORTS + classes + driver),
+                options);
         assertThat(compiled.succeeded()).as(compiled.output()).isTrue();
         return new Application(compiled.folder());
     }
