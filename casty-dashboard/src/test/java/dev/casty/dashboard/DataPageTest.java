@@ -9,6 +9,7 @@ import dev.casty.depth.Slow;
 import dev.casty.inspect.SagaOverview;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.saga.GetResult;
+import dev.casty.saga.GetStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -43,7 +44,7 @@ class DataPageTest {
     }
 
     @Test
-    void aFailingSagaIsFoundByItsStepAndAborted() throws IOException {
+    void aFailingSagaIsFoundByItsStepAndUndone() throws IOException {
         await().until(() -> system.inspector().operations().sagas().join().groups().stream()
                 .map(SagaOverview.Group::step)
                 .toList()
@@ -57,9 +58,34 @@ class DataPageTest {
 
         PAGE.pressButton("Abort saga");
         PAGE.confirm(Payments.TOKEN);
-        PAGE.awaitText("1 aborted");
+        PAGE.awaitText("1 accepted", "running mail");
+        // The mail may have been sent and can't be undone, so the abort waits for that step.
+        PAGE.pressButton("Undo");
+        PAGE.browser().evaluate("document.querySelector('dialog[open] [type=submit]').click()");
+        PAGE.awaitText("1 resolved");
         assertThatThrownBy(() -> SignupRef.of(system, "eve").ask(new GetResult(), Duration.ofMinutes(1)))
                 .hasMessageContaining("by an operator");
+    }
+
+    @Test
+    void aWaitingSagaIsListedAndItsStepSkipped() throws IOException {
+        var parcel = ParcelRef.of(system, "7");
+        parcel.ask(new Parcel.Send("<b>no tax id"));
+        await().until(() -> parcel.ask(new GetStatus()).needsOperator());
+        PAGE.visit(dashboard, "sagas");
+        PAGE.awaitText("Waiting for an operator", "invoice was refused: <b>no tax id");
+        PAGE.screenshot("waiting-sagas");
+        PAGE.click("/parcel-7");
+        PAGE.awaitText("waits for an operator", "Retry", "Undo");
+        PAGE.screenshot("waiting-saga");
+
+        PAGE.pressButton("Skip");
+        assertThat((String) PAGE.browser().evaluate("document.querySelector('dialog[open]').innerText"))
+                .contains("You take over that work", "invoice");
+        PAGE.screenshot("skip-step");
+        PAGE.confirm(Payments.TOKEN);
+        PAGE.awaitText("1 resolved");
+        await().until(() -> parcel.ask(new GetStatus()).hasEnded());
     }
 
     @Test

@@ -91,7 +91,7 @@ record DataJobs(ActorSystem system) {
     Work onSaga(Function<Operations, CompletableFuture<SagaStatus>> action) {
         return noted((progress, note) -> action.apply(operations()).thenApply(status -> {
             note.accept((status.phase().name().toLowerCase(Locale.ROOT) + " " + status.step()).strip()
-                    + (status.needsOperator() ? "; " + status.reason() : ""));
+                    + (status.reason().isEmpty() ? "" : "; " + status.reason()));
             return DONE;
         }));
     }

@@ -98,7 +98,7 @@ export const actor = {
       "div",
       { class: "stack" },
       summary(live, stored.data, node, route),
-      sagaCard(stored.data),
+      sagaCard(stored.data, effects.data),
       loaded("Pending effects", effects, (page) => pending(page, route)),
       h("div", { class: "columns" }, live ? now(live, node) : null, state(live, stored)),
       live?.events.length ? card("Failures and dead letters", eventList(live.events, node)) : null,

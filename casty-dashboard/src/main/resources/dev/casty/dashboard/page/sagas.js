@@ -48,20 +48,22 @@ const statusOf = (stored) => stored?.fields.find((each) => each.name === "sagaPr
 
 const needsOperator = (status) => status.reason.startsWith(NEEDS_OPERATOR);
 
-/** A saga that is being undone can only retry or skip its undo method. */
-function decisions(path, { phase, step }) {
-  const actions = phase === "UNDOING" ? ["retry-step", "skip-step"] : ["retry-step", "skip-step", "undo-saga"];
-  return [h("span", { class: "chip bad" }, "waits for an operator"), actions.map((action) => repairButton(action, path, { actor: path, step }))];
+/** A step that keeps failing is retried without a decision, and a saga that is being undone needs none to undo it. */
+function decisions(path, status, isFailing) {
+  const waits = needsOperator(status);
+  const actions = [waits && "retry-step", "skip-step", status.phase === "RUNNING" && "undo-saga"].filter(Boolean);
+  const buttons = actions.map((action) => repairButton(action, path, { actor: path, step: status.step }));
+  return waits || (isFailing && status.step) ? [h("span", { class: "chip bad" }, waits ? "waits for an operator" : "failing"), buttons] : null;
 }
 
 /** Shows the position in an actor's stored state, if it is a saga. */
-export function sagaCard(stored) {
+export function sagaCard(stored, effects) {
   const status = statusOf(stored);
   if (!status) {
     return null;
   }
   const position = facts([["Phase", phaseChip(status.phase.toLowerCase())], ["Step", status.step], ["Since", ago(Date.parse(status.since))], ["Completed steps", status.completed.join(", ")], ["Reason", status.reason.replace(NEEDS_OPERATOR, "")]]);
-  return card("Saga", h("div", { class: "body" }, position), needsOperator(status) ? decisions(stored.path, status) : null);
+  return card("Saga", h("div", { class: "body" }, position), decisions(stored.path, status, effects?.failing > 0));
 }
 
 /** Returns the repair buttons for an actor's stored state, if it is a saga that continues by itself. */

@@ -169,8 +169,10 @@ record SagaOperations(NodeCalls calls, ActorAccess actors) {
         var saga = refOf(path);
         var type = Objects.requireNonNull(keyOf(actors, path)).type();
         if (type.messages().indexOf(Resolve.class) < 0) {
-            return CompletableFuture.failedFuture(new IllegalStateException(path + " can't be resolved, because "
-                    + type.name() + " was compiled with an earlier release of Casty. Recompile and deploy it"));
+            return CompletableFuture.failedFuture(
+                    new IllegalStateException(path + " can't be resolved, because " + type.name()
+                            + " was compiled with an earlier release of Casty. Recompile and deploy it. Until"
+                            + " then, resending its dead letter retries the step"));
         }
         return saga.askUntypedAsync(decision, null)
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(explain(path, failure)))

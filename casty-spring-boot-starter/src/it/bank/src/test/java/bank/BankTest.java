@@ -66,6 +66,12 @@ class BankTest {
     }
 
     @Test
+    void aRefusalGetsPastACatchAllToItsHandlerOrToSpringSecurity() throws Exception {
+        assertThat(call("GET", port, "/vaults/teller", true).statusCode()).isEqualTo(423);
+        assertThat(call("GET", port, "/vaults/grace", true).statusCode()).isEqualTo(403);
+    }
+
+    @Test
     void aHandlersStatusReachesTheClient() throws Exception {
         var response = call("POST", port, "/accounts/eve/deposits/5000", true);
 

@@ -54,10 +54,9 @@ final class LiveSyntax {
                                 + " return."),
                 "ACTOR",
                 PATH));
-        decision(add(live, "retry-step", "Runs a waiting saga's step or undo method again."));
-        decision(add(live, "skip-step", "Continues a waiting saga. You complete its step or undo method by hand."));
-        decision(
-                add(live, "undo-saga", "Undoes a waiting saga. You reverse the steps without an undo method by hand."));
+        decision(add(live, "retry-step", "Runs a saga's step or undo method again."));
+        decision(add(live, "skip-step", "Continues a stuck saga. You complete its step or undo method by hand."));
+        decision(add(live, "undo-saga", "Undoes a stuck saga. You reverse the steps without an undo method by hand."));
         add(live, "repairs", "Lists the recent repairs that were requested on this node.");
         confirmed(operand(add(live, "stop", "Stops a running repair."), "JOB", "Its id, as `repairs` shows it.")
                 .addOption(condition("--node", "ADDRESS", "The node that runs it, if it is another one.")));
@@ -115,7 +114,7 @@ final class LiveSyntax {
     }
 
     private static void decision(CommandSpec spec) {
-        confirmed(operand(operand(spec, "ACTOR", PATH), "STEP", "The step at which it waits, as `sagas` shows it."));
+        confirmed(operand(operand(spec, "ACTOR", PATH), "STEP", "Its current step, as `sagas` shows it."));
     }
 
     private static void confirmed(CommandSpec spec) {

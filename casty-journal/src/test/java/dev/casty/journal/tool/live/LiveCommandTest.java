@@ -8,12 +8,18 @@ import static org.awaitility.Awaitility.await;
 import dev.casty.ActorSystem;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
+import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
 import dev.casty.annotation.Prefix;
 import dev.casty.annotation.Retry;
+import dev.casty.annotation.Saga;
+import dev.casty.annotation.Start;
+import dev.casty.annotation.Step;
 import dev.casty.dashboard.Dashboard;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.journal.tool.console.UsageException;
+import dev.casty.saga.GetStatus;
+import dev.casty.saga.StepRefusedException;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -56,6 +62,24 @@ class LiveCommandTest {
         @Retry(abortOn = IllegalArgumentException.class)
         void deliver(Letter letter) {
             throw new IllegalArgumentException("unknown address " + letter.address());
+        }
+    }
+
+    @Saga
+    @Keyed("mailing")
+    @Prefix("Mailing")
+    abstract static class Mailing {
+        Mailing(String id) {}
+
+        @Start
+        void begin(Letter letter) {}
+
+        @Step(pointOfNoReturn = true)
+        void post() {}
+
+        @Step
+        void bill() {
+            throw new StepRefusedException("no account");
         }
     }
 
@@ -111,6 +135,19 @@ class LiveCommandTest {
 
         assertThat(run("effects URL")).contains("/bob", "1 dead letter,");
         assertThat(run("repairs URL")).contains("by ada", "1 recent repair");
+    }
+
+    @Test
+    void aWaitingSagaIsListedAndResolved() {
+        var saga = MailingRef.of(system, "7");
+        saga.ask(new Letter("home"), TIMEOUT);
+        await().atMost(TIMEOUT).until(() -> saga.ask(new GetStatus(), TIMEOUT).needsOperator());
+
+        assertThat(run("sagas URL")).contains("/mailing-7 waits at bill", "no account", "1 saga waits");
+        assertThat(run("skip-step URL /mailing-7 bill")).contains("by hand", "error: nothing was changed");
+        assertThat(run("undo-saga URL /mailing-7 post --yes")).contains("not at the step post", "exit status 2");
+        assertThat(run("skip-step URL /mailing-7 bill --yes")).contains("completed: 1 repaired", "exit status 0");
+        assertThat(run("sagas URL")).contains("completed").doesNotContain("waits");
     }
 
     @Test
