@@ -1,0 +1,71 @@
+package dev.casty.runtime.durable.effects.saga;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.casty.depth.Depth;
+import dev.casty.runtime.durable.effects.saga.Explorer.Shape;
+import dev.casty.runtime.durable.effects.saga.SagaMachine.Next;
+import dev.casty.runtime.durable.effects.saga.SagaState.Stage;
+import dev.casty.spi.SagaStep;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class SagaMachineTest {
+    @Test
+    void everyShortSagaEndsWithAllEffectsOrNoneWhateverHappens() {
+        var stages = EnumSet.noneOf(Stage.class);
+        var sagas = Stream.of(List.<Shape>of());
+        for (int length = Depth.of(3, 3, 4); length > 0; length--) {
+            sagas = sagas.flatMap(first -> Stream.of(Shape.values())
+                    .map(last -> Stream.concat(first.stream(), Stream.of(last)).toList()));
+        }
+
+        sagas.filter(Explorer::declaresWhatIsIrreversible).forEach(each -> stages.addAll(new Explorer(each).explore()));
+
+        assertThat(stages).containsExactly(Stage.values());
+    }
+
+    private static SagaStep step(String name) {
+        return SagaStep.step(name, name, (id, message) -> {});
+    }
+
+    /** Runs the steps of a release until the saga has begun {@code wait}, or has ended. */
+    private static SagaState run(SagaState from, List<String> log, SagaStep... steps) {
+        var machine = new SagaMachine(new SagaPlan("saga", List.of(steps)), from);
+        var next = from == SagaState.NEW ? machine.start() : machine.received("");
+        while (next != Next.END && machine.state().stage() != Stage.WAITING) {
+            if (next == Next.DECIDE) {
+                next = machine.decided(true);
+            } else {
+                log.add(machine.current().name());
+                machine.attemptEnded(0, "");
+                next = machine.callsEnded();
+            }
+        }
+        return machine.state();
+    }
+
+    @Test
+    void aMovedStepRunsOnceWhicheverReleaseBeginsAndEndsTheSaga() {
+        var wait = SagaStep.await("wait", (id, message) -> {});
+        var movedBack = List.of(
+                new SagaStep[] {step("old"), wait, step("new").retired("")},
+                new SagaStep[] {step("old").retired("new"), wait, step("new")});
+        var movedAhead = List.of(
+                new SagaStep[] {step("new").retired(""), wait, step("old")},
+                new SagaStep[] {step("new"), wait, step("old").retired("new")});
+        for (var releases : List.of(movedBack, movedAhead)) {
+            for (var first : releases) {
+                for (var second : releases) {
+                    var log = new ArrayList<String>();
+                    assertThat(run(run(SagaState.NEW, log, first), log, second).stage())
+                            .isEqualTo(Stage.ENDED);
+                    assertThat(log).hasSize(1);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,153 @@
+package dev.casty.tests.sagas;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.casty.saga.Abort;
+import dev.casty.saga.Cancel;
+import dev.casty.saga.SagaStatus.Phase;
+import dev.casty.tests.sagas.Market.Fault;
+import dev.casty.tests.sagas.Sale.Option;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A saga undoes what may have happened, and nothing else. */
+class SagaObligationsTest {
+    @Test
+    void aDebitThatNeverRanIsNotRefundedAfterAnAbort() {
+        Sales.simulate(sales -> {
+            sales.sim().slowDisk(Duration.ofMillis(2), Duration.ofMillis(2));
+            sales.sale().send(Sale.place());
+            sales.sale().ask(new Abort("a mistake"));
+
+            assertThat(sales.settled().phase()).isEqualTo(Phase.UNDONE);
+            assertThat(sales.gains()).containsOnly(0);
+            assertThat(sales.deadLetters()).isEmpty();
+        });
+    }
+
+    @Test
+    void aDebitThatNeverRanIsNotRefundedAfterAnOutage() {
+        Sales.simulate(sales -> {
+            sales.sim().slowDisk(Duration.ofMillis(2), Duration.ofMillis(2));
+            sales.sale().ask(Sale.place());
+            sales.sim().setClock(Duration.ofMinutes(20));
+            sales.sim().crash();
+
+            assertThat(sales.settled().reason()).isEqualTo("debit timed out");
+            assertThat(sales.gains()).containsOnly(0);
+        });
+    }
+
+    @Test
+    void aCallThatKeepsFailingIsWithdrawnAndNotRefunded() {
+        for (var options : List.of(new Option[0], new Option[] {Option.DEADLINE})) {
+            Sales.simulate(sales -> {
+                sales.market().failing.add("buyer");
+                sales.place(options);
+
+                assertThat(sales.after(Duration.ofMinutes(10)).phase()).isEqualTo(Phase.UNDONE);
+                sales.market().failing.clear();
+                sales.settled();
+                assertThat(sales.gains()).containsOnly(0);
+            });
+        }
+    }
+
+    @Test
+    void aCallOutsideAStepDoesNotCountAsItsEffect() {
+        Sales.simulate(sales -> {
+            sales.sim().slowDisk(Duration.ofMillis(2), Duration.ofMillis(2));
+            TillRef.of(sales.sim().system(), "buyer").ask(new Till.Change(-1_000));
+
+            assertThat(sales.place(Option.NUMBERED).phase()).isEqualTo(Phase.UNDONE);
+            assertThat(sales.gains()).containsExactly(-1_000, 0, 0, 0);
+        });
+    }
+
+    @Test
+    void aResultMethodFailsItsStepWhichIsThenUndone() {
+        Sales.simulate(sales -> {
+            assertThat(sales.place(Option.DOUBTED).reason()).isEqualTo("debit was refused: it looks like fraud");
+            assertThat(sales.gains()).containsOnly(0);
+        });
+    }
+
+    @Test
+    void aRefusedFirstAttemptIsRolledBackAndNotUndone() {
+        Sales.simulate(sales -> {
+            sales.market().faults.add(Fault.REFUSE);
+
+            assertThat(sales.place(Option.BONUS).phase()).isEqualTo(Phase.UNDONE);
+            assertThat(sales.market().requests).containsExactly("sagas.sale-1/bonus");
+            assertThat(sales.gains()).containsOnly(0);
+        });
+    }
+
+    @Test
+    void aRefusalAfterALostResponseUndoesOnlyTheExternalWork() {
+        Sales.simulate(sales -> {
+            sales.market().faults.addAll(List.of(Fault.LOSE_RESPONSE, Fault.REFUSE));
+
+            assertThat(sales.place(Option.BONUS).phase()).isEqualTo(Phase.UNDONE);
+            assertThat(sales.market().requests).endsWith("sagas.sale-1/bonus/undo");
+            assertThat(sales.market().booked).isEmpty();
+            assertThat(sales.gains()).containsOnly(0);
+            assertThat(sales.deadLetters()).containsExactly("Till.Change");
+        });
+    }
+
+    @Test
+    void anOptionalStepThatFailsIsUndoneBeforeTheSagaContinues() {
+        Sales.simulate(sales -> {
+            sales.market().faults.addAll(List.of(Fault.LOSE_RESPONSE, Fault.REFUSE));
+
+            assertThat(sales.place(Option.INSURED).completed()).containsExactly("debit", "credit");
+            assertThat(sales.market().booked).isEmpty();
+        });
+    }
+
+    @Test
+    void theDeliveriesOfStepsAndUndoMethodsAreNotGivenUp() {
+        Sales.simulate(sales -> {
+            sales.market().failing.add("club");
+            sales.place(Option.BONUS, Option.APPROVED);
+            sales.market().failing.clear();
+            sales.settled();
+            assertThat(sales.gains()).containsExactly(-100, 0, 0, 5);
+
+            sales.market().failing.add("club");
+            sales.sale().ask(new Cancel("not approved"));
+            sales.settled();
+            sales.market().failing.clear();
+            sales.settled();
+            assertThat(sales.gains()).containsOnly(0);
+        });
+    }
+
+    @Test
+    void aFailingConditionDoesNotRepeatThePreviousStep() {
+        Sales.simulate(sales -> {
+            assertThat(sales.place(Option.INSURED, Option.BROKEN).step()).isEqualTo("ship");
+            assertThat(sales.market().requests).hasSize(1);
+            assertThat(sales.sim().system().health().reasons()).isNotEmpty();
+
+            sales.sale().ask(new Cancel("it is stuck"));
+            assertThat(sales.after(Duration.ofSeconds(1)).phase()).isEqualTo(Phase.UNDONE);
+        });
+    }
+
+    @Test
+    void eachRunUnderAKeyHasItsOwnStepIds() {
+        Sales.simulate(sales -> {
+            for (int run = 0; run < 3; run++) {
+                sales.place(Option.INSURED);
+                sales.sim().advance(Duration.ofDays(40));
+                sales.sim().crash();
+                assertThat(SaleRef.find(sales.sim().system(), "1")).isEmpty();
+            }
+            assertThat(sales.market().requests)
+                    .containsExactly("sagas.sale-1/insure", "sagas.sale-1/2/insure", "sagas.sale-1/3/insure");
+        });
+    }
+}

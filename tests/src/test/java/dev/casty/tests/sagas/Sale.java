@@ -1,0 +1,134 @@
+package dev.casty.tests.sagas;
+
+import dev.casty.Result;
+import dev.casty.annotation.Await;
+import dev.casty.annotation.Keyed;
+import dev.casty.annotation.OnResult;
+import dev.casty.annotation.Provided;
+import dev.casty.annotation.Saga;
+import dev.casty.annotation.Sensitive;
+import dev.casty.annotation.Start;
+import dev.casty.annotation.Step;
+import dev.casty.saga.StepId;
+import dev.casty.saga.StepRefusedException;
+import java.time.Duration;
+import java.util.List;
+
+/** Moves 100 cents from the buyer to the seller and a broker. Its options turn further steps on. */
+@Saga
+@Keyed("sagas.sale")
+abstract class Sale {
+    enum Option {
+        NUMBERED,
+        DEADLINE,
+        DOUBTED,
+        INSURED,
+        BONUS,
+        APPROVED,
+        BROKEN,
+        SHIPPED,
+        RECEIPT
+    }
+
+    record Place(List<Option> options) {}
+
+    record Approve(@Sensitive String by) {}
+
+    List<Option> options = List.of();
+
+    Sale(String id) {}
+
+    static Place place(Option... options) {
+        return new Place(List.of(options));
+    }
+
+    @Start
+    void start(Place place, SaleContext ctx) {
+        options = place.options();
+        if (options.contains(Option.NUMBERED)) {
+            ctx.call(TillRef.of(ctx, "register"), new Till.Change(1));
+        }
+    }
+
+    @Step(undo = "refund", timeout = "10m")
+    void debit(SaleContext ctx) {
+        if (options.contains(Option.DEADLINE)) {
+            ctx.call(TillRef.of(ctx, "buyer"), new Till.Change(-100), Duration.ofSeconds(30));
+        } else {
+            ctx.call(TillRef.of(ctx, "buyer"), new Till.Change(-100));
+        }
+    }
+
+    @Step(when = "isInsured", optional = true, undo = "cancel")
+    void insure(@Provided Market market, StepId id) {
+        market.book(id);
+    }
+
+    @Step(when = "hasBonus", undo = "takeBack")
+    void bonus(@Provided Market market, StepId id, SaleContext ctx) {
+        ctx.deliverTo(TillRef.of(ctx, "club")).send(new Till.Change(5));
+        market.book(id);
+    }
+
+    @Await(when = "needsApproval", timeout = "1h")
+    void approval(Approve approval) {}
+
+    @Step(when = "isShipped", pointOfNoReturn = true)
+    void ship(@Provided Market market, StepId id) {
+        market.book(id);
+    }
+
+    @Step(pointOfNoReturn = true)
+    void credit(SaleContext ctx) {
+        ctx.call(TillRef.of(ctx, "seller"), new Till.Change(90));
+        ctx.call(TillRef.of(ctx, "broker"), new Till.Change(10));
+    }
+
+    @Step(when = "hasReceipt")
+    void receipt(@Provided Market market, StepId id) {
+        market.book(id);
+    }
+
+    @OnResult(Till.class)
+    void changed(Till.Change change, Result<Void> result) {
+        if (change.cents() == -100 && options.contains(Option.DOUBTED)) {
+            throw new StepRefusedException("it looks like fraud");
+        }
+    }
+
+    void refund(SaleContext ctx) {
+        ctx.call(TillRef.of(ctx, "buyer"), new Till.Change(100));
+    }
+
+    void cancel(@Provided Market market, StepId id) {
+        market.cancel(id);
+    }
+
+    void takeBack(@Provided Market market, StepId id, SaleContext ctx) {
+        ctx.deliverTo(TillRef.of(ctx, "club")).send(new Till.Change(-5));
+        market.cancel(id);
+    }
+
+    boolean isInsured() {
+        return options.contains(Option.INSURED);
+    }
+
+    boolean hasBonus() {
+        return options.contains(Option.BONUS);
+    }
+
+    boolean needsApproval() {
+        return options.contains(Option.APPROVED);
+    }
+
+    boolean isShipped() {
+        if (options.contains(Option.BROKEN)) {
+            throw new IllegalStateException("a bug in a condition");
+        }
+        return options.contains(Option.SHIPPED);
+    }
+
+    boolean hasReceipt() {
+        return options.contains(Option.RECEIPT);
+    }
+}
