@@ -10,11 +10,12 @@ import java.lang.annotation.Target;
  * Marks a step of a {@link Saga}. The method may take a {@code StepId}, the saga's context and {@link Provided} parameters.
  *
  * <p>A step starts once its predecessor is committed. It runs at least once, and its changes are committed once. If it throws, it is
- * retried with the backoff of its {@link Retry}. If it calls {@code ctx.refuse}, or throws a {@code StepRefusedException} or an
- * exception in {@link Retry#abortOn}, it must have had no effect, and the earlier steps are undone.
+ * retried with the backoff of its {@link Retry}. If it throws a {@code StepRefusedException}, a {@linkplain Saga#refusals refusal} or an
+ * exception in {@link Retry#abortOn}, the attempt is rolled back and the saga is undone. That includes this step if an earlier attempt may
+ * have had an external effect.
  *
  * <p>A step that makes calls with {@code ctx.call} ends when all of them have a result, and fails unless all are done. It is
- * itself undone unless all were refused.
+ * itself undone unless all were refused or withdrawn.
  *
  * @since 0.1.0
  */
@@ -29,12 +30,12 @@ public @interface Step {
     String when() default "";
 
     /**
-     * How long the step is retried, such as {@code "10m"}; without a limit by default. The step then fails and is undone too, so its
-     * undo method must cope with a step that never took effect. A running attempt is not interrupted.
+     * How long the step is retried, such as {@code "10m"}; without a limit by default. The step then fails, and its calls
+     * are withdrawn. Its undo method must cope with external work that never took effect. A running attempt is not interrupted.
      */
     String timeout() default "";
 
-    /** Whether the saga continues if this step fails. */
+    /** Whether the saga continues if this step fails, after undoing whatever the step may have done. */
     boolean optional() default false;
 
     /**

@@ -3,9 +3,9 @@ package dev.casty.saga;
 import java.util.Objects;
 
 /**
- * Undoes a saga as soon as its current step has ended, and replies with its status. A waiting or sleeping saga is undone at once, and
- * a completed one refuses. So does one that has completed a step without an undo method after a step with one. If that
- * step is running and then succeeds, the saga continues.
+ * Undoes a saga and replies with its status. A step that may already have had an effect ends first. A saga that is completed or past its
+ * {@linkplain dev.casty.annotation.Step#pointOfNoReturn point of no return} refuses. If that point is running and then succeeds, the saga
+ * continues.
  *
  * @since 0.1.0
  */

@@ -1,7 +1,8 @@
 package dev.casty.saga;
 
 /**
- * Thrown by a step that has had no effect and is not worth retrying. The saga then undoes its earlier steps.
+ * Fails a step without a retry. Thrown by the step itself, it rolls the attempt back, which must have had no external effect. Thrown by
+ * an {@code @OnResult} method, it rolls nothing back, and the step is undone with the earlier ones.
  *
  * @since 0.1.0
  */

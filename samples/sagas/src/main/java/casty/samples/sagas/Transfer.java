@@ -33,7 +33,7 @@ abstract class Transfer {
     @Await(when = "isLarge", timeout = "8h")
     void approval(Approve approval) {}
 
-    @Step
+    @Step(pointOfNoReturn = true)
     void credit(TransferContext ctx) {
         ctx.call(AccountRef.of(ctx, order.to()), new Account.Change(order.euros()));
     }

@@ -49,7 +49,12 @@ class PointOfNoReturnTest {
             assertThat(sales.settled().needsOperator()).isTrue();
 
             sales.market().closed.clear();
-            sales.sim().await(sales.sim().system().inspector().operations().repair(RepairAction.RESEND, EffectFilter.all()));
+            sales.sim()
+                    .await(sales.sim()
+                            .system()
+                            .inspector()
+                            .operations()
+                            .repair(RepairAction.RESEND, EffectFilter.all()));
 
             assertThat(sales.settled().phase()).isEqualTo(Phase.COMPLETED);
             assertThat(sales.gains()).containsExactly(-100, 90, 10, 0);
@@ -71,7 +76,8 @@ class PointOfNoReturnTest {
         Sales.simulate(sales -> {
             sales.market().faults.addAll(List.of(Fault.LOSE_RESPONSE, Fault.REFUSE));
             assertThat(sales.place(Option.SHIPPED).needsOperator()).isTrue();
-            assertThatThrownBy(() -> sales.sale().ask(new Cancel("slow"))).hasMessageContaining("may have taken effect");
+            assertThatThrownBy(() -> sales.sale().ask(new Cancel("slow")))
+                    .hasMessageContaining("may have taken effect");
             assertThatThrownBy(() -> sales.sale().ask(Resolve.skip("debit"))).hasMessageContaining("not at the step");
 
             sales.sale().ask(Resolve.undo("ship"));

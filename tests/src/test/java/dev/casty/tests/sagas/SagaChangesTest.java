@@ -87,7 +87,7 @@ class SagaChangesTest {
                 .contains("is now a @Sleep");
 
         assertThat(compile(
-                                "@Retired " + FIRST,
+                                "@Retired(replacedBy = Retired.NOTHING) " + FIRST,
                                 "@Step void added() {}",
                                 WAIT,
                                 "@StableName(\"last\") " + LAST.replace("last", "finish"))

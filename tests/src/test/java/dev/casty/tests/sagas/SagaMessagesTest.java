@@ -3,11 +3,11 @@ package dev.casty.tests.sagas;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.Collections;
 import dev.casty.saga.Cancel;
 import dev.casty.saga.SagaStatus.Phase;
 import dev.casty.tests.sagas.Sale.Option;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.NoSuchElementException;
 import org.junit.jupiter.api.Test;
 

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 record Sales(Simulation sim, Market market) {
     static void simulate(Consumer<Sales> test) {
         var market = new Market();
-        Simulation.run(1, new MemoryJournal(), sim -> test.accept(new Sales(sim.provide(Market.class, market), market)));
+        Simulation.run(
+                1, new MemoryJournal(), sim -> test.accept(new Sales(sim.provide(Market.class, market), market)));
     }
 
     SaleRef sale() {

@@ -102,7 +102,9 @@ public record PendingErasure(StateParts parts) {
             parts.stash().items().forEach(each -> messages.add(each.message()));
         }
         if (parts.hasReminders()) {
-            parts.reminders().all().forEach(each -> messages.add(each.message()));
+            parts.reminders().all().stream()
+                    .filter(each -> !each.name().equals(SagaNotes.REMINDER))
+                    .forEach(each -> messages.add(each.message()));
         }
         // One byte is a message without components.
         return messages.stream()

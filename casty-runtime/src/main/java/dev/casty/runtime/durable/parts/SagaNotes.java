@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * part of the running handler's change unless noted. Confined to the actor's thread.
  */
 public record SagaNotes(StateParts parts) {
+    /** The name of a saga's own reminder, whose message only names a step. */
+    public static final String REMINDER = "casty.saga";
+
     private static final String PREFIX = RequestTable.SKIPPED + "saga";
     private static final String LEDGER = PREFIX;
     private static final String REFUSAL = PREFIX + ":refusal";

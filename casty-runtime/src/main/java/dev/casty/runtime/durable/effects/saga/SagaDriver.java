@@ -8,6 +8,7 @@ import dev.casty.runtime.durable.effects.outbox.CallSender;
 import dev.casty.runtime.durable.effects.saga.SagaMachine.Next;
 import dev.casty.runtime.durable.effects.saga.SagaState.Effect;
 import dev.casty.runtime.durable.effects.saga.SagaState.Stage;
+import dev.casty.runtime.durable.parts.SagaNotes;
 import dev.casty.saga.Resolve;
 import dev.casty.saga.Resume;
 import dev.casty.saga.SagaStatus;
@@ -32,8 +33,6 @@ final class SagaDriver<R extends @Nullable Object> {
 
     /** The step name in the reminder that deletes an ended saga. */
     static final String DELETION = "";
-
-    private static final String REMINDER = "casty.saga";
 
     final SagaPlan plan;
     final SagaResults<R> results;
@@ -168,7 +167,7 @@ final class SagaDriver<R extends @Nullable Object> {
     }
 
     private void leaveStep() {
-        context.cancelReminder(REMINDER);
+        context.cancelReminder(SagaNotes.REMINDER);
         if (state().reason().isEmpty()) {
             session.notes.setRefusal(null);
         }
@@ -210,7 +209,7 @@ final class SagaDriver<R extends @Nullable Object> {
             return;
         }
         if (time instanceof Instant instant) {
-            cell.remind(REMINDER, instant, Duration.ZERO, saga.sagaTimeout(step.name()));
+            cell.remind(SagaNotes.REMINDER, instant, Duration.ZERO, saga.sagaTimeout(step.name()));
         } else if (time instanceof Duration delay) {
             remind(delay.isNegative() ? Duration.ZERO : delay, step.name());
         }
@@ -225,7 +224,7 @@ final class SagaDriver<R extends @Nullable Object> {
     }
 
     private void remind(Duration delay, String step) {
-        cell.remind(REMINDER, delay, Duration.ZERO, saga.sagaTimeout(step));
+        cell.remind(SagaNotes.REMINDER, delay, Duration.ZERO, saga.sagaTimeout(step));
     }
 
     /** A delivery is sent only after the commit, and this kind is never given up. */

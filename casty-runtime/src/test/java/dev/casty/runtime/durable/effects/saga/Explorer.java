@@ -163,7 +163,8 @@ final class Explorer {
 
     private void attempt(Node before, SagaState durable) {
         var shape = shapeOf(before);
-        var node = new Node(before.state(), before.parts(), 0, 0, before.mayBlock() || shape == Shape.DECLARED_EXTERNAL);
+        var node =
+                new Node(before.state(), before.parts(), 0, 0, before.mayBlock() || shape == Shape.DECLARED_EXTERNAL);
         boolean isUndo = node.state().work().isUndo();
         if (shape.calls > 0) {
             require(!isUndo || partsOf(node) > 0, "undoes what hasn't happened", node);
