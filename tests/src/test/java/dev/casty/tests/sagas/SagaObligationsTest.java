@@ -85,6 +85,14 @@ class SagaObligationsTest {
     }
 
     @Test
+    void aStepThatRefusesThroughItsContextLeavesNoDelivery() {
+        Sales.simulate(sales -> {
+            assertThat(sales.place(Option.BONUS, Option.DECLINED).phase()).isEqualTo(Phase.UNDONE);
+            assertThat(sales.gains()).containsOnly(0);
+        });
+    }
+
+    @Test
     void aRefusalAfterALostResponseUndoesOnlyTheExternalWork() {
         Sales.simulate(sales -> {
             sales.market().faults.addAll(List.of(Fault.LOSE_RESPONSE, Fault.REFUSE));

@@ -24,6 +24,7 @@ abstract class Sale {
         DOUBTED,
         INSURED,
         BONUS,
+        DECLINED,
         APPROVED,
         BROKEN,
         SHIPPED,
@@ -67,7 +68,11 @@ abstract class Sale {
     @Step(when = "hasBonus", undo = "takeBack")
     void bonus(@Provided Market market, StepId id, SaleContext ctx) {
         ctx.deliverTo(TillRef.of(ctx, "club")).send(new Till.Change(5));
-        market.book(id);
+        if (options.contains(Option.DECLINED)) {
+            ctx.refuse(new IllegalStateException("declined"));
+        } else {
+            market.book(id);
+        }
     }
 
     @Await(when = "needsApproval", timeout = "1h")

@@ -102,7 +102,8 @@ public record PendingErasure(StateParts parts) {
             parts.stash().items().forEach(each -> messages.add(each.message()));
         }
         if (parts.hasReminders()) {
-            parts.reminders().all().stream()
+            parts.reminders()
+                    .all()
                     .filter(each -> !each.name().equals(SagaNotes.REMINDER))
                     .forEach(each -> messages.add(each.message()));
         }

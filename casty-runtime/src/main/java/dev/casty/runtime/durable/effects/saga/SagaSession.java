@@ -36,6 +36,7 @@ public final class SagaSession {
 
     private Scope scope = Scope.OUTSIDE;
     private int calls;
+    private boolean hasDelivered;
 
     public SagaSession(EffectContext activation, Supplier<OutboxSender> sender, Supplier<RunningRepairs> repairs) {
         this.activation = activation;
@@ -47,6 +48,12 @@ public final class SagaSession {
     void enter(Scope entered) {
         scope = entered;
         calls = 0;
+        hasDelivered = false;
+    }
+
+    /** Whether the latest scope has made a delivery that is not a call. */
+    boolean hasDelivered() {
+        return hasDelivered;
     }
 
     /** Returns the number of calls that were made in the scope. */
@@ -60,6 +67,7 @@ public final class SagaSession {
         if (scope == Scope.EXTERNAL_UNDO && to.actorType().standsFor().durable()) {
             deadLetters.keepUnsent(to, message);
         } else if (timeoutMillis == 0) {
+            hasDelivered = true;
             sender.get()
                     .deliver(to, message, mustArrive(to, message, kind) ? DeliveryTerms.Kind.COMPENSATION : kind, 0);
         } else {

@@ -22,29 +22,36 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
         driver.beginAttempt();
         Returned returned;
         try {
-            returned = methods.rolledBackIfThrown(methods.attempt(Scope.STEP, step.action(), step.name(), trigger));
+            returned = methods.rolledBackIfThrown(
+                    withoutDeliveries(methods.attempt(Scope.STEP, step.action(), step.name(), trigger)));
         } catch (Exception | Error e) {
             driver.attemptFailed();
             throw e;
         }
         if (returned.refusal() != null && machine.trustsRefusal()) {
-            warnOfTrust(step);
+            warn("is undone because its final step " + step.name() + " was refused, but an attempt before a restart"
+                    + " may have taken effect. Check that, and declare"
+                    + " the step with pointOfNoReturn = true to have"
+                    + " such a saga wait for an operator");
         }
         recordRefusal(returned.refusal());
         machine.attemptEnded(returned.calls(), returned.failure());
         driver.perform(nextIfDone(session.notes.countStepCalls()), false);
     }
 
-    private void warnOfTrust(SagaStep step) {
+    /** A refused step is not undone, so its deliveries must not be committed. */
+    private Returned withoutDeliveries(Returned returned) {
+        if (returned.refusal() == null || returned.isThrown() || !session.hasDelivered()) {
+            return returned;
+        }
+        warn("has rolled back the step " + driver.state().step() + " with its deliveries, because it called ctx.refuse."
+                + " To announce a refusal, deliver the message from an undo method");
+        return new Returned(returned.calls(), returned.refusal(), true);
+    }
+
+    private void warn(String text) {
         var activation = session.activation;
-        activation
-                .system
-                .events()
-                .warn(
-                        activation.type().actorClass(),
-                        activation.path + " is undone because its final step " + step.name() + " was refused, but an"
-                                + " attempt before a restart may have taken effect. Check that, and declare the step"
-                                + " with pointOfNoReturn = true to have such a saga wait for an operator");
+        activation.system.events().warn(activation.type().actorClass(), activation.path + " " + text);
     }
 
     void undo(Object trigger) throws Exception {
