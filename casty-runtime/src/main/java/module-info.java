@@ -23,6 +23,8 @@ module dev.casty {
     exports dev.casty.runtime.actor.delivery to
             dev.casty.cluster,
             dev.casty.postgres;
+    exports dev.casty.runtime.actor.failure to
+            dev.casty.cluster;
     exports dev.casty.runtime.actor.host to
             dev.casty.cluster,
             dev.casty.postgres,

@@ -264,6 +264,17 @@ public interface ActorContext<R extends ActorRef> {
     }
 
     /**
+     * In an {@code @OnResult} method, returns the exception behind a {@link Result.Refused}, with its fields and causes.
+     * It is empty for any other result or message, if the exception is not serializable, and if the call was handled by
+     * a release of Casty that stores only the reason.
+     *
+     * @throws IllegalStateException if no message is being handled
+     */
+    default Optional<Throwable> refusal() {
+        return Optional.empty();
+    }
+
+    /**
      * Returns the number of this actor's calls whose results it has yet to handle, not counting the result that it is handling now. It is
      * zero in the {@code @OnResult} method for the last of many calls.
      */
@@ -343,6 +354,9 @@ public interface ActorContext<R extends ActorRef> {
      * {@link ActorFailedException} that has this cause, whatever its reply type is. If the message was sent with
      * {@code send}, nothing happens. A refused delivery, reply or reminder is not retried, and is reported as a dead
      * letter.
+     *
+     * <p>If the cause is one of the actor's declared {@code refusals}, the ask throws it unwrapped, and a message that
+     * was sent becomes a dead letter. Unlike throwing the refusal, this method keeps the handler's changes.
      *
      * @throws IllegalStateException if the message has already been answered, or if no message is being handled
      */

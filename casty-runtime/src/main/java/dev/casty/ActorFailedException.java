@@ -10,6 +10,8 @@ package dev.casty;
  *   <li>A {@link dev.casty.journal.JournalException}, if the change of a durable actor could not be committed.
  * </ul>
  *
+ * <p>An exception that the actor declares in {@code @Actor(refusals = ...)} is thrown as it is instead.
+ *
  * <p>The handler may have done some or all of its work, so retry only if the operation is idempotent.
  *
  * @since 0.1.0

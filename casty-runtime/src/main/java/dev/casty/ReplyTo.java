@@ -12,6 +12,9 @@ package dev.casty;
  * @since 0.1.0
  */
 public interface ReplyTo<R> extends Recipient<R> {
-    /** Fails the ask with an {@link ActorFailedException} that has this cause. The actor itself does not fail. */
+    /**
+     * Fails the ask with an {@link ActorFailedException} that has this cause, or with the cause itself if the asked actor
+     * declares it as a refusal. The actor itself does not fail.
+     */
     void fail(Throwable cause);
 }

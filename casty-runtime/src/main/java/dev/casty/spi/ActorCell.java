@@ -90,6 +90,11 @@ public interface ActorCell {
         call(receiver, message, ChronoUnit.FOREVER.getDuration());
     }
 
+    /** Implements {@link dev.casty.ActorContext#refusal}. */
+    default Optional<Throwable> refusal() {
+        return Optional.empty();
+    }
+
     /** Implements {@link dev.casty.ActorContext#requestId}. */
     default Optional<String> requestId() {
         return Optional.empty();

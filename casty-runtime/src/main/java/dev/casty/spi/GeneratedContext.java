@@ -120,6 +120,11 @@ public abstract class GeneratedContext<R extends ActorRef> implements ActorConte
     }
 
     @Override
+    public final Optional<Throwable> refusal() {
+        return cell.refusal();
+    }
+
+    @Override
     public final void unwatch(ActorRef ref) {
         cell.unwatch(ref);
     }

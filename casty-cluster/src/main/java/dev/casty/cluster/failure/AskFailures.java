@@ -8,6 +8,7 @@ import dev.casty.cluster.RemoteFailure;
 import dev.casty.cluster.wire.FailureCodec;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Surroundings;
+import dev.casty.runtime.actor.failure.DeclaredRefusal;
 import dev.casty.runtime.actor.host.AskFailure;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.durable.spec.TypeIndex;
@@ -49,7 +50,7 @@ public final class AskFailures {
         if (cause == null || !isCausedByActor(failure)) {
             return failure;
         }
-        var portable = causes.toPortable(cause);
+        var portable = causes.toPortable(cause, DeclaredRefusal.isCauseOf(failure));
         return portable == cause ? failure : withCause(failure, portable);
     }
 
@@ -79,7 +80,18 @@ public final class AskFailures {
     private static AskException withCause(AskException failure, String text, Throwable cause) {
         return failure instanceof ActorStoppedException
                 ? new ActorStoppedException(text, cause, failure.mayHaveBeenProcessed())
-                : new ActorFailedException(text, cause);
+                : new ActorFailedException(
+                        cause instanceof RemoteFailure ? DeclaredRefusal.withoutMark(text) : text, cause);
+    }
+
+    /** Unmarks a refusal whose class this node doesn't have, so that the caller gets it as a cause. */
+    private static AskFailure withoutClass(AskFailure summary) {
+        return () -> {
+            var failure = summary.toException();
+            return DeclaredRefusal.isCauseOf(failure)
+                    ? withCause(failure, Objects.requireNonNull(failure.getCause()))
+                    : failure;
+        };
     }
 
     /** Writes a {@linkplain #toPortable portable} failure. */
@@ -93,9 +105,12 @@ public final class AskFailures {
         }
     }
 
-    /** Reads a failure, always representing its cause as a {@link RemoteFailure}. */
+    /** Reads a failure, representing its cause as a {@link RemoteFailure} unless that is a declared refusal. */
     public AskFailure readAsRemoteFailure(ByteBuf in) {
         var summary = FailureCodec.read(in);
+        if (DeclaredRefusal.isCauseOf(summary.toException())) {
+            return readCause(summary, in);
+        }
         if (!in.isReadable() || !(summary.toException().getCause() instanceof RemoteFailure plain)) {
             return summary;
         }
@@ -110,15 +125,18 @@ public final class AskFailures {
 
     /** Reads a failure, reconstructing its cause if this node knows the class. */
     public AskFailure read(ByteBuf in) {
-        var summary = FailureCodec.read(in);
+        return readCause(FailureCodec.read(in), in);
+    }
+
+    private AskFailure readCause(AskFailure summary, ByteBuf in) {
         if (!in.isReadable()) {
-            return summary;
+            return withoutClass(summary);
         }
         try {
             var cause = causes.read(in);
             return () -> withCause(summary.toException(), cause);
         } catch (CodecException unknown) {
-            return summary;
+            return withoutClass(summary);
         }
     }
 }

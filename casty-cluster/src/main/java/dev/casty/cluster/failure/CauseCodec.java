@@ -6,6 +6,8 @@ import dev.casty.codec.CodecException;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Surroundings;
 import dev.casty.codec.Unpacker;
+import dev.casty.runtime.actor.failure.ExceptionChains;
+import dev.casty.runtime.actor.failure.ExceptionTypes;
 import dev.casty.runtime.durable.spec.TypeIndex;
 import dev.casty.spi.ExceptionType;
 import io.netty.buffer.ByteBuf;
@@ -28,29 +30,45 @@ final class CauseCodec {
 
     private static final int PARTS = 3;
 
-    private final ExceptionTypes types;
+    private static final ExceptionTypes OWN = ExceptionTypes.STANDARD.with(ClusterExceptions.all());
+
+    private final TypeIndex actors;
     private final Surroundings addresses;
     private final FailureAttributes attributes;
 
     CauseCodec(TypeIndex actors, Surroundings addresses, FailureAttributes attributes) {
         this.attributes = attributes;
-        types = new ExceptionTypes(actors);
+        this.actors = actors;
         this.addresses = addresses;
     }
 
-    /** Returns the exception as callers see it on every node. */
-    Throwable toPortable(Throwable thrown) {
-        return normalize(thrown, MAX_CHAIN);
+    private @Nullable ExceptionType<?> typeOf(Throwable exception) {
+        var own = OWN.of(exception.getClass());
+        return own == null ? actors.exceptions().of(exception.getClass()) : own;
     }
 
-    private Throwable normalize(Throwable thrown, int depthLeft) {
-        var type = types.of(thrown.getClass());
+    private @Nullable ExceptionType<?> typeNamed(String name) {
+        var own = name.equals(FailureAttributes.TYPE.stableName()) ? FailureAttributes.TYPE : OWN.named(name);
+        return own == null ? actors.exceptions().named(name) : own;
+    }
+
+    /**
+     * Returns the exception as callers see it on every node.
+     *
+     * @param isRefusal whether it is a declared refusal, which keeps its class even if its message changes
+     */
+    Throwable toPortable(Throwable thrown, boolean isRefusal) {
+        return normalize(thrown, MAX_CHAIN, !isRefusal);
+    }
+
+    private Throwable normalize(Throwable thrown, int depthLeft, boolean mustBeEqual) {
+        var type = typeOf(thrown);
         if (type == null || depthLeft == 1) {
             return toRemoteFailure(thrown);
         }
         var cause = thrown.getCause();
-        var portable = cause == null ? null : normalize(cause, depthLeft - 1);
-        var copy = copy(type, thrown, portable);
+        var portable = cause == null ? null : normalize(cause, depthLeft - 1, true);
+        var copy = copy(type, thrown, portable, mustBeEqual);
         if (copy == null) {
             return toRemoteFailure(thrown);
         }
@@ -72,27 +90,24 @@ final class CauseCodec {
     }
 
     /** Returns the result of a serialization round trip, or null if it differs from the original. */
-    private @Nullable Throwable copy(ExceptionType<?> type, Throwable thrown, @Nullable Throwable cause) {
+    private @Nullable Throwable copy(
+            ExceptionType<?> type, Throwable thrown, @Nullable Throwable cause, boolean mustBeEqual) {
         try {
             var bytes = Unpooled.buffer();
-            writeOwn(new Packer(bytes, addresses), type, thrown);
+            ExceptionChains.write(new Packer(bytes, addresses), type, thrown);
             if (bytes.readableBytes() > MAX_BYTES) {
                 return null;
             }
             var copy = readOwn(new Unpacker(bytes, addresses), type, cause);
             var again = Unpooled.buffer();
-            writeOwn(new Packer(again, addresses), type, copy);
-            return bytes.equals(again) && Objects.equals(thrown.getMessage(), copy.getMessage()) ? copy : null;
+            ExceptionChains.write(new Packer(again, addresses), type, copy);
+            boolean isEqual = bytes.equals(again) && Objects.equals(thrown.getMessage(), copy.getMessage());
+            return isEqual || !mustBeEqual ? copy : null;
         } catch (VirtualMachineError e) {
             throw e;
         } catch (RuntimeException | Error e) { // An accessor or the constructor threw, or a field is not serializable.
             return null;
         }
-    }
-
-    @SuppressWarnings("unchecked") // the type was looked up by the exception's class
-    private static <E extends Throwable> void writeOwn(Packer out, ExceptionType<E> type, Throwable exception) {
-        type.codec().write(out, (E) exception);
     }
 
     private static Throwable readOwn(Unpacker in, ExceptionType<?> type, @Nullable Throwable cause) {
@@ -111,7 +126,7 @@ final class CauseCodec {
     private void write(Packer out, Throwable portable) {
         ExceptionType<?> type = FailureAttributes.arePresentIn(portable)
                 ? FailureAttributes.TYPE
-                : Objects.requireNonNull(types.of(portable.getClass()), "type");
+                : Objects.requireNonNull(typeOf(portable), "type");
         out.packArrayHeader(PARTS);
         out.enter();
         out.packString(type.stableName());
@@ -121,7 +136,7 @@ final class CauseCodec {
         } else {
             write(out, cause);
         }
-        writeOwn(out, type, portable);
+        ExceptionChains.write(out, type, portable);
         out.leave();
     }
 
@@ -146,7 +161,7 @@ final class CauseCodec {
         }
         in.enter();
         var name = in.unpackString();
-        var type = types.named(name);
+        var type = typeNamed(name);
         if (type == null) {
             throw in.failure("unknown exception type \"" + name + "\"");
         }

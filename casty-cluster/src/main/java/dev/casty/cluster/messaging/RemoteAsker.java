@@ -4,6 +4,7 @@ import dev.casty.ActorFailedException;
 import dev.casty.ReplyTo;
 import dev.casty.SystemEvent;
 import dev.casty.cluster.link.PeerLink;
+import dev.casty.runtime.actor.failure.DeclaredRefusal;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import java.util.Objects;
@@ -30,9 +31,12 @@ public record RemoteAsker(OutboundReplies replies, PeerLink link, long number, M
     @Override
     public void fail(Throwable cause) {
         Objects.requireNonNull(cause, "cause");
-        var failure =
-                new ActorFailedException("the ask was answered with a failure: " + Descriptions.describe(cause), cause);
-        replies.local().whenDurable(new Sending(this, cause, () -> replies.failTo(this, failure)));
+        var failure = cause instanceof DeclaredRefusal refusal
+                ? refusal.toException()
+                : new ActorFailedException(
+                        "the ask was answered with a failure: " + Descriptions.describe(cause), cause);
+        replies.local()
+                .whenDurable(new Sending(this, DeclaredRefusal.unwrap(cause), () -> replies.failTo(this, failure)));
     }
 
     private void drop(Object reply, String reason) {

@@ -6,7 +6,11 @@ import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.runtime.actor.delivery.RequestStatus;
 import dev.casty.runtime.actor.delivery.RequestTag;
+import dev.casty.runtime.actor.failure.DeclaredRefusal;
+import dev.casty.runtime.actor.failure.ExceptionChains;
 import dev.casty.runtime.storage.StableHash;
+import dev.casty.spi.MessageCodecs;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The wire format of the asks that have a {@link RequestTag}: {@code once} requests and calls.
@@ -21,6 +25,8 @@ final class TaggedAsks {
     private static final int ASK_PARTS = 5;
     private static final int REPLY_PARTS = 1;
     private static final int STATUS_PARTS = 2;
+    /** A status with the exception of a refusal. Earlier releases read the status, and ignore the rest. */
+    private static final int REFUSAL_PARTS = 5;
 
     private TaggedAsks() {}
 
@@ -60,9 +66,13 @@ final class TaggedAsks {
             @SuppressWarnings("EnumOrdinal") // part of the protocol
             public void write(Packer out, Object value) {
                 if (value instanceof RequestStatus status) {
-                    out.packArrayHeader(STATUS_PARTS);
+                    var refusal = status.refusal();
+                    out.packArrayHeader(refusal == null ? STATUS_PARTS : REFUSAL_PARTS);
                     out.packInt(status.kind().ordinal());
                     out.packString(status.text());
+                    if (refusal != null) {
+                        writeRefusal(out, refusal);
+                    }
                 } else {
                     out.packArrayHeader(REPLY_PARTS);
                     reply.write(out, value);
@@ -71,11 +81,29 @@ final class TaggedAsks {
 
             @Override
             public Object read(Unpacker in) {
-                return in.unpackArrayHeader() == REPLY_PARTS
-                        ? reply.read(in)
-                        : new RequestStatus(constant(RequestStatus.Kind.values(), in.unpackInt()), in.unpackString());
+                int parts = in.unpackArrayHeader();
+                if (parts == REPLY_PARTS) {
+                    return reply.read(in);
+                }
+                var kind = constant(RequestStatus.Kind.values(), in.unpackInt());
+                return new RequestStatus(kind, in.unpackString(), parts < REFUSAL_PARTS ? null : readRefusal(in));
             }
         });
+    }
+
+    private static void writeRefusal(Packer out, Throwable refusal) {
+        var chains = new ExceptionChains(MessageCodecs.NONE, out.surroundings());
+        var exception = DeclaredRefusal.unwrap(refusal);
+        out.packBoolean(refusal instanceof DeclaredRefusal);
+        out.packString(chains.nameOf(exception));
+        out.packBinary(chains.encode(exception));
+    }
+
+    private static @Nullable Throwable readRefusal(Unpacker in) {
+        var chains = new ExceptionChains(MessageCodecs.NONE, in.surroundings());
+        boolean isDeclared = in.unpackBoolean();
+        var exception = chains.decode(in.unpackString(), in.unpackBinary());
+        return isDeclared && exception instanceof RuntimeException declared ? new DeclaredRefusal(declared) : exception;
     }
 
     private static <E> E constant(E[] constants, int ordinal) {

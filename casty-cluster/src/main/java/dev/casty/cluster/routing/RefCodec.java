@@ -14,6 +14,7 @@ import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.codec.ValueType;
 import dev.casty.runtime.actor.delivery.StoredReplyTo;
+import dev.casty.runtime.actor.failure.ExceptionTypes;
 import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.host.HostedPath;
 import dev.casty.runtime.actor.host.PendingAsk;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * written as its node, its export number and its path, which is the only part that outlives the process. A pending ask
  * is written as its node and export number.
  */
-public final class RefCodec implements Addresses {
+public final class RefCodec implements Addresses, ExceptionTypes.Source {
     private static final int ACTOR_PARTS = 5;
     private static final int ASKER_PARTS = 4;
     /** The size of a ref to an unnamed actor, as written by a standalone system. */
@@ -64,6 +65,11 @@ public final class RefCodec implements Addresses {
         this.types = types;
         this.targets = targets;
         this.use = use;
+    }
+
+    @Override
+    public ExceptionTypes exceptionTypes() {
+        return types.exceptions();
     }
 
     @Override

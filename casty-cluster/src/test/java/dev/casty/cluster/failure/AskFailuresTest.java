@@ -13,6 +13,8 @@ import dev.casty.codec.Surroundings;
 import dev.casty.codec.Unpacker;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.runtime.actor.failure.ConstructorArgsCodec;
+import dev.casty.runtime.actor.failure.ExceptionTypes;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.durable.spec.TypeIndex;
 import dev.casty.spi.ExceptionType;
@@ -101,7 +103,9 @@ class AskFailuresTest {
 
     @Test
     void jdkExceptionsKeepTheirClassOnEveryNode() {
-        var all = Stream.concat(JdkExceptions.all(), CastyExceptions.all().stream())
+        var all = ExceptionTypes.STANDARD
+                .with(ClusterExceptions.all())
+                .all()
                 .filter(AskFailuresTest::hasMessageAlone)
                 .map(each -> withMessage(each, "declined"));
         assertThat(Stream.concat(all, OF_SEVERAL_PARTS.stream()))

@@ -78,6 +78,7 @@ final class ErrorRecovery {
                 actor.steps(),
                 isValid ? actor.durability() : new Transient(),
                 isValid ? actor.exceptions() : List.of(),
+                isValid ? actor.refusals() : List.of(),
                 isValid ? actor.types() : new TypeTable(Map.of()),
                 actor.ambiguousNames(),
                 actor.resolved(),

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  * @param calls its result handlers, and how long it remembers requests
  * @param steps the steps of the saga that it was generated for, if any
  * @param exceptions the exceptions that can be sent to remote callers, sorted by name
+ * @param refusals the exceptions that it declares as refusals, in source order
  * @param types the structure of all types in the messages, replies, state and exceptions
  * @param ambiguousNames the names of generated classes in its signatures that must be qualified
  * @param resolved whether the compiler resolved all types in signatures and annotations, apart from generated ones. If
@@ -54,6 +55,7 @@ public record ActorModel(
         List<SagaModel.Step> steps,
         Durability durability,
         List<ExceptionModel> exceptions,
+        List<ExceptionModel.Refusal> refusals,
         TypeTable types,
         List<AmbiguousName> ambiguousNames,
         boolean resolved,
@@ -67,6 +69,7 @@ public record ActorModel(
         behaviors = List.copyOf(behaviors);
         hooks = List.copyOf(hooks);
         exceptions = List.copyOf(exceptions);
+        refusals = List.copyOf(refusals);
         ambiguousNames = List.copyOf(ambiguousNames);
         javaLangNames = Set.copyOf(javaLangNames);
         unqualifiable = Set.copyOf(unqualifiable);

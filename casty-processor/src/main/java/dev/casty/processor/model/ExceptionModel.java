@@ -2,6 +2,7 @@ package dev.casty.processor.model;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
+import dev.casty.processor.model.declaration.Origin;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -14,6 +15,25 @@ import java.util.stream.Stream;
 public record ExceptionModel(ClassName name, String stableName, List<Argument> arguments) {
     public ExceptionModel {
         arguments = List.copyOf(arguments);
+    }
+
+    /**
+     * An entry of the actor's {@code refusals}.
+     *
+     * @param classes the classes of its instances that are known to exist: the class itself unless it is abstract, and
+     *     the permitted subclasses of a sealed class
+     */
+    public record Refusal(ClassName name, Origin origin, Kind kind, List<ClassName> classes) {
+        /** Whether the class can be a refusal, or why not. */
+        public enum Kind {
+            VALID,
+            /** It doesn't extend {@code RuntimeException}. */
+            CHECKED,
+            /** It includes failures of Casty itself. */
+            TOO_GENERAL,
+            /** Generated code can't access it. */
+            HIDDEN
+        }
     }
 
     /** An argument of the exception's constructor. */

@@ -5,6 +5,7 @@ import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.CallModel;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.EventModel;
+import dev.casty.processor.model.ExceptionModel;
 import dev.casty.processor.model.Protocol;
 import dev.casty.processor.model.Protocol.Member;
 import dev.casty.processor.model.declaration.MessageKind;
@@ -105,7 +106,9 @@ public final class ActorReader {
         messages.ordered().forEach(each -> table.add(each.mirror(), each.element()));
         var durability =
                 new DurabilityReader(compilation, types, actor, table).read(hierarchy, behaviors, members, methods);
-        var exceptions = new ExceptionReader(compilation, types, table, actor).read(hierarchy, behaviors);
+        var exceptionReader = new ExceptionReader(compilation, types, table, actor);
+        var refusals = exceptionReader.refusals();
+        var exceptions = withPeers ? exceptionReader.read(hierarchy, behaviors) : List.<ExceptionModel>of();
         var events = new EventReader(compilation, types, table, actor);
         var views = new ViewReader(compilation, types, methods).read(members);
         var shapes = table.read();
@@ -143,6 +146,7 @@ public final class ActorReader {
                         .orElse(List.of()),
                 durability,
                 exceptions,
+                refusals,
                 shapes,
                 types.ambiguousNames(),
                 types.isResolved(),

@@ -73,6 +73,8 @@ public enum Code {
     IGNORED_ANNOTATION("0416", "An annotation works only on a bean"),
     IGNORED_INJECTION("0417", "A field, setter or parameter is not injected"),
     NOT_INHERITED("0418", "An actor doesn't inherit an annotation"),
+    INVALID_REFUSAL("0419", "A class can't be a refusal"),
+    UNSERIALIZABLE_REFUSAL("0420", "A refusal is not serializable"),
     UNUSABLE_KOTLIN("0421", "A Kotlin declaration is not usable from Java"),
     UNRESOLVED_BY_KAPT("0422", "kapt cannot resolve a generated type"),
 

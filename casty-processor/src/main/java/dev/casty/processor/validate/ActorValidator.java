@@ -15,6 +15,7 @@ import dev.casty.processor.validate.actor.KotlinDeclarationRule;
 import dev.casty.processor.validate.actor.NoHandlersRule;
 import dev.casty.processor.validate.actor.PrivateTypeRule;
 import dev.casty.processor.validate.actor.ProvidedParameterRule;
+import dev.casty.processor.validate.actor.RefusalRule;
 import dev.casty.processor.validate.actor.SupervisionDurationRule;
 import dev.casty.processor.validate.actor.SupervisionRangeRule;
 import dev.casty.processor.validate.handler.AmbiguousHandlerRule;
@@ -78,6 +79,7 @@ public final class ActorValidator {
             new SupervisionRangeRule(),
             new RetryValueRule(),
             new RetryConflictRule(),
+            new RefusalRule(),
             new CallRule(),
             new ExcludeRule(),
             new DurableFieldRule(),

@@ -12,6 +12,7 @@ import dev.casty.runtime.actor.behavior.BehaviorStack;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
 import dev.casty.runtime.actor.delivery.StoredReplyTo;
 import dev.casty.runtime.actor.event.LossLog;
+import dev.casty.runtime.actor.failure.DeclaredRefusal;
 import dev.casty.runtime.actor.host.CallResult;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.actor.timer.ReceiveTimeout;
@@ -359,6 +360,13 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
     default Optional<String> requestId() {
         cell().currentMessage("requestId");
         return cell().element() instanceof RequestMessage request ? request.requestId() : Optional.empty();
+    }
+
+    @Override
+    default Optional<Throwable> refusal() {
+        return cell().currentMessage("refusal") instanceof CallResult result
+                ? Optional.ofNullable(result.refusal()).map(DeclaredRefusal::unwrap)
+                : Optional.empty();
     }
 
     @Override

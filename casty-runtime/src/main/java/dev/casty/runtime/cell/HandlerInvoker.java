@@ -38,6 +38,9 @@ import org.jspecify.annotations.Nullable;
 final class HandlerInvoker {
     private static final String STOPPED = "the actor has stopped";
 
+    /** The outcome of a delivery or a reminder whose handler has thrown a refusal, and has been rolled back. */
+    private record RefusedEffect(Throwable refusal) {}
+
     private HandlerInvoker() {}
 
     /** Handles a message, and reports it to the listeners if it is observed. */
@@ -104,9 +107,14 @@ final class HandlerInvoker {
     private static @Nullable Object invoke(Cell cell, Object message, @Nullable Ask ask) throws Throwable {
         var handlers = cell.currentHandlers();
         int index = handlers.numberOf(message);
-        var outcome = index < 0
-                ? invokeResult(cell, message)
-                : handlers.handle(cell.receiver(), index, message, cell.context());
+        Object outcome;
+        try {
+            outcome = index < 0
+                    ? invokeResult(cell, message)
+                    : handlers.handle(cell.receiver(), index, message, cell.context());
+        } catch (RuntimeException e) {
+            return refuseOrRethrow(cell, message, e);
+        }
         if (outcome == Outcome.ACKNOWLEDGED) {
             if (ask != null && !cell.isMarked(Marks.ANSWERED | Marks.STASHED)) {
                 Replier.answer(cell, ask, null);
@@ -115,6 +123,20 @@ final class HandlerInvoker {
             Replier.replyWithOutcome(cell, outcome, handlers, message, ask);
         }
         return outcome;
+    }
+
+    /** A stashed message will be handled again, and a result has no sender, so neither can be refused. */
+    private static Object refuseOrRethrow(Cell cell, Object message, RuntimeException thrown) {
+        if (!cell.type().isRefusal(thrown) || cell.isMarked(Marks.STASHED) || message instanceof CallResult) {
+            throw thrown;
+        }
+        Lifecycle.rollBackInPlace(cell, thrown);
+        var refusal = Replier.mark(cell, thrown);
+        if (cell.isMarked(Marks.EFFECT) && !(cell.element() instanceof RequestMessage)) {
+            return new RefusedEffect(refusal);
+        }
+        Replier.answerWithRefusal(cell, message, refusal);
+        return Outcome.ACKNOWLEDGED;
     }
 
     /** The result of a call goes to the actor itself, whatever its behavior. */
@@ -255,6 +277,11 @@ final class HandlerInvoker {
             persistence.end(cell.instance());
             var text = Replier.unhandledText(cell, cell.currentHandlers(), effect.message());
             effect.failed(new UnhandledMessageException(text));
+            return;
+        }
+        if (outcome instanceof RefusedEffect(var refusal)) {
+            persistence.end(cell.instance());
+            effect.refused(refusal);
             return;
         }
         if (outcome == Outcome.SILENT && effect instanceof RequestMessage request) {

@@ -12,6 +12,8 @@ import dev.casty.runtime.actor.ask.ReceivedAsk;
 import dev.casty.runtime.actor.ask.RefusalReply;
 import dev.casty.runtime.actor.ask.SuccessReply;
 import dev.casty.runtime.actor.event.EventBus;
+import dev.casty.runtime.actor.failure.DeclaredRefusal;
+import dev.casty.runtime.actor.failure.Refusals;
 import dev.casty.runtime.actor.host.AskFailure;
 import dev.casty.runtime.actor.host.CallResult;
 import dev.casty.runtime.actor.telemetry.Descriptions;
@@ -102,7 +104,16 @@ final class Replier {
     }
 
     static void refuse(Cell cell, Throwable cause) {
-        var message = unansweredMessage(cell, "refuse");
+        answerWithRefusal(cell, unansweredMessage(cell, "refuse"), mark(cell, cause));
+    }
+
+    /** Returns a {@link DeclaredRefusal} if the actor declares the exception. Thread-safe. */
+    static Throwable mark(Cell cell, Throwable cause) {
+        return Refusals.mark(cell.type(), cause, cell.environment().eventBus());
+    }
+
+    /** Refuses the current message with an exception that has been {@linkplain #mark marked}. */
+    static void answerWithRefusal(Cell cell, Object message, Throwable cause) {
         cell.mark(Marks.ANSWERED);
         var ask = cell.currentAsk();
         if (ask instanceof DeliveredMessage delivered) {
@@ -115,7 +126,17 @@ final class Replier {
         } else if (cell.isMarked(Marks.EFFECT)) {
             Objects.requireNonNull(cell.cold().effects, "effects").reportRejected(message, cause);
             Objects.requireNonNull(cell.persistence(), "persistence").refused();
+        } else if (isRefusal(cell, cause)) {
+            reportRefused(cell, message, cause);
         }
+    }
+
+    private static boolean isRefusal(Cell cell, Throwable cause) {
+        return cause instanceof DeclaredRefusal || cell.type().isRefusal(cause);
+    }
+
+    private static void reportRefused(Cell cell, Object message, Throwable refusal) {
+        cell.deadLetter(message, "its handler refused it: " + Descriptions.describe(refusal));
     }
 
     private static Object unansweredMessage(Cell cell, String operation) {
@@ -205,18 +226,25 @@ final class Replier {
             }
         });
         early.complete(null);
-        early.join();
+        try {
+            early.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause && isRefusal(cell, cause) ? cause : e;
+        }
     }
 
     /** A failed stage fails the ask rather than the actor. Without an ask, it is reported as an event. */
     private static void stageFailed(Cell cell, @Nullable Ask ask, Object message, Throwable failure) {
         var name = Descriptions.name(message);
-        if (ask == null) {
+        if (ask == null && isRefusal(cell, failure)) {
+            reportRefused(cell, message, failure);
+        } else if (ask == null) {
             cell.publish(new SystemEvent.HookFailed(cell.path(), "the CompletionStage for " + name, failure));
         } else {
             var text = cell.path() + " failed to answer " + name + ": " + Descriptions.describe(failure);
-            ask.reportRefusal(failure);
-            cell.whenDurable(new RefusalReply(ask, text, failure));
+            var marked = mark(cell, failure);
+            ask.reportRefusal(marked);
+            cell.whenDurable(new RefusalReply(ask, text, marked));
         }
     }
 
@@ -225,7 +253,7 @@ final class Replier {
     }
 
     private static void defer(Cell cell, Ask ask) {
-        ask.defer();
+        ask.defer(cell.type());
         if (cell.isReplaceable() || ask instanceof ReceivedAsk) {
             var owed = cell.cold().owedReplies;
             if (owed == null) {
@@ -251,7 +279,7 @@ final class Replier {
 
         @Override
         public void fail(Throwable cause) {
-            drop(Objects.requireNonNull(cause, "cause"));
+            drop(DeclaredRefusal.unwrap(Objects.requireNonNull(cause, "cause")));
         }
 
         private void drop(Object reply) {

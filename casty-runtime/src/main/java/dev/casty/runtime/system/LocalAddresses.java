@@ -8,6 +8,7 @@ import dev.casty.codec.Unpacker;
 import dev.casty.codec.ValueType;
 import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.delivery.StoredReplyTo;
+import dev.casty.runtime.actor.failure.ExceptionTypes;
 import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.Environment;
 import dev.casty.runtime.cell.PathTarget;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * with a generated name, and callers that wait for a reply, don't outlive the process, so they are written with an id.
  * A reply address without a caller is written as {@code false}.
  */
-final class LocalAddresses implements Addresses {
+final class LocalAddresses implements Addresses, ExceptionTypes.Source {
     /** The number of parts in an address that a cluster node has written. */
     private static final int PARTS_IN_CLUSTER = 5;
     /** The prefix that a cluster gives to the names of singletons. */
@@ -124,6 +125,11 @@ final class LocalAddresses implements Addresses {
     @Override
     public Collection<ActorType<?, ?>> actorTypes() {
         return types().all().values();
+    }
+
+    @Override
+    public ExceptionTypes exceptionTypes() {
+        return types().exceptions();
     }
 
     /** Returns the application's actor types, which are loaded on first use. */

@@ -67,6 +67,7 @@ public final class ExceptionsWriter {
     //         thrown -> new OutOfStockParts(thrown.item(), thrown.left()),
     //         (parts, cause) -> new OutOfStock(parts.item(), parts.left(), cause)))
     // .exception(Declined.class, "bank.Declined", ExceptionCodec.of(Encoding.DECLINED))
+    // .refusal(OutOfStock.class)
     CodeBlock all(CodecTable codecs) {
         var code = CodeBlock.builder();
         for (var each : actor.exceptions()) {
@@ -76,6 +77,7 @@ public final class ExceptionsWriter {
                 add(code, each, codec(each, records.get(each), codecs));
             }
         }
+        actor.refusals().forEach(each -> code.add("\n.refusal($T.class)", each.name()));
         return code.build();
     }
 

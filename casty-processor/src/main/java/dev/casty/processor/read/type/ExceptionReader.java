@@ -2,6 +2,8 @@ package dev.casty.processor.read.type;
 
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.ExceptionModel;
+import dev.casty.processor.model.ExceptionModel.Refusal;
+import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.Declarations;
@@ -9,11 +11,13 @@ import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.SealedTypes;
 import dev.casty.processor.read.element.StableNames;
 import dev.casty.processor.read.element.TypeHierarchy;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
@@ -21,12 +25,22 @@ import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.ElementFilter;
 
 /**
- * Finds the exceptions that an actor may throw: those that its methods declare, those that its source file throws, and
- * those with a custom codec. It skips the JDK's and Casty's exceptions, which the runtime handles.
+ * Finds the exceptions that an actor may throw: its refusals, those that its methods declare, those that its code can
+ * reach, and those with a custom codec. Unless they are refusals, it skips the JDK's and Casty's exceptions, which the
+ * runtime handles.
  */
 public final class ExceptionReader {
     private static final Set<String> OWN_PACKAGES =
             Set.of("dev.casty", "dev.casty.cluster", "dev.casty.codec", "dev.casty.journal");
+
+    private static final ClassName UNCHECKED = ClassName.get(RuntimeException.class);
+
+    /** The failures of the runtime, which must reach supervision or the caller as they are. */
+    private static final List<ClassName> OWN_FAILURES = List.of(
+            ClassName.get("dev.casty", "AskException"),
+            ClassName.get("dev.casty", "StateException"),
+            ClassName.get("dev.casty.codec", "CodecException"),
+            ClassName.get("dev.casty.journal", "JournalException"));
 
     private final Compilation compilation;
     private final TypeReader types;
@@ -40,6 +54,44 @@ public final class ExceptionReader {
         this.actor = actor;
     }
 
+    /** Returns the entries of {@code @Actor(refusals = ...)}. */
+    public List<Refusal> refusals() {
+        var refusals = new ArrayList<Refusal>();
+        forEachRefusal((type, origin) -> {
+            types.recordUse(type);
+            var classes = concreteClasses(type).map(ClassName::get).toList();
+            refusals.add(new Refusal(ClassName.get(type), origin, kindOf(type), classes));
+        });
+        return refusals;
+    }
+
+    private void forEachRefusal(BiConsumer<TypeElement, Origin> action) {
+        Annotations.find(actor, KnownTypes.ACTOR).ifPresent(annotation -> {
+            for (var value : Annotations.values(annotation, "refusals")) {
+                var type = value.getValue() instanceof TypeMirror mirror
+                        ? compilation.classOf(mirror)
+                        : Optional.<TypeElement>empty();
+                type.ifPresentOrElse(
+                        each -> action.accept(each, Origin.of(actor, annotation, value)), types::markUnresolved);
+            }
+        });
+    }
+
+    private Refusal.Kind kindOf(TypeElement type) {
+        var hierarchy = TypeHierarchy.of(type);
+        if (!hierarchy.contains(UNCHECKED)) {
+            return Refusal.Kind.CHECKED;
+        } else if (ClassName.get(type).equals(UNCHECKED)
+                || OWN_FAILURES.stream().anyMatch(hierarchy::contains)) {
+            return Refusal.Kind.TOO_GENERAL;
+        }
+        return compilation.isTypeVisible(type, actor) ? Refusal.Kind.VALID : Refusal.Kind.HIDDEN;
+    }
+
+    private static Stream<TypeElement> concreteClasses(TypeElement type) {
+        return SealedTypes.expand(type).leaves().stream().filter(each -> !SealedTypes.isAbstract(each));
+    }
+
     /** Returns the exceptions sorted by name, and adds the types of their fields to the type table. */
     public List<ExceptionModel> read(TypeHierarchy hierarchy, List<TypeElement> behaviors) {
         var found = new LinkedHashSet<TypeElement>();
@@ -51,10 +103,15 @@ public final class ExceptionReader {
         found.addAll(KotlinExceptions.of(compilation, actor));
         Stream.<Element>iterate(actor, each -> each != null, Element::getEnclosingElement)
                 .forEach(each -> found.addAll(encoded(each)));
-        return found.stream()
-                .flatMap(each -> SealedTypes.expand(each).leaves().stream())
+        found.addAll(ReachableExceptions.of(compilation, actor, hierarchy));
+        var refusals = new LinkedHashSet<TypeElement>();
+        forEachRefusal((type, origin) -> concreteClasses(type).forEach(refusals::add));
+        var userDefined = found.stream()
+                .flatMap(ExceptionReader::concreteClasses)
+                .filter(each -> isUserDefined(ClassName.get(each).packageName()));
+        return Stream.concat(refusals.stream(), userDefined)
                 .distinct()
-                .filter(this::isUserDefined)
+                .filter(this::canBeCreated)
                 .sorted(Comparator.comparing(Compilation::qualifiedName))
                 .flatMap(each -> model(each).stream())
                 .toList();
@@ -78,10 +135,8 @@ public final class ExceptionReader {
                 .toList();
     }
 
-    private boolean isUserDefined(TypeElement type) {
-        return isUserDefined(ClassName.get(type).packageName())
-                && !SealedTypes.isAbstract(type)
-                && !Declarations.isInner(type)
+    private boolean canBeCreated(TypeElement type) {
+        return !Declarations.isInner(type)
                 && TypeHierarchy.of(type).contains(KnownTypes.THROWABLE)
                 && compilation.isTypeVisible(type, actor);
     }

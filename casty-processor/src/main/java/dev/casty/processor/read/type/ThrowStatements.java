@@ -25,8 +25,8 @@ final class ThrowStatements {
             + "|//[^\\n]*+"
             + "|/\\*(?s:.*?)\\*/";
 
-    private static final Pattern THROWN =
-            Pattern.compile(SKIPPED + "|\\b(?:throw|(?:fail|failedFuture|completeExceptionally)\\s*+\\()\\s*+new\\s++"
+    private static final Pattern THROWN = Pattern.compile(
+            SKIPPED + "|\\b(?:throw|(?:refuse|fail|failedFuture|completeExceptionally)\\s*+\\()\\s*+new\\s++"
                     + "([\\p{L}\\p{N}_$.]++)\\s*+\\(");
 
     private final Elements elements;

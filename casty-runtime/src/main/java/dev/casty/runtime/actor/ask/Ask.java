@@ -8,6 +8,8 @@ import dev.casty.SystemEvent;
 import dev.casty.UnhandledMessageException;
 import dev.casty.runtime.actor.delivery.RequestStatus;
 import dev.casty.runtime.actor.event.EventBus;
+import dev.casty.runtime.actor.failure.DeclaredRefusal;
+import dev.casty.runtime.actor.failure.Refusals;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.AskFailure;
 import dev.casty.runtime.actor.host.AsyncFailure;
@@ -18,6 +20,7 @@ import dev.casty.runtime.actor.host.StateLostException;
 import dev.casty.runtime.actor.mailbox.Envelope;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
+import dev.casty.spi.ActorType;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Map;
@@ -71,7 +74,8 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
     private volatile byte flags;
     /**
      * The handler's reply while it waits for the journal. Storing it in a {@link SuccessReply}, like other replies, would
-     * cost the journal's thread one more cache miss per ask.
+     * cost the journal's thread one more cache miss per ask. If the reply is deferred instead, this is the type of the
+     * asked actor, whose refusals apply to it.
      */
     private @Nullable Object answer;
 
@@ -103,6 +107,18 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
     /** Records that the reply may follow after the handler returns, so the caller no longer waits for that handler. */
     public final void defer() {
         setFlag(DEFERRED);
+    }
+
+    /** Like {@link #defer()}, for a reply that may be one of this actor type's refusals. */
+    public final void defer(ActorType<?, ?> type) {
+        if (answer == null) {
+            answer = type;
+        }
+        defer();
+    }
+
+    private Throwable markIfDeclared(Throwable cause) {
+        return isDeferred() && answer instanceof ActorType<?, ?> type ? Refusals.mark(type, cause, events()) : cause;
     }
 
     @Override
@@ -210,15 +226,15 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
     protected abstract void onOutcome(@Nullable Listener listener);
 
     /** Converts a failure to the form in which the caller gets it. */
-    protected AskException normalize(AskException failure) {
-        return failure;
+    protected RuntimeException forCaller(AskFailure failure) {
+        return exceptionOf(failure);
     }
 
     /** Returns the reply or throws the failure. The ask must be done. */
     protected final @Nullable Object result() {
         var result = Objects.requireNonNull(outcome, "outcome");
         if (result instanceof AskFailure failure) {
-            throw normalize(exceptionOf(failure));
+            throw forCaller(failure);
         }
         return result == NULL ? null : result;
     }
@@ -235,7 +251,11 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
 
     @Override
     public final void failWhenDurable(AskFailure failure) {
-        asked.whenDurable(new FailureReply(this, failure));
+        // Another node doesn't know the refusals of the actor that has passed it the ReplyTo.
+        var marked = failure.toException() instanceof ActorFailedException failed && failed.getCause() != null
+                ? markIfDeclared(failed.getCause())
+                : null;
+        asked.whenDurable(new FailureReply(this, marked instanceof DeclaredRefusal refusal ? refusal : failure));
     }
 
     /** Fails the ask, because a change that preceded it, in the caller or in the asked actor, was rolled back. */
@@ -254,11 +274,9 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
 
     @Override
     public final void fail(Throwable cause) {
-        Objects.requireNonNull(cause, "cause");
-        var text = asked.path() + " answered " + Descriptions.name(message()) + " with a failure: "
-                + Descriptions.describe(cause);
-        reportRefusal(cause);
-        asked.whenDurable(new RefusalReply(this, text, cause));
+        var marked = markIfDeclared(Objects.requireNonNull(cause, "cause"));
+        reportRefusal(marked);
+        asked.whenDurable(RefusalReply.of(this, asked.path(), marked));
     }
 
     /** Reports that the actor is about to answer this attempt with a failure. */
@@ -269,7 +287,7 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
     /** Notifies the message listeners that the actor is about to answer with a failure. */
     public final void notifyListenersOfRefusal(Throwable cause) {
         if (content instanceof ObservedMessage observed) {
-            observed.refused(cause);
+            observed.refused(DeclaredRefusal.unwrap(cause));
         }
     }
 
@@ -283,7 +301,7 @@ public abstract class Ask extends Envelope implements PendingAsk, DeferredEffect
         setFlag(STASHED);
     }
 
-    private AskException exceptionOf(AskFailure failure) {
+    final AskException exceptionOf(AskFailure failure) {
         var exception = failure.toException();
         if ((flags & STASHED) == 0 || exception.mayHaveBeenProcessed()) {
             return exception;

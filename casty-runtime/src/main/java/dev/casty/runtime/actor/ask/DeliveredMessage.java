@@ -4,6 +4,7 @@ import dev.casty.MailboxFullException;
 import dev.casty.runtime.actor.delivery.DeliveryPosition;
 import dev.casty.runtime.actor.delivery.RequestTag;
 import dev.casty.runtime.actor.event.EventBus;
+import dev.casty.runtime.actor.failure.DeclaredRefusal;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.retry.RetryPolicy;
 import dev.casty.spi.ActorType;
@@ -129,7 +130,7 @@ public final class DeliveredMessage extends Ask {
     public void reportRefusal(Throwable cause) {
         super.reportRefusal(cause);
         var type = handledBy;
-        if (type != null && !isRefused) {
+        if (type != null && !isRefused && !(cause instanceof DeclaredRefusal)) {
             events.logFailedAttempt(asked().path(), type.actorClass(), message(), cause);
         }
     }

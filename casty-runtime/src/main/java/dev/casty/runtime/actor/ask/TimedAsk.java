@@ -1,8 +1,9 @@
 package dev.casty.runtime.actor.ask;
 
-import dev.casty.AskException;
 import dev.casty.runtime.actor.event.EventBus;
+import dev.casty.runtime.actor.failure.DeclaredRefusal;
 import dev.casty.runtime.actor.host.ActorEndpoint;
+import dev.casty.runtime.actor.host.AskFailure;
 import dev.casty.runtime.time.Expiring;
 import org.jspecify.annotations.Nullable;
 
@@ -28,8 +29,11 @@ abstract class TimedAsk extends Ask implements Expiring {
     }
 
     @Override
-    protected final AskException normalize(AskException why) {
-        return system.normalizeFailure(asked(), why);
+    protected final RuntimeException forCaller(AskFailure failure) {
+        if (failure instanceof DeclaredRefusal refusal && refusal.exception().getCause() == null) {
+            return refusal.exception(); // nothing to normalize, and no stack trace to fill in
+        }
+        return DeclaredRefusal.forCaller(system.normalizeFailure(asked(), exceptionOf(failure)));
     }
 
     @Override

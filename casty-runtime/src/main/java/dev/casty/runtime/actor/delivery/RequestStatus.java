@@ -2,13 +2,16 @@ package dev.casty.runtime.actor.delivery;
 
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The answer to an ask with a {@link RequestTag}, if it is not the handler's reply.
  *
  * @param text the reason of a refusal, or the message of the caller's exception
+ * @param refusal the exception of a refused call if it is known, marked if it is a declared refusal
  */
-public record RequestStatus(Kind kind, String text) {
+public record RequestStatus(
+        Kind kind, String text, @Nullable Throwable refusal) {
     /** The ordinals are sent between nodes. */
     public enum Kind {
         /** There is no reply yet, so the caller should ask again. */
@@ -30,6 +33,15 @@ public record RequestStatus(Kind kind, String text) {
     public static final String ERASED = "it was handled, but its reply has been erased";
 
     private static final int MAX_REASON_LENGTH = 2000;
+
+    public RequestStatus(Kind kind, String text) {
+        this(kind, text, null);
+    }
+
+    /** Returns the status of a call that was refused with this exception. */
+    public static RequestStatus refused(Throwable refusal) {
+        return new RequestStatus(Kind.REFUSED, reasonOf(refusal), refusal);
+    }
 
     /** Returns the reason that an exception gives for a refusal. */
     public static String reasonOf(Throwable cause) {

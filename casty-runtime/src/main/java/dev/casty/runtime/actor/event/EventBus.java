@@ -31,6 +31,7 @@ public final class EventBus implements Events {
     private final LossLog losses;
     private final SystemListeners listeners;
     private final Set<Class<?>> keptByChildren = ConcurrentHashMap.newKeySet();
+    private final Set<Class<?>> refusals = ConcurrentHashMap.newKeySet();
 
     /** Creates a bus for use without a system. It has no listeners, and logs every failure. */
     public EventBus(String system, Clock clock, Executor executor) {
@@ -134,6 +135,11 @@ public final class EventBus implements Events {
                             + " can fill the heap this way. Stop each child when its work is done, or make it a keyed"
                             + " actor. This is logged once for each class");
         }
+    }
+
+    /** Returns true once for each class of refusal, so that it is checked and warned about only once. */
+    public boolean isFirstRefusal(Class<?> exception) {
+        return !refusals.contains(exception) && refusals.add(exception);
     }
 
     public LossLog losses() {

@@ -3,6 +3,8 @@ package dev.casty.runtime.actor.retry;
 import dev.casty.ActorFailedException;
 import dev.casty.Supervision;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
+import dev.casty.runtime.actor.failure.DeclaredRefusal;
+import dev.casty.runtime.actor.host.CallResult;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.RetrySettings;
 import java.time.Duration;
@@ -68,9 +70,11 @@ public record RetryPolicy(
         return number < 0 ? RetrySettings.NONE : type.standsFor().retry(number);
     }
 
-    /** Whether the {@code @Retry} annotation of the running code excludes a retry after this failure. */
+    /** Whether the running code excludes a retry after this failure, as a refusal or with {@code @Retry}. */
     public static boolean aborts(Object message, ActorType<?, ?> type, Throwable failure) {
-        return EXTERNAL.forHandlerOf(message, type).aborts(failure);
+        return DeclaredRefusal.isCauseOf(failure)
+                || type.isRefusal(failure) && !(message instanceof CallResult)
+                || EXTERNAL.forHandlerOf(message, type).aborts(failure);
     }
 
     /** Returns this policy with the {@code @Retry} settings of an actor type's handler for a message. */

@@ -85,7 +85,7 @@ public final class Sending {
             var reply = await(new BlockingAsk(observed, asked, system, limit), asked);
             observed.answered(reply, null);
             return reply;
-        } catch (AskException e) {
+        } catch (RuntimeException e) { // an AskException or a declared refusal
             observed.answered(null, e);
             throw e;
         }

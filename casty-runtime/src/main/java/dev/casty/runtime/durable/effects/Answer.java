@@ -4,8 +4,8 @@ import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
 import dev.casty.runtime.actor.ask.RefusalReply;
 import dev.casty.runtime.actor.delivery.RequestStatus;
+import dev.casty.runtime.actor.failure.Refusals;
 import dev.casty.runtime.actor.host.DeferredEffect;
-import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.durable.effects.context.EffectContext;
 import dev.casty.runtime.durable.parts.Fingerprint;
 import dev.casty.runtime.durable.parts.RequestTable.Request;
@@ -31,19 +31,30 @@ record Answer(@Nullable Object reply, @Nullable Throwable failure) {
             case DONE -> new Answer(reply.reply(codecs, number, surroundings), null);
             case REFUSED ->
                 known.isCall()
-                        ? new Answer(new RequestStatus(RequestStatus.Kind.REFUSED, reply.reason()), null)
+                        ? new Answer(
+                                new RequestStatus(
+                                        RequestStatus.Kind.REFUSED,
+                                        reply.reason(),
+                                        reply.knownException(codecs, surroundings)),
+                                null)
                         : new Answer(null, reply.exception(codecs, surroundings));
             case PENDING, NO_REPLY -> new Answer(new RequestStatus(RequestStatus.Kind.NO_REPLY, reply.reason()), null);
         };
+    }
+
+    /** Returns this answer with its failure marked, if the actor declares that as a refusal. */
+    Answer marked(EffectContext activation) {
+        return failure == null
+                ? this
+                : new Answer(null, Refusals.mark(activation.type(), failure, activation.system.events()));
     }
 
     StoredReply encode(boolean isCall, Fingerprint message, EffectContext activation) {
         var codecs = activation.type().codecs();
         StoredReply.Encoder encoder = activation.host.persistence().state()::encode;
         if (failure != null) {
-            return isCall
-                    ? StoredReply.refused(RequestStatus.reasonOf(failure))
-                    : StoredReply.refused(failure, codecs, encoder);
+            var refusal = StoredReply.refused(failure, codecs, encoder);
+            return isCall ? refusal.withNameInSignature() : refusal;
         } else if (reply instanceof RequestStatus status) {
             return StoredReply.none(status.text());
         }
@@ -60,10 +71,8 @@ record Answer(@Nullable Object reply, @Nullable Throwable failure) {
         }
         ask.notifyListenersOfRefusal(failure); // a stored refusal is a result, and no failed attempt
         if (ask instanceof DeliveredMessage) {
-            return ask.replyEffect(new RequestStatus(RequestStatus.Kind.REFUSED, RequestStatus.reasonOf(failure)));
+            return ask.replyEffect(RequestStatus.refused(failure));
         }
-        var text = path + " answered " + Descriptions.name(ask.message()) + " with a failure: "
-                + Descriptions.describe(failure);
-        return new RefusalReply(ask, text, failure);
+        return RefusalReply.of(ask, path, failure);
     }
 }

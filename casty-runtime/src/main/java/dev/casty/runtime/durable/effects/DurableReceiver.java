@@ -5,6 +5,7 @@ import dev.casty.UnhandledMessageException;
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
 import dev.casty.runtime.actor.ask.FailureReply;
+import dev.casty.runtime.actor.ask.RefusalReply;
 import dev.casty.runtime.actor.host.GivenUpDelivery;
 import dev.casty.runtime.actor.host.MissingActor;
 import dev.casty.runtime.actor.telemetry.Descriptions;
@@ -131,6 +132,14 @@ final class DurableReceiver {
             delivered.fail(() -> cause instanceof UnhandledMessageException unhandled
                     ? unhandled
                     : new ActorFailedException(text, cause));
+        }
+
+        /** The refusal is final and depends on the state, so it waits for earlier changes like a reply. */
+        @Override
+        public void refused(Throwable refusal) {
+            delivered.markRefused();
+            delivered.notifyListenersOfRefusal(refusal);
+            activation.host.persistence().effects().whenDurable(RefusalReply.of(delivered, activation.path, refusal));
         }
 
         @Override

@@ -267,9 +267,7 @@ public final class RequestMessage extends EffectMessage {
 
     private boolean aborts(Throwable cause) {
         return !(cause instanceof JournalException || cause instanceof UnhandledMessageException || isOverLimit)
-                && RetryPolicy.EXTERNAL
-                        .forHandlerOf(message(), activation.type())
-                        .aborts(cause);
+                && RetryPolicy.aborts(message(), activation.type(), cause);
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.casty.runtime.actor.delivery.CallSignal;
 import dev.casty.runtime.actor.delivery.RequestStatus;
 import dev.casty.runtime.actor.delivery.RequestTag;
 import dev.casty.runtime.actor.delivery.StoredReplyTo;
+import dev.casty.runtime.actor.failure.DeclaredRefusal;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.EffectHolder;
 import dev.casty.runtime.actor.telemetry.Descriptions;
@@ -331,7 +332,8 @@ final class RequestReceiver {
     }
 
     /** Stores the reply to a pending request, as part of the current change. */
-    void answer(StoredReplyTo request, Answer answer) {
+    void answer(StoredReplyTo request, Answer given) {
+        var answer = given.marked(activation);
         if (current != null && current.accepts(request, answer)) {
             return;
         }
@@ -375,7 +377,7 @@ final class RequestReceiver {
     private DeferredEffect deadLetter(Answer answer, String reason) {
         var content = answer.failure() == null
                 ? Objects.requireNonNullElse(answer.reply(), "an acknowledgement")
-                : answer.failure();
+                : DeclaredRefusal.unwrap(answer.failure());
         return activation.deadLetter(activation.path, content, "a reply that can't be stored: " + reason);
     }
 

@@ -6,8 +6,9 @@ import dev.casty.codec.Packer;
 import dev.casty.codec.Surroundings;
 import dev.casty.codec.Unpacker;
 import dev.casty.runtime.actor.delivery.RequestStatus;
+import dev.casty.runtime.actor.failure.DeclaredRefusal;
+import dev.casty.runtime.actor.failure.ExceptionChains;
 import dev.casty.runtime.durable.signature.Signatures;
-import dev.casty.spi.ExceptionType;
 import dev.casty.spi.MessageCodecs;
 import io.netty.buffer.Unpooled;
 import java.util.Map;
@@ -39,7 +40,12 @@ public record StoredReply(State state, StoredMessage value, String reason) {
 
     private static final StoredReply ACKNOWLEDGED = new StoredReply(State.DONE, NOTHING, "");
 
-    /** The exceptions that handlers commonly refuse with. Other than an application's, they have no codec. */
+    /** Takes the place of the signature for a declared refusal. Earlier releases ignore an exception's signature. */
+    private static final String DECLARED = "!";
+
+    private static final char BEFORE_NAME = ':';
+
+    /** The exceptions that handlers commonly refuse with. The reason is enough to recreate them. */
     private static final Map<String, Function<String, Throwable>> STANDARD_EXCEPTIONS = Map.of(
             "dev.casty.InvalidKeyException", InvalidKeyException::new,
             "java.lang.IllegalArgumentException", IllegalArgumentException::new,
@@ -65,18 +71,30 @@ public record StoredReply(State state, StoredMessage value, String reason) {
         return new StoredReply(State.REFUSED, NOTHING, reason);
     }
 
-    /** Encodes a refusal together with its exception, without the exception's cause. */
-    public static StoredReply refused(Throwable cause, MessageCodecs codecs, Encoder encoder) {
-        var exception = codecs.exceptions().stream()
-                .filter(each -> each.type() == cause.getClass())
-                .findFirst()
-                .map(each -> new StoredMessage(each.stableName(), "", encoder.encode(out -> write(each, cause, out))))
-                .orElseGet(() -> new StoredMessage(cause.getClass().getName(), "", NOTHING.bytes()));
-        return new StoredReply(State.REFUSED, exception, RequestStatus.reasonOf(cause));
+    /** Encodes a refusal with its exception and the chain of causes. The exception may be a {@link DeclaredRefusal}. */
+    public static StoredReply refused(Throwable refusal, MessageCodecs codecs, Encoder encoder) {
+        var exception = DeclaredRefusal.unwrap(refusal);
+        var className = exception.getClass().getName();
+        boolean isDeclared = refusal instanceof DeclaredRefusal || codecs.isRefusal(exception.getClass());
+        var reason = RequestStatus.reasonOf(exception);
+        if (!isDeclared && exception.getCause() == null && STANDARD_EXCEPTIONS.containsKey(className)) {
+            return new StoredReply(State.REFUSED, new StoredMessage(className, "", NOTHING.bytes()), reason);
+        }
+        var chains = new ExceptionChains(codecs, surroundingsOf(encoder));
+        var value = new StoredMessage(chains.nameOf(exception), isDeclared ? DECLARED : "", chains.encode(exception));
+        return new StoredReply(State.REFUSED, value, reason);
     }
 
-    private static <E extends Throwable> void write(ExceptionType<E> type, Throwable cause, Packer out) {
-        type.codec().write(out, type.type().cast(cause));
+    /** Returns this refusal for the receiver of a call, which stores the caller in place of the exception's name. */
+    public StoredReply withNameInSignature() {
+        var signature = value.signature() + BEFORE_NAME + value.type();
+        return new StoredReply(state, new StoredMessage("", signature, value.bytes()), reason);
+    }
+
+    private static Surroundings surroundingsOf(Encoder encoder) {
+        var surroundings = new Surroundings[1];
+        encoder.encode(out -> surroundings[0] = out.surroundings());
+        return surroundings[0];
     }
 
     public static StoredReply none(String reason) {
@@ -90,6 +108,11 @@ public record StoredReply(State state, StoredMessage value, String reason) {
     /** Returns the approximate size of the reply or the refusal. */
     int bytes() {
         return value.bytes().length + value.signature().length() + reason.length();
+    }
+
+    /** Returns this outcome with the reason that its receiver has given. */
+    public StoredReply withReason(String given) {
+        return new StoredReply(state, value, given);
     }
 
     /** Returns this outcome with another name for the class of its value. */
@@ -112,15 +135,27 @@ public record StoredReply(State state, StoredMessage value, String reason) {
         return codecs.reply(message).read(reader(surroundings));
     }
 
-    /** Recreates the exception of a refusal, or returns a substitute that names its class. */
+    /** Like {@link #knownException}, but returns a substitute that names the class instead of null. */
     public Throwable exception(MessageCodecs codecs, Surroundings surroundings) {
-        for (var each : codecs.exceptions()) {
-            if (each.stableName().equals(value.type()) && value.bytes().length > 0) {
-                return each.codec().read(reader(surroundings), null);
-            }
+        var known = knownException(codecs, surroundings);
+        return known == null ? new RuntimeException(value.type() + ": " + reason) : known;
+    }
+
+    /**
+     * Recreates the exception of a refusal, as a {@link DeclaredRefusal} if it was one. Returns null if only the reason
+     * is stored, or if this release can't read the exception.
+     */
+    public @Nullable Throwable knownException(MessageCodecs codecs, Surroundings surroundings) {
+        int beforeName = value.signature().indexOf(BEFORE_NAME);
+        var name = beforeName < 0 ? value.type() : value.signature().substring(beforeName + 1);
+        var exception = new ExceptionChains(codecs, surroundings).decode(name, value.bytes());
+        var standard = STANDARD_EXCEPTIONS.get(name);
+        if (exception == null && standard != null) {
+            exception = standard.apply(reason);
         }
-        var standard = STANDARD_EXCEPTIONS.get(value.type());
-        return standard == null ? new RuntimeException(value.type() + ": " + reason) : standard.apply(reason);
+        return value.signature().startsWith(DECLARED) && exception instanceof RuntimeException declared
+                ? new DeclaredRefusal(declared)
+                : exception;
     }
 
     private Unpacker reader(Surroundings surroundings) {

@@ -1,6 +1,7 @@
 package dev.casty.runtime.durable.spec;
 
 import dev.casty.codec.CodecException;
+import dev.casty.runtime.actor.failure.ExceptionTypes;
 import dev.casty.runtime.durable.effects.limit.grant.LimiterType;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.ActorTypes;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -32,6 +34,11 @@ public final class TypeIndex {
 
     private final ActorListings listings;
     private final List<KeyType<?>> keys = new CopyOnWriteArrayList<>();
+
+    private volatile @Nullable Exceptions exceptions;
+
+    /** The exceptions of the first {@code actors} types that were found. */
+    private record Exceptions(int actors, ExceptionTypes types) {}
 
     private TypeIndex(Set<ClassLoader> loaders) {
         var provided = provided(loaders);
@@ -186,6 +193,22 @@ public final class TypeIndex {
     /** Returns the types found so far, by stable name. */
     public Map<String, ActorType<?, ?>> all() {
         return Map.copyOf(byName);
+    }
+
+    /** Returns the standard exceptions, and those that the types found so far can serialize. */
+    public ExceptionTypes exceptions() {
+        var known = exceptions;
+        int size = size();
+        if (known == null || known.actors() != size) {
+            // Sorted, so that all nodes choose the same codec if an exception has several.
+            var declared = new TreeMap<>(byName)
+                    .values().stream()
+                            .flatMap(each -> each.codecs().exceptions().stream())
+                            .toList();
+            known = new Exceptions(size, ExceptionTypes.STANDARD.with(declared));
+            exceptions = known;
+        }
+        return known.types();
     }
 
     /** Returns the keys of the {@code @Keyed} types found so far. */

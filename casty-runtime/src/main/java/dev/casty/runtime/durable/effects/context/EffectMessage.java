@@ -1,5 +1,6 @@
 package dev.casty.runtime.durable.effects.context;
 
+import dev.casty.runtime.actor.failure.DeclaredRefusal;
 import dev.casty.runtime.actor.mailbox.Envelope;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import java.util.Optional;
@@ -56,6 +57,15 @@ public abstract class EffectMessage extends Envelope {
 
     /** Called after the rollback, if the handler has thrown or the current behavior has none. */
     public abstract void failed(Throwable cause);
+
+    /**
+     * Called instead of {@link #failed} if the handler has thrown a refusal. The actor keeps running.
+     *
+     * @param refusal the exception, which is usually a {@link DeclaredRefusal}
+     */
+    public void refused(Throwable refusal) {
+        failed(DeclaredRefusal.unwrap(refusal));
+    }
 
     /** Returns the id if this is a delivery. */
     public Optional<String> deliveryId() {

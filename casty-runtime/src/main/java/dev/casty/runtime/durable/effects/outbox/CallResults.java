@@ -9,6 +9,7 @@ import dev.casty.runtime.durable.effects.context.EffectContext;
 import dev.casty.runtime.durable.effects.context.EffectMessage;
 import dev.casty.runtime.durable.effects.context.FailureTracker.Subject;
 import dev.casty.runtime.durable.parts.CallTable;
+import dev.casty.runtime.durable.parts.StoredReply;
 import dev.casty.telemetry.ActorInfo;
 import dev.casty.telemetry.MessageInfo;
 import java.util.LinkedHashSet;
@@ -86,8 +87,11 @@ final class CallResults {
                         ? new Result.Refused<>(RequestTag.WITHDRAWN)
                         : new Result.Unknown<>();
         };
+        var refusal = outcome.state() == StoredReply.State.REFUSED
+                ? outcome.knownException(type.codecs(), activation.host.surroundings())
+                : null;
         var message = new CallResult(
-                type.standsFor().actorClass(), type.messages().classOf(number), sent, result, call.id, null);
+                type.standsFor().actorClass(), type.messages().classOf(number), sent, result, call.id, refusal);
         return call.content == null
                 ? activation.host.observe(MessageInfo.Kind.MESSAGE, message)
                 : ObservedMessage.followUp(

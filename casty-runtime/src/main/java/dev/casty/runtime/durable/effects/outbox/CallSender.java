@@ -6,6 +6,7 @@ import dev.casty.runtime.actor.ask.DeliveredMessage;
 import dev.casty.runtime.actor.delivery.CallSignal;
 import dev.casty.runtime.actor.delivery.RequestStatus;
 import dev.casty.runtime.actor.delivery.RequestTag;
+import dev.casty.runtime.actor.failure.DeclaredRefusal;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.HostedActor;
@@ -219,7 +220,8 @@ public final class CallSender {
         } else if (failure != null && result.isPermanent() && !isDurable) {
             // A durable receiver refuses with a status instead, once the refusal is committed.
             var cause = Objects.requireNonNullElse(failure.getCause(), failure);
-            reply = new RequestStatus(RequestStatus.Kind.REFUSED, RequestStatus.reasonOf(cause));
+            reply = RequestStatus.refused(
+                    DeclaredRefusal.isCauseOf(failure) ? new DeclaredRefusal((RuntimeException) cause) : cause);
         } else if (failure != null) {
             return new AttemptResult(null, failure, false);
         }

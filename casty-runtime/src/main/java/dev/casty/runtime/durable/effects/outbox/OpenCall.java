@@ -212,7 +212,7 @@ final class OpenCall {
         if (!(reply instanceof RequestStatus status)) {
             resolve(encode(reply));
         } else if (status.kind() == RequestStatus.Kind.REFUSED) {
-            resolve(StoredReply.refused(status.text()));
+            resolve(encodeRefusal(status));
         } else if (status.kind() != RequestStatus.Kind.PENDING) {
             resolve(StoredReply.none(status.text()));
         } else if (isInGrace) {
@@ -239,6 +239,17 @@ final class OpenCall {
         } else if (!isPromised) {
             retry.setWithin(POLL_PAUSE_NANOS);
         }
+    }
+
+    private StoredReply encodeRefusal(RequestStatus status) {
+        var refusal = status.refusal();
+        return refusal == null
+                ? StoredReply.refused(status.text())
+                : StoredReply.refused(
+                                refusal,
+                                receiverType().codecs(),
+                                activation.host.persistence().state()::encode)
+                        .withReason(status.text());
     }
 
     private StoredReply encode(@Nullable Object reply) {

@@ -3,6 +3,7 @@ package dev.casty.runtime.durable.effects.saga;
 import dev.casty.ReplyTo;
 import dev.casty.runtime.actor.delivery.StoredReplyTo;
 import dev.casty.runtime.actor.failure.DeclaredRefusal;
+import dev.casty.runtime.actor.failure.Refusals;
 import dev.casty.runtime.durable.parts.StoredReply;
 import dev.casty.saga.SagaFailedException;
 import dev.casty.saga.SagaStatus;
@@ -48,7 +49,7 @@ record SagaResults<R extends @Nullable Object>(SagaActor<R> saga, SagaSession se
     void refusedWith(Throwable refusal) {
         var activation = session.activation;
         session.notes.setRefusal(StoredReply.refused(
-                refusal,
+                Refusals.mark(activation.type(), refusal, activation.system.events()),
                 activation.type().codecs(),
                 activation.host.persistence().state()::encode));
     }

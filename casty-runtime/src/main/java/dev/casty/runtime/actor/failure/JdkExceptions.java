@@ -1,9 +1,9 @@
-package dev.casty.cluster.failure;
+package dev.casty.runtime.actor.failure;
 
-import static dev.casty.cluster.failure.ConstructorArgsCodec.arguments;
-import static dev.casty.cluster.failure.ConstructorArgsCodec.custom;
-import static dev.casty.cluster.failure.ConstructorArgsCodec.messageOnly;
-import static dev.casty.cluster.failure.ConstructorArgsCodec.withCause;
+import static dev.casty.runtime.actor.failure.ConstructorArgsCodec.arguments;
+import static dev.casty.runtime.actor.failure.ConstructorArgsCodec.custom;
+import static dev.casty.runtime.actor.failure.ConstructorArgsCodec.messageOnly;
+import static dev.casty.runtime.actor.failure.ConstructorArgsCodec.withCause;
 
 import dev.casty.codec.CodecException;
 import dev.casty.spi.ExceptionType;

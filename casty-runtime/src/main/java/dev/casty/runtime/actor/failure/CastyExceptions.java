@@ -1,9 +1,7 @@
-package dev.casty.cluster.failure;
+package dev.casty.runtime.actor.failure;
 
-import static dev.casty.cluster.failure.ConstructorArgsCodec.arguments;
-import static dev.casty.cluster.failure.ConstructorArgsCodec.custom;
-import static dev.casty.cluster.failure.ConstructorArgsCodec.messageOnly;
-import static dev.casty.cluster.failure.ConstructorArgsCodec.withCause;
+import static dev.casty.runtime.actor.failure.ConstructorArgsCodec.messageOnly;
+import static dev.casty.runtime.actor.failure.ConstructorArgsCodec.withCause;
 
 import dev.casty.ActorFailedException;
 import dev.casty.ActorStoppedException;
@@ -15,13 +13,6 @@ import dev.casty.MailboxFullException;
 import dev.casty.NoReplyException;
 import dev.casty.StateException;
 import dev.casty.UnhandledMessageException;
-import dev.casty.cluster.JoinTimeoutException;
-import dev.casty.cluster.NodeUnreachableException;
-import dev.casty.cluster.NotSentException;
-import dev.casty.cluster.OwnerUnavailableException;
-import dev.casty.cluster.QuorumUnavailableException;
-import dev.casty.cluster.RemoteFailure;
-import dev.casty.cluster.UnknownTypeException;
 import dev.casty.codec.CodecException;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalFullException;
@@ -43,20 +34,9 @@ final class CastyExceptions {
                 messageOnly(MailboxFullException.class, MailboxFullException::new),
                 messageOnly(NoReplyException.class, NoReplyException::new),
                 messageOnly(UnhandledMessageException.class, UnhandledMessageException::new),
-                messageOnly(JoinTimeoutException.class, JoinTimeoutException::new),
-                messageOnly(NodeUnreachableException.class, NodeUnreachableException::new),
-                withCause(NotSentException.class, NotSentException::new),
-                messageOnly(OwnerUnavailableException.class, OwnerUnavailableException::new),
-                messageOnly(QuorumUnavailableException.class, QuorumUnavailableException::new),
-                messageOnly(UnknownTypeException.class, UnknownTypeException::new),
                 withCause(CodecException.class, CodecException::new),
                 withCause(JournalException.class, JournalException::new),
                 withCause(JournalFullException.class, JournalFullException::new),
-                withCause(StateException.class, StateException::new),
-                custom(
-                        RemoteFailure.class,
-                        2,
-                        each -> arguments(each.className(), each.getMessage()),
-                        (in, cause) -> new RemoteFailure(String.valueOf(in.text()), String.valueOf(in.text()))));
+                withCause(StateException.class, StateException::new));
     }
 }

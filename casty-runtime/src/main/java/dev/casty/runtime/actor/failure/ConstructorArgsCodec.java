@@ -1,4 +1,4 @@
-package dev.casty.cluster.failure;
+package dev.casty.runtime.actor.failure;
 
 import dev.casty.codec.Codecs;
 import dev.casty.codec.Packer;
@@ -18,15 +18,15 @@ import org.jspecify.annotations.Nullable;
  * @param arguments extracts the arguments from an exception
  * @param constructor recreates the exception
  */
-record ConstructorArgsCodec<E extends Throwable>(
+public record ConstructorArgsCodec<E extends Throwable>(
         int count,
         Function<E, List<@Nullable Object>> arguments,
         BiFunction<ArgumentReader, @Nullable Throwable, E> constructor)
         implements ExceptionCodec<E> {
     /** Reads the serialized arguments in order. */
-    record ArgumentReader(Unpacker in) {
+    public record ArgumentReader(Unpacker in) {
         @Nullable
-        String text() {
+        public String text() {
             return in.unpackNullable(Codecs.STRING);
         }
 
@@ -37,19 +37,19 @@ record ConstructorArgsCodec<E extends Throwable>(
 
     /** Describes an exception whose constructor takes a message and a cause. */
     @SuppressWarnings("NullAway") // either may be null, regardless of the constructor's annotations
-    static <E extends Throwable> ExceptionType<E> withCause(
+    public static <E extends Throwable> ExceptionType<E> withCause(
             Class<E> type, BiFunction<String, Throwable, E> constructor) {
         return custom(
                 type, 1, each -> arguments(each.getMessage()), (in, cause) -> constructor.apply(in.text(), cause));
     }
 
     /** Describes an exception whose constructor takes only a message. */
-    static <E extends Throwable> ExceptionType<E> messageOnly(Class<E> type, Function<String, E> constructor) {
+    public static <E extends Throwable> ExceptionType<E> messageOnly(Class<E> type, Function<String, E> constructor) {
         return withCause(type, (message, cause) -> constructor.apply(message));
     }
 
     /** Describes an exception with any other constructor. */
-    static <E extends Throwable> ExceptionType<E> custom(
+    public static <E extends Throwable> ExceptionType<E> custom(
             Class<E> type,
             int count,
             Function<E, List<@Nullable Object>> arguments,
@@ -58,7 +58,7 @@ record ConstructorArgsCodec<E extends Throwable>(
     }
 
     /** Lists arguments, each an integer or a nullable string. */
-    static List<@Nullable Object> arguments(@Nullable Object... all) {
+    public static List<@Nullable Object> arguments(@Nullable Object... all) {
         return Arrays.asList(all);
     }
 
