@@ -3,6 +3,8 @@ package dev.casty.spring.web;
 import dev.casty.ActorFailedException;
 import dev.casty.AskException;
 import dev.casty.saga.SagaFailedException;
+import dev.casty.spi.ActorType;
+import dev.casty.spring.injection.ActorIndex;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -11,6 +13,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Decides whether Spring should handle a failed ask, or the actor's exception inside it. Spring considers a cause only
@@ -20,15 +23,18 @@ import org.springframework.context.ApplicationContext;
  */
 final class Refusals {
     private final ApplicationHandlers handlers;
+    private final SingletonSupplier<List<ActorType<?, ?>>> actorTypes;
 
     Refusals(ApplicationContext context) {
         handlers = new ApplicationHandlers(context);
+        actorTypes = SingletonSupplier.of(() -> ActorIndex.types(context.getClassLoader(), (name, cause) -> {}));
     }
 
     /** Returns {@code thrown}, or the exception to handle in its place. */
     Exception select(Exception thrown, @Nullable Object controller) {
         var layers = layersOf(thrown);
-        if (layers.stream().noneMatch(Refusals::reportsRefusal)) {
+        boolean isAskFailure = layers.stream().anyMatch(Refusals::reportsRefusal);
+        if (!isAskFailure && (layers.size() < 2 || !isDeclared(layers.getLast()))) {
             return thrown;
         }
         for (var layer : layers) {
@@ -39,10 +45,18 @@ final class Refusals {
             }
         }
         var refusal = layers.getLast();
+        if (!isAskFailure) {
+            return refusal;
+        }
         return SecurityFailure.decides(refusal)
                         && handlers.find(thrown, controller).isEmpty()
                 ? refusal
                 : thrown;
+    }
+
+    /** Such a refusal is wrapped only by a future's {@code join} or {@code get}, which any other code may call too. */
+    private boolean isDeclared(Exception exception) {
+        return actorTypes.obtain().stream().anyMatch(type -> type.isRefusal(exception));
     }
 
     /**
