@@ -77,7 +77,7 @@ final class Checker {
                 retryWithoutErrors(programs, compiled, verdicts);
             }
         } finally {
-            delete(folder);
+            Scratch.delete(folder);
         }
     }
 
@@ -151,13 +151,5 @@ final class Checker {
                 .map(each -> each.severity() + " " + each.code().orElseThrow())
                 .collect(toCollection(TreeSet::new));
         return Optional.of(new Verdict.Rejected(program, codes));
-    }
-
-    private static void delete(Path folder) throws IOException {
-        try (var files = Files.walk(folder)) {
-            for (var each : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(each);
-            }
-        }
     }
 }

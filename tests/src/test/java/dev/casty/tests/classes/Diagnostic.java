@@ -5,11 +5,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** An error or warning with a position, from javac's output. */
-record Diagnostic(String file, String severity, String message) {
+public record Diagnostic(String file, String severity, String message) {
     private static final Pattern LINE = Pattern.compile("(?m)^(.+\\.java):\\d+: (error|warning): (.*)$");
     private static final Pattern CODE = Pattern.compile("^\\[(CASTY-\\d+)]");
 
-    static List<Diagnostic> parse(String output) {
+    public static List<Diagnostic> parse(String output) {
         return LINE.matcher(output)
                 .results()
                 .map(each -> new Diagnostic(each.group(1).replace('\\', '/'), each.group(2), each.group(3)))
@@ -26,11 +26,11 @@ record Diagnostic(String file, String severity, String message) {
         return file.startsWith(program.packageName() + "/");
     }
 
-    boolean isError() {
+    public boolean isError() {
         return severity.equals("error");
     }
 
-    Optional<String> code() {
+    public Optional<String> code() {
         return CODE.matcher(message).results().map(each -> each.group(1)).findFirst();
     }
 
