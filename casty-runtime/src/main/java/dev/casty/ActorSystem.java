@@ -160,6 +160,7 @@ public interface ActorSystem extends AutoCloseable {
         private Duration shutdownTimeout = SystemConfig.DEFAULT_SHUTDOWN_TIMEOUT;
         private @Nullable Journal journal;
         private final List<SystemListener> listeners = new ArrayList<>();
+        private final List<LimitOverride> limits = new ArrayList<>();
         private Provisions provisions = Provisions.none();
         private boolean holdsBackgroundWork;
 
@@ -276,6 +277,17 @@ public interface ActorSystem extends AutoCloseable {
         }
 
         /**
+         * Overrides the numbers of a {@code @Limit}, replacing any earlier override with the same name. The system logs
+         * a warning at startup if it finds no limit with that name.
+         *
+         * @since 0.1.0
+         */
+        public Builder limit(LimitOverride override) {
+            limits.add(Objects.requireNonNull(override, "override"));
+            return this;
+        }
+
+        /**
          * Holds back all reminders, and the deliveries that an earlier run has left pending, until
          * {@link ActorSystem#startBackgroundWork} is called. Actors can be spawned and used in the meantime. A new
          * delivery is held back only if an older delivery to the same receiver is.
@@ -301,7 +313,8 @@ public interface ActorSystem extends AutoCloseable {
                     List.copyOf(listeners),
                     provisions,
                     holdsBackgroundWork,
-                    shutdownTimeout);
+                    shutdownTimeout,
+                    List.copyOf(limits));
             return LocalSystem.start(config, workers);
         }
     }

@@ -17,7 +17,8 @@ import java.lang.annotation.Target;
  * }</pre>
  *
  * <p>Every attempt needs a permit, including a retry. Waiting for one is not a failure, but counts toward a call's deadline and a
- * step's timeout. Handlers that use the same name share the limit, and must declare the same values.
+ * step's timeout. Handlers that use the same name share the limit, and must declare the same values. The
+ * values can be overridden by configuration; see {@code LimitOverride}.
  *
  * @since 0.1.0
  */

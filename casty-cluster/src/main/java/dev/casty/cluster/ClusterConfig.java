@@ -1,5 +1,6 @@
 package dev.casty.cluster;
 
+import dev.casty.LimitOverride;
 import dev.casty.Provider;
 import dev.casty.Provisions;
 import dev.casty.cluster.authority.Authority;
@@ -7,8 +8,10 @@ import dev.casty.journal.Journal;
 import dev.casty.runtime.actor.host.SystemConfig;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -296,6 +299,11 @@ public record ClusterConfig(
         return ExtraSettings.of(provisions).keyedScope();
     }
 
+    /** Returns the overrides of {@code @Limit} numbers on this node; none by default. They should be the same on all nodes. */
+    public List<LimitOverride> limits() {
+        return ExtraSettings.of(provisions).limits();
+    }
+
     private static void checkFounders(List<NodeAddress> founders, NodeAddress self, @Nullable Journal journal) {
         if (founders.size() > MAX_FOUNDERS || Set.copyOf(founders).size() < founders.size()) {
             throw new IllegalArgumentException(
@@ -385,6 +393,7 @@ public record ClusterConfig(
         private int workers = ExtraSettings.DEFAULTS.workers();
         private Duration shutdownTimeout = ExtraSettings.DEFAULTS.shutdownTimeout();
         private ClusterScope keyedScope = ExtraSettings.DEFAULTS.keyedScope();
+        private final Map<String, LimitOverride> limits = new TreeMap<>();
 
         private Builder() {}
 
@@ -606,6 +615,12 @@ public record ClusterConfig(
             return this;
         }
 
+        /** Overrides the numbers of a {@code @Limit}; see {@link dev.casty.ActorSystem.Builder#limit}. */
+        public Builder limit(LimitOverride override) {
+            limits.put(Objects.requireNonNull(override, "override").name(), override);
+            return this;
+        }
+
         /** Validates the settings and creates the configuration. */
         public ClusterConfig build() {
             return new ClusterConfig(
@@ -632,7 +647,8 @@ public record ClusterConfig(
                     advertisedPort,
                     leaveTimeout,
                     authority,
-                    new ExtraSettings(workers, shutdownTimeout, keyedScope).addTo(provisions));
+                    new ExtraSettings(workers, shutdownTimeout, keyedScope, List.copyOf(limits.values()))
+                            .addTo(provisions));
         }
     }
 }

@@ -1,8 +1,10 @@
 package dev.casty.cluster;
 
+import dev.casty.LimitOverride;
 import dev.casty.Provisions;
 import dev.casty.runtime.actor.host.SystemConfig;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * The settings of a {@link ClusterConfig} that are not among its record components. Add new settings here.
@@ -11,9 +13,9 @@ import java.time.Duration;
  * stored as a binding in the configuration's {@link Provisions}, so they also survive a copy that is made component by
  * component. No actor can request the binding, because its type is not public.
  */
-record ExtraSettings(int workers, Duration shutdownTimeout, ClusterScope keyedScope) {
+record ExtraSettings(int workers, Duration shutdownTimeout, ClusterScope keyedScope, List<LimitOverride> limits) {
     static final ExtraSettings DEFAULTS = new ExtraSettings(
-            SystemConfig.defaultWorkers(), SystemConfig.DEFAULT_SHUTDOWN_TIMEOUT, ClusterScope.replicas(3));
+            SystemConfig.defaultWorkers(), SystemConfig.DEFAULT_SHUTDOWN_TIMEOUT, ClusterScope.replicas(3), List.of());
 
     static ExtraSettings of(Provisions provisions) {
         return provisions.bound(ExtraSettings.class).orElse(DEFAULTS);

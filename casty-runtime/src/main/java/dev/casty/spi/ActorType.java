@@ -144,6 +144,11 @@ public abstract class ActorType<A, R extends ActorRef> {
         return null;
     }
 
+    /** Returns the limits that the handlers declare. */
+    public List<LimitSettings> limits() {
+        return List.of();
+    }
+
     /** Returns how long the actor remembers the id of a {@code once} request; see {@code @RequestRetention}. */
     public Duration requestRetention() {
         return Duration.ofDays(1);

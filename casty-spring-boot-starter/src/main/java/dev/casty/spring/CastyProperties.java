@@ -26,6 +26,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param strict Whether an unknown property that begins with "casty." fails startup instead of causing a warning.
  * @param destroyCallersFirst Whether beans that depend on the actor system, and that no actor receives in its
  *     constructor, are destroyed before the system closes, so that their destroy methods can call actors.
+ * @param limits Numbers that replace those of the Limit annotations, by the name of the limit. Each entry may set
+ *     concurrent, starts and per.
  */
 @ConfigurationProperties("casty")
 record CastyProperties(
@@ -37,6 +39,7 @@ record CastyProperties(
         @DefaultValue("false") boolean requireProvided,
         @DefaultValue("false") boolean strict,
         @DefaultValue("true") boolean destroyCallersFirst,
+        @DefaultValue Map<String, Limit> limits,
         @DefaultValue Cluster cluster,
         @DefaultValue Postgres postgres,
         @DefaultValue Dashboard dashboard,
@@ -50,6 +53,18 @@ record CastyProperties(
         /** Nodes in several data centers. */
         WAN
     }
+
+    /**
+     * The {@code casty.limits.NAME.*} properties.
+     *
+     * @param concurrent Number of attempts that may be in progress at once.
+     * @param starts Number of attempts that may start within any period.
+     * @param per Length of that period.
+     */
+    record Limit(
+            @Nullable Integer concurrent,
+            @Nullable Integer starts,
+            @Nullable Duration per) {}
 
     /**
      * The {@code casty.cluster.*} properties.

@@ -1,6 +1,7 @@
 package dev.casty.spring;
 
 import dev.casty.ActorSystem;
+import dev.casty.LimitOverride;
 import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
@@ -48,6 +49,7 @@ final class SystemFactory {
                 .provide(new BeanProvider(beans));
         apply("casty.workers", properties.workers(), settings::workers);
         apply("casty.shutdown-timeout", properties.shutdownTimeout(), settings::shutdownTimeout);
+        limits().forEach(settings::limit);
         ifSet(journal, settings::journal);
         if (properties.requireProvided()) {
             settings.requireProvided();
@@ -72,6 +74,7 @@ final class SystemFactory {
                 .provide(new BeanProvider(beans));
         apply("casty.workers", properties.workers(), settings::workers);
         apply("casty.shutdown-timeout", properties.shutdownTimeout(), settings::shutdownTimeout);
+        limits().forEach(settings::limit);
         ifSet(journal(journalBean), settings::journal);
         if (properties.requireProvided()) {
             settings.requireProvided();
@@ -106,6 +109,21 @@ final class SystemFactory {
         }
         var directory = properties.journal();
         return bean != null || directory == null ? bean : FileJournal.at(directory);
+    }
+
+    private Stream<LimitOverride> limits() {
+        return properties.limits().entrySet().stream().map(each -> override(each.getKey(), each.getValue()));
+    }
+
+    private static LimitOverride override(String name, CastyProperties.Limit limit) {
+        try {
+            var override = LimitOverride.of(name);
+            override = limit.concurrent() == null ? override : override.concurrent(limit.concurrent());
+            override = limit.starts() == null ? override : override.starts(limit.starts());
+            return limit.per() == null ? override : override.per(limit.per());
+        } catch (IllegalArgumentException e) {
+            throw new InvalidConfigurationPropertyValueException("casty.limits." + name, limit, e.getMessage());
+        }
     }
 
     private static String describe(@Nullable Journal journal) {

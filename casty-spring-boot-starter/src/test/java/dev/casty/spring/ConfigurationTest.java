@@ -82,6 +82,25 @@ class ConfigurationTest {
     }
 
     @Test
+    void theOverridesOfLimitsReachTheSystem(CapturedOutput output) {
+        contexts.withPropertyValues(
+                        "casty.strict=true", "casty.limits[mail.eu].starts=5", "casty.limits[mail.eu].per=1m")
+                .run(context -> assertThat(context).hasNotFailed());
+
+        assertThat(output).contains("the limit mail.eu is configured, but no @Limit with that name was found");
+    }
+
+    @Test
+    void anInvalidOverrideOfALimitFailsStartup() {
+        assertRejected(
+                contexts.withPropertyValues("casty.limits.mail.concurrent=0"),
+                "casty.limits.mail",
+                "concurrent of the limit mail must be positive");
+        assertRejected(contexts.withPropertyValues("casty.limits.mail.starts=-1"), "starts of the limit mail");
+        assertRejected(contexts.withPropertyValues("casty.limits.mail.per=0s"), "per of the limit mail");
+    }
+
+    @Test
     void anInvalidNumberOfKeyedReplicasFailsStartup() {
         assertRejected(
                 contexts.withPropertyValues("casty.cluster.enabled=true", "casty.cluster.keyed-replicas=8"),

@@ -1,6 +1,7 @@
 package dev.casty.testkit;
 
 import dev.casty.ActorRef;
+import dev.casty.LimitOverride;
 import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.stream.Emitted;
@@ -87,6 +88,12 @@ public final class ClusterSimulation implements AutoCloseable {
      */
     public <T> ClusterSimulation provide(int number, Class<T> type, T value) {
         nodes.provisionsOf(number).add(type, "", value);
+        return this;
+    }
+
+    /** Overrides the numbers of a {@code @Limit} on all nodes from now on, including those that start later. */
+    public ClusterSimulation limit(LimitOverride override) {
+        nodes.overrideLimit(override);
         return this;
     }
 

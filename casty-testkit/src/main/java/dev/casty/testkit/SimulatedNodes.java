@@ -1,5 +1,6 @@
 package dev.casty.testkit;
 
+import dev.casty.LimitOverride;
 import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.node.DefaultClusterSystem;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.WeakHashMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -42,6 +44,7 @@ final class SimulatedNodes {
     private final List<SimulatedNetwork.Port> ports = new ArrayList<>();
     private final Map<Integer, MutableProvider> provisions = new HashMap<>();
     private final Map<Integer, Integer> protocolVersions = new HashMap<>();
+    private final Map<String, LimitOverride> limits = new TreeMap<>();
     private final Map<Integer, Release> releases = new HashMap<>();
 
     private Supplier<ClusterConfig.Builder> preset = () -> ClusterConfig.lan().replaceAfter(REPLACE_AFTER);
@@ -110,6 +113,11 @@ final class SimulatedNodes {
         return provisions.computeIfAbsent(number, any -> new MutableProvider());
     }
 
+    void overrideLimit(LimitOverride override) {
+        limits.put(override.name(), override);
+        nodes.forEach(each -> each.overrideLimit(override));
+    }
+
     /** Returns whether every node knows the journals of all nodes. */
     boolean haveFormedCluster() {
         return nodes.stream().allMatch(each -> each.node().rosterSize() == nodes.size());
@@ -161,6 +169,7 @@ final class SimulatedNodes {
                 .founders(founders)
                 .forgetAfter(FORGET_AFTER)
                 .provide(provisionsOf(number));
+        limits.values().forEach(config::limit);
         storage.openAuthority(number).ifPresent(config::authority);
         var port = network.open(number, protocolVersions.getOrDefault(number, Transport.VERSION));
         if (number < ports.size()) {

@@ -3,6 +3,7 @@ package dev.casty.testkit;
 import dev.casty.ActorRef;
 import dev.casty.ActorSpec;
 import dev.casty.ActorSystem;
+import dev.casty.LimitOverride;
 import dev.casty.Provisions;
 import dev.casty.SystemEvent;
 import dev.casty.journal.FileJournal;
@@ -22,8 +23,11 @@ import dev.casty.testkit.scheduler.SimulationScheduler;
 import dev.casty.testkit.scheduler.VirtualClock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -57,6 +61,7 @@ public final class Simulation implements AutoCloseable {
     private final SimulationScheduler scheduler;
     private final VirtualClock clock;
     private final MutableProvider provisions = new MutableProvider();
+    private final Map<String, LimitOverride> limits = new TreeMap<>();
     private final SplittableRandom random;
     private final Chance chance;
     private final @Nullable SimulatedDisk disk;
@@ -64,7 +69,7 @@ public final class Simulation implements AutoCloseable {
     private final EventInbox events;
     private SimulatedProcess process;
     private @Nullable Release release;
-    private ActorSystem system;
+    private LocalSystem system;
 
     Simulation(SimulationRun run, @Nullable Journal journal) {
         if (journal instanceof FileJournal) {
@@ -85,7 +90,7 @@ public final class Simulation implements AutoCloseable {
         chance = new Chance(random.split(), run.decisions());
     }
 
-    private ActorSystem start() {
+    private LocalSystem start() {
         var seams = new Platform(
                 clock, process, new SimulatedDispatcher(scheduler, process), process::call, random.split());
         var listeners = new ArrayList<SystemListener>(run.traceListeners(""));
@@ -96,7 +101,10 @@ public final class Simulation implements AutoCloseable {
                         ASK_TIMEOUT,
                         disk == null ? null : disk.forSingleProcess(),
                         listeners,
-                        Provisions.none().with(provisions)),
+                        Provisions.none().with(provisions),
+                        false,
+                        SystemConfig.DEFAULT_SHUTDOWN_TIMEOUT,
+                        List.copyOf(limits.values())),
                 seams,
                 new SingleNodeScopes());
     }
@@ -219,6 +227,18 @@ public final class Simulation implements AutoCloseable {
      */
     public <T> Simulation provide(Class<T> type, String name, T value) {
         provisions.add(type, name, value);
+        return this;
+    }
+
+    /**
+     * Overrides the numbers of a {@code @Limit} from now on, like {@link ActorSystem.Builder#limit}. The override
+     * survives restarts.
+     *
+     * @return this simulation
+     */
+    public Simulation limit(LimitOverride override) {
+        limits.put(override.name(), override);
+        system.overrideLimit(override);
         return this;
     }
 

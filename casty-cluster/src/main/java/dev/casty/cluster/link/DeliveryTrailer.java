@@ -5,6 +5,7 @@ import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.runtime.actor.delivery.DeliveryPosition;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
+import dev.casty.runtime.actor.delivery.ParkingOffer;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -30,6 +31,7 @@ public final class DeliveryTrailer {
     private static final String TERMS = "casty-terms";
     private static final String PREVIOUS = "casty-prev";
     private static final String GIVEN_UP = "casty-given-up";
+    private static final String PARKING = "casty-parking";
 
     /**
      * A generation that matches no receiver, and a predecessor that none has handled. A compensation or a delivery
@@ -45,7 +47,7 @@ public final class DeliveryTrailer {
 
     /** Returns the headers to send with an ask, including the generation and the terms of a delivery. */
     public static Map<String, String> headers(Map<String, String> others, @Nullable DeliveryPosition delivery) {
-        if (delivery == null || delivery.generation() < 0 && delivery.terms() == null) {
+        if (delivery == null || delivery.generation() < 0 && delivery.terms() == null && delivery.parking() == null) {
             return others;
         }
         var headers = new LinkedHashMap<String, String>();
@@ -61,6 +63,9 @@ public final class DeliveryTrailer {
         }
         if (delivery.isGivenUp()) {
             headers.put(GIVEN_UP, "1");
+        }
+        if (delivery.parking() != null) {
+            headers.put(PARKING, delivery.parking().text());
         }
         others.forEach(headers::putIfAbsent);
         return headers;
@@ -142,6 +147,7 @@ public final class DeliveryTrailer {
         long previous = bytes.getLong(start + 2 * Long.BYTES);
         var generation = headers.get(GENERATION);
         var terms = headers.get(TERMS);
+        var parking = headers.get(PARKING);
         var hiddenPrevious = previous == UNREACHABLE && terms != null ? headers.get(PREVIOUS) : null;
         return new DeliveryPosition(
                 bytes.getLong(start),
@@ -149,6 +155,7 @@ public final class DeliveryTrailer {
                 hiddenPrevious == null ? previous : numberIn(hiddenPrevious, UNREACHABLE),
                 generation == null ? -1 : numberIn(generation, UNREACHABLE),
                 terms == null ? null : decode(terms),
-                headers.containsKey(GIVEN_UP));
+                headers.containsKey(GIVEN_UP),
+                parking == null ? null : ParkingOffer.parse(parking));
     }
 }

@@ -5,6 +5,7 @@ import dev.casty.ActorSpec;
 import dev.casty.Cancellable;
 import dev.casty.Events;
 import dev.casty.Health;
+import dev.casty.LimitOverride;
 import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.IncompleteHandoverException;
@@ -96,7 +97,8 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
                     listeners,
                     config.provisions(),
                     holdsBackgroundWork,
-                    config.shutdownTimeout());
+                    config.shutdownTimeout(),
+                    config.limits());
             node = new ClusterNode(
                     new NodeComponents(this, config, local, transport, platform, types, events::publish));
         } catch (RuntimeException | Error e) {
@@ -217,6 +219,11 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
     /** Returns the underlying node, for tests and the development cluster. */
     public ClusterNode node() {
         return node;
+    }
+
+    /** Replaces the numbers of a limit on a running node, for simulations. */
+    public void overrideLimit(LimitOverride override) {
+        node.local().overrideLimit(override);
     }
 
     @Override

@@ -1,11 +1,14 @@
 package dev.casty.processor.generate;
 
 import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.CodeBlock;
+import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeSpec;
 import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.LimitModel;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Objects;
 
 /** Writes the {@code @Limit} settings of an actor's handlers. Adds nothing to an actor without the annotation. */
@@ -20,6 +23,10 @@ final class LimitWriter {
     //     }
     //     return null;
     // }
+    //
+    // public List<LimitSettings> limits() {
+    //     return List.of(new LimitSettings("mail", 4, 10, 10000L));
+    // }
     static void emit(ActorModel actor, TypeSpec.Builder dispatch) {
         var limits = new LinkedHashMap<ClassName, LimitModel>();
         actor.allCases()
@@ -32,14 +39,23 @@ final class LimitWriter {
         }
         var method = SourceFile.overriding("limit", SETTINGS).addParameter(Object.class, "message");
         limits.forEach((message, limit) -> method.beginControlFlow("if (message instanceof $T)", message)
-                .addStatement(
-                        "return new $T($S, $L, $L, $LL)",
-                        SETTINGS,
-                        limit.name(),
-                        limit.concurrent(),
-                        limit.starts(),
-                        limit.periodMillis())
+                .addStatement("return $L", settings(limit))
                 .endControlFlow());
         dispatch.addMethod(method.addStatement("return null").build());
+        var all = limits.values().stream().map(LimitWriter::settings).distinct().collect(CodeBlock.joining(",$W"));
+        dispatch.addMethod(
+                SourceFile.overriding("limits", ParameterizedTypeName.get(ClassName.get(List.class), SETTINGS))
+                        .addStatement("return $T.of($L)", List.class, all)
+                        .build());
+    }
+
+    private static CodeBlock settings(LimitModel limit) {
+        return CodeBlock.of(
+                "new $T($S, $L, $L, $LL)",
+                SETTINGS,
+                limit.name(),
+                limit.concurrent(),
+                limit.starts(),
+                limit.periodMillis());
     }
 }

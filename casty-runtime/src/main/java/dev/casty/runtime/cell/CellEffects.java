@@ -354,6 +354,11 @@ final class CellEffects implements EffectHost {
     }
 
     @Override
+    public void passivateIfIdle() {
+        cell.tellSystem(SystemMessage.Passivate.INSTANCE);
+    }
+
+    @Override
     public Runnable reactivation() {
         var root = StoredSpecs.rootOf(cell);
         if (root.isClustered()) {

@@ -7,9 +7,22 @@ import java.util.Objects;
 final class CellLimits {
     private CellLimits() {}
 
-    /** Handles a delivery for a handler with a {@code @Limit}, once it has a permit. */
+    /** Handles a delivery for a handler with a {@code @Limit}. It needs a permit unless it can do no work. */
     static void handleLimited(Cell cell, DeliveredMessage delivered) {
         var limit = Objects.requireNonNull(cell.type().limit(delivered.message()), "limit");
-        cell.environment().limits().run(limit, delivered, () -> HandlerInvoker.handleDelivery(cell, delivered));
+        var limits = cell.environment().limits();
+        var persistence = cell.plan().durable() ? cell.persistence() : null;
+        if (delivered.isDone()) {
+            limits.withdraw(limit, delivered);
+        } else if (!delivered.mayReachHandler() || CellSagas.isObsolete(cell, delivered.message())) {
+            limits.withdraw(limit, delivered);
+            HandlerInvoker.handleDelivery(cell, delivered);
+        } else if (persistence != null
+                && delivered.tag() == null
+                && CellEffects.of(cell, persistence).receive(delivered) == null) {
+            limits.withdraw(limit, delivered); // a duplicate or out of order, and answered as such
+        } else {
+            limits.run(limit, delivered, () -> HandlerInvoker.handleDelivery(cell, delivered));
+        }
     }
 }

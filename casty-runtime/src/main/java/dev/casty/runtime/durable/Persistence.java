@@ -422,6 +422,11 @@ public final class Persistence {
         return appender.lastChange();
     }
 
+    /** Returns the approximate size of the state's journal entries. */
+    public long storedBytes() {
+        return snapshots.storedBytes();
+    }
+
     /** Whether the journal tracks wake times and reports the actors that are due. */
     public boolean wakesActors() {
         return journal.wakesActors();

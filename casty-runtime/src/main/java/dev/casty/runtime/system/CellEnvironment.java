@@ -123,7 +123,7 @@ final class CellEnvironment implements Environment {
                 config.provisions(),
                 this::surroundings);
         projections = new SystemProjections(logStore(), platform, effects, queries.decoding(), this::types);
-        limits = new Limits(platform, this::system, host == null);
+        limits = new Limits(platform, events, this::system, host == null);
         operations =
                 new SystemOperations(config.name(), this, platform, new ActorTree(actors), this::types, journal, host);
         wakeUpPoller = journal == null ? null : newWakeUpPoller(journal, this::wake);

@@ -6,6 +6,7 @@ import dev.casty.ActorSystem;
 import dev.casty.Cancellable;
 import dev.casty.Events;
 import dev.casty.Health;
+import dev.casty.LimitOverride;
 import dev.casty.inspect.Inspector;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.SharedJournal;
@@ -90,6 +91,8 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
         operations = environment.operations();
         healthChecks.add(environment.queries()::health);
         healthChecks.add(environment.projections()::health);
+        healthChecks.add(environment.limits()::health);
+        config.limits().forEach(this::overrideLimit);
         keyed = new LocalKeyedActors(environment, new BlockingReads(platform, config.askTimeout()));
     }
 
@@ -221,6 +224,11 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
     @Override
     public final InstantSource clock() {
         return platform.clock();
+    }
+
+    /** Replaces the numbers of a limit from now on. */
+    public final void overrideLimit(LimitOverride override) {
+        environment.limits().override(override, environment.types().all().values());
     }
 
     // ---- monitoring

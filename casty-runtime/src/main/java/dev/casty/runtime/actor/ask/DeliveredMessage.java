@@ -2,6 +2,7 @@ package dev.casty.runtime.actor.ask;
 
 import dev.casty.MailboxFullException;
 import dev.casty.runtime.actor.delivery.DeliveryPosition;
+import dev.casty.runtime.actor.delivery.QueueTicket;
 import dev.casty.runtime.actor.delivery.RequestTag;
 import dev.casty.runtime.actor.event.EventBus;
 import dev.casty.runtime.actor.failure.DeclaredRefusal;
@@ -18,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 public final class DeliveredMessage extends Ask {
     /** Ends the text of a rejection, which older senders retry like any other. */
     private static final String WAITING = " and will be repeated";
+
+    /** Precedes the ticket at the end of a rejection's text. */
+    private static final String PARKED = " The delivery is parked with the ticket ";
 
     private final DeliveryPosition delivery;
     private final EventBus events;
@@ -157,6 +161,18 @@ public final class DeliveredMessage extends Ask {
 
     public void rejectAsWaiting(String limit) {
         reject("has no permit of the limit " + limit + " yet. The delivery keeps its place" + WAITING);
+    }
+
+    /** Only for an attempt with a {@linkplain DeliveryPosition#parking parking offer}. */
+    public void rejectAsParked(String limit, QueueTicket ticket) {
+        reject("has no room in the queue of the limit " + limit + "." + PARKED + ticket.text());
+    }
+
+    /** Returns the ticket if a failure only means that the delivery has been parked, and otherwise null. */
+    public static @Nullable QueueTicket ticketIn(Throwable failure) {
+        var text = failure instanceof MailboxFullException ? String.valueOf(failure.getMessage()) : "";
+        int at = text.lastIndexOf(PARKED);
+        return at < 0 ? null : QueueTicket.parse(text.substring(at + PARKED.length()));
     }
 
     /** Whether a failure only means that the delivery is waiting for a permit. */

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param terms null if an older version has sent the delivery, or if it never reaches a handler
  * @param isGivenUp whether the sender is about to dead-letter the delivery. The receiver then doesn't handle it, and
  *     rejects every attempt that is still in transit
+ * @param parking null unless the handler has a limit, and the sender can wait for it in storage
  */
 public record DeliveryPosition(
         long sequence,
@@ -20,13 +21,14 @@ public record DeliveryPosition(
         long previous,
         long generation,
         @Nullable DeliveryTerms terms,
-        boolean isGivenUp) {
+        boolean isGivenUp,
+        @Nullable ParkingOffer parking) {
     public DeliveryPosition(long sequence, long number, long previous, long generation) {
         this(sequence, number, previous, generation, null);
     }
 
     public DeliveryPosition(long sequence, long number, long previous, long generation, @Nullable DeliveryTerms terms) {
-        this(sequence, number, previous, generation, terms, false);
+        this(sequence, number, previous, generation, terms, false, null);
     }
 
     /** Whether the receiver must not be created for this delivery. */

@@ -2,6 +2,7 @@ package dev.casty.runtime.actor.host;
 
 import dev.casty.ActorSpec;
 import dev.casty.ActorSystem;
+import dev.casty.LimitOverride;
 import dev.casty.ReplyTo;
 import dev.casty.SystemEvent;
 import dev.casty.journal.OpenJournal;
@@ -95,6 +96,9 @@ public interface HostedSystem extends ActorSystem, EventSource, HealthChecks {
 
     /** Starts the backfill of views and the retention of the event log. Call it when the node has joined. */
     void startReadModels();
+
+    /** Replaces the numbers of a limit from now on. */
+    void overrideLimit(LimitOverride override);
 
     // ---- sending for the host's targets; as for any actor, a durable sender's changes are committed first
 

@@ -1,5 +1,6 @@
 package dev.casty.runtime.actor.host;
 
+import dev.casty.LimitOverride;
 import dev.casty.Provisions;
 import dev.casty.journal.Journal;
 import dev.casty.telemetry.SystemListener;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param provisions the dependencies to inject into constructors
  * @param holdsBackgroundWork whether reminders and redelivery wait until the application starts them
  * @param shutdownTimeout how long actors have to drain their mailboxes and stop before handlers are interrupted
+ * @param limits the overrides of limits, of which the last for each name applies
  */
 public record SystemConfig(
         String name,
@@ -25,7 +27,8 @@ public record SystemConfig(
         List<SystemListener> listeners,
         Provisions provisions,
         boolean holdsBackgroundWork,
-        Duration shutdownTimeout) {
+        Duration shutdownTimeout,
+        List<LimitOverride> limits) {
     public static final Duration DEFAULT_SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
 
     /** The monitor visits every worker once per millisecond. */
@@ -38,7 +41,7 @@ public record SystemConfig(
             @Nullable Journal journal,
             List<SystemListener> listeners,
             Provisions provisions) {
-        this(name, askTimeout, journal, listeners, provisions, false, DEFAULT_SHUTDOWN_TIMEOUT);
+        this(name, askTimeout, journal, listeners, provisions, false, DEFAULT_SHUTDOWN_TIMEOUT, List.of());
     }
 
     /** Creates settings without listeners or dependencies. */

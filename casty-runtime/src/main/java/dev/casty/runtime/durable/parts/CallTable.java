@@ -17,6 +17,9 @@ public final class CallTable extends KeyedPart<CallTable.Call> {
     /** The number of calls that need a running actor: to send them, to poll for the reply, or to handle the result. */
     private int active;
 
+    /** The number of those calls that are parked in the outbox, whose wake time covers them. */
+    private int parked;
+
     private int promisedWithDeadline;
     private long waitingBytes;
     private int withoutDeadline;
@@ -112,7 +115,12 @@ public final class CallTable extends KeyedPart<CallTable.Call> {
 
     /** Whether a call needs a running actor. */
     public boolean hasActiveCalls() {
-        return active > 0;
+        return active > parked;
+    }
+
+    /** Sets how many calls are parked in the outbox, and so need no running actor. */
+    public void setParked(int calls) {
+        parked = calls;
     }
 
     /** Returns the approximate size of the calls that wait for a promised reply, or for their result to be handled. */

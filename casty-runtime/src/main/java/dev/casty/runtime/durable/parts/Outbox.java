@@ -3,6 +3,7 @@ package dev.casty.runtime.durable.parts;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.journal.WakeTime;
+import dev.casty.runtime.actor.delivery.QueueTicket;
 import dev.casty.runtime.durable.format.StateEncoder;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -216,6 +217,12 @@ public final class Outbox implements StatePart {
         outcomes.add(out -> OutboxFormat.writeDeadLetter(entry, reason, out));
     }
 
+    /** Stores a delivery's place in the queue of a limit. */
+    public void park(OutboxEntry entry, QueueTicket ticket) {
+        entry.ticket = ticket;
+        outcomes.add(out -> OutboxFormat.writeParked(entry, ticket, out));
+    }
+
     /** Removes a sequence whose receiver knows that no more deliveries will follow. */
     public void close(DeliverySequence sequence) {
         remove(sequence.id());
@@ -328,6 +335,8 @@ public final class Outbox implements StatePart {
         var sequence = sequences.get(id);
         if (kind == OutboxFormat.CLOSED) {
             remove(id);
+        } else if (kind == OutboxFormat.PARKED) {
+            OutboxFormat.readParked(in, sequences);
         } else if (kind == OutboxFormat.OPENED) {
             var receiver = in.unpackBinary();
             var storedSpec = in.unpackBinary();

@@ -2,6 +2,7 @@ package dev.casty.runtime.durable.parts;
 
 import dev.casty.codec.Packer;
 import dev.casty.runtime.actor.delivery.DeliveryPosition;
+import dev.casty.runtime.actor.delivery.QueueTicket;
 import io.netty.buffer.ByteBufUtil;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,8 @@ public final class OutboxEntry {
 
     private boolean isRolledBack;
     private long addedMillis;
+
+    QueueTicket ticket = QueueTicket.NONE;
 
     OutboxEntry(DeliverySequence sequence, long number, long firstNumber, StoredMessage message) {
         this.sequence = sequence;
@@ -51,6 +54,16 @@ public final class OutboxEntry {
 
     public StoredMessage message() {
         return message;
+    }
+
+    /** Returns the ticket with which the delivery was parked, until it has been presented. */
+    public QueueTicket ticket() {
+        return ticket;
+    }
+
+    /** Needs no journal entry, because an old ticket at most lets the delivery wait less. */
+    public void discardTicket() {
+        ticket = QueueTicket.NONE;
     }
 
     /** Returns the size of the encoded message in bytes. */

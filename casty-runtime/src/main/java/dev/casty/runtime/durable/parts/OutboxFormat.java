@@ -1,8 +1,11 @@
 package dev.casty.runtime.durable.parts;
 
 import dev.casty.codec.Packer;
+import dev.casty.codec.Unpacker;
+import dev.casty.runtime.actor.delivery.QueueTicket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -16,6 +19,10 @@ public final class OutboxFormat {
     static final int DEAD_LETTER = 4;
     static final int MESSAGE = 5;
     static final int RESENT = 6;
+    static final int PARKED = 7;
+
+    /** Begins an element that older versions have to skip, which they do for a sequence that they don't have. */
+    private static final long NO_SEQUENCE = 0;
 
     /** In a resent delivery, stands for the sequence's next number. */
     static final int NEXT_NUMBER = 0;
@@ -58,6 +65,30 @@ public final class OutboxFormat {
         out.packBoolean(isKept);
     }
 
+    static void writeParked(OutboxEntry entry, QueueTicket ticket, Packer out) {
+        out.packArrayHeader(PARKED);
+        out.packLong(NO_SEQUENCE);
+        out.packLong(entry.sequence().id());
+        out.packLong(entry.number());
+        out.packLong(ticket.issuer());
+        out.packLong(ticket.sinceMillis());
+        out.packLong(ticket.turnMillis());
+        out.packLong(ticket.wakeMillis());
+    }
+
+    /** Reads the rest of an element after its first value. An older version may have confirmed the delivery since. */
+    static void readParked(Unpacker in, Map<Long, DeliverySequence> sequences) {
+        var sequence = sequences.get(in.unpackLong());
+        long number = in.unpackLong();
+        var ticket = new QueueTicket(in.unpackLong(), in.unpackLong(), in.unpackLong(), in.unpackLong());
+        if (sequence != null) {
+            sequence.pending.stream()
+                    .filter(each -> each.number() == number)
+                    .findFirst()
+                    .ifPresent(each -> each.ticket = ticket);
+        }
+    }
+
     static void writeClosed(DeliverySequence sequence, Packer out) {
         out.packArrayHeader(CLOSED);
         out.packLong(sequence.id());
@@ -78,6 +109,11 @@ public final class OutboxFormat {
         long settled = sequence.settledUpTo();
         elements.add(out -> writeConfirmed(sequence, settled, out));
         sequence.pending.forEach(each -> elements.add(each::write));
+        var first = sequence.pending.peekFirst();
+        if (first != null && first.ticket.isIssued()) {
+            var ticket = first.ticket;
+            elements.add(out -> writeParked(first, ticket, out));
+        }
         var last = sequence.pending.peekLast();
         if (last != null && last.number() < sequence.lastNumber) {
             // The last delivery was dropped. The receiver may have seen its number, so a resend must not get it.

@@ -88,6 +88,9 @@ public interface EffectHost {
     /** Schedules a call of {@link ActorEffects#wake} in the actor's turn. */
     void wake();
 
+    /** Passivates the actor now instead of after its idle time, if it has no work. */
+    void passivateIfIdle();
+
     /** Returns a task that reactivates the actor from any thread, without keeping it in memory meanwhile. */
     Runnable reactivation();
 

@@ -1,12 +1,17 @@
 package dev.casty.runtime.durable.effects.limit;
 
 import dev.casty.ActorSystem;
+import dev.casty.Health;
+import dev.casty.LimitOverride;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
+import dev.casty.runtime.actor.event.EventBus;
 import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.durable.effects.limit.grant.LimiterType;
+import dev.casty.spi.ActorType;
 import dev.casty.spi.LimitSettings;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.Measure;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -16,37 +21,65 @@ import java.util.stream.Stream;
 /** The limits that this node's handlers have used. Thread-safe. */
 public final class Limits {
     private static final Measure WAITING = Measure.level(
-            "casty.limit.waiting", "messages", "Deliveries, calls and saga steps on this node that wait for a permit.");
+            "casty.limit.waiting",
+            "messages",
+            "Deliveries, calls and saga steps that wait for a permit on this node, in memory or parked.");
     private static final Measure RUNNING =
             Measure.level("casty.limit.running", "messages", "Attempts on this node that hold a permit.");
 
     private final Platform platform;
+    private final EventBus events;
     private final boolean isOnlyProcess;
     private final Supplier<ActorSystem> system;
+    private final LimitOverrides overrides = new LimitOverrides();
     private final Map<String, PermitQueue> queues = new ConcurrentSkipListMap<>();
 
-    public Limits(Platform platform, Supplier<ActorSystem> system, boolean isOnlyProcess) {
+    public Limits(Platform platform, EventBus events, Supplier<ActorSystem> system, boolean isOnlyProcess) {
         this.isOnlyProcess = isOnlyProcess;
         this.platform = platform;
+        this.events = events;
         this.system = system;
+    }
+
+    /** Replaces a limit's numbers from now on, and warns if that has no effect on the application's actor types. */
+    public void override(LimitOverride override, Collection<ActorType<?, ?>> types) {
+        overrides.put(override);
+        LimitOverrides.flawOf(override, types).ifPresent(flaw -> events.warn(Limits.class, flaw));
     }
 
     /** Runs a delivery's handler if it has a permit, and otherwise puts the delivery back into the mailbox once it has one. */
     public void run(LimitSettings limit, DeliveredMessage delivered, Runnable handler) {
-        var queue = queues.computeIfAbsent(
-                limit.name(),
-                name -> new PermitQueue(
-                        limit, platform, isOnlyProcess, () -> LimiterType.INSTANCE.of(system.get(), name)));
-        if (!delivered.mayReachHandler()) {
-            queue.withdraw(delivered.delivery().id());
-            handler.run();
-        } else if (queue.begin(delivered)) {
+        var queue = queueOf(limit);
+        if (queue.begin(delivered)) {
             try {
                 handler.run();
             } finally {
                 queue.handlerReturned(delivered);
             }
         }
+    }
+
+    /** Removes a delivery that needs no permit from its limit's queue. */
+    public void withdraw(LimitSettings limit, DeliveredMessage delivered) {
+        if (!delivered.isClosing()) {
+            queueOf(limit).withdraw(delivered);
+        }
+    }
+
+    private PermitQueue queueOf(LimitSettings declared) {
+        return queues.computeIfAbsent(
+                declared.name(),
+                name -> new PermitQueue(
+                        () -> overrides.applyTo(declared),
+                        platform,
+                        events,
+                        isOnlyProcess,
+                        () -> LimiterType.INSTANCE.of(system.get(), name)));
+    }
+
+    /** Returns a warning for each limit that makes no progress. */
+    public List<Health.Reason> health() {
+        return queues.values().stream().flatMap(each -> each.health().stream()).toList();
     }
 
     public List<Figure> figures() {

@@ -1,4 +1,4 @@
-/** Enforces {@code @Limit} on one node, by queuing the deliveries that wait for a permit. */
+/** Enforces {@code @Limit} on one node, by queuing or parking the deliveries that wait for a permit. */
 @NullMarked
 package dev.casty.runtime.durable.effects.limit;
 

@@ -47,7 +47,8 @@ final class DeliveryAttempt implements DeferredEffect, DeliveredMessage.Sender, 
                 destination.channel.predecessorOf(delivery),
                 activation.generation,
                 sender.terms().ofAttempt(destination, delivery, content),
-                delivery.givingUpFor != null);
+                delivery.givingUpFor != null,
+                delivery.isLimited ? sender.parking().offerFor(delivery) : null);
         var receiver = resolve(destination.receiver);
         var own = ObservedMessage.followUp(content, receiver, ObservedMessage.unwrap(content));
         message = new DeliveredMessage(own, receiver, number, activation.system.events(), this)

@@ -42,6 +42,10 @@ final class DeliveryChannel {
         return unconfirmed.peekFirst();
     }
 
+    Iterable<PendingDelivery> unconfirmed() {
+        return unconfirmed;
+    }
+
     int round() {
         return round;
     }

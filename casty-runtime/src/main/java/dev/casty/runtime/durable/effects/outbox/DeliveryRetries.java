@@ -6,6 +6,7 @@ import dev.casty.MailboxFullException;
 import dev.casty.UnhandledMessageException;
 import dev.casty.codec.CodecException;
 import dev.casty.journal.JournalException;
+import dev.casty.journal.WakeTime;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
 import dev.casty.runtime.actor.host.GivenUpDelivery;
@@ -51,10 +52,14 @@ final class DeliveryRetries {
             Throwable failure,
             boolean isPermanent,
             boolean isCurrentRound) {
-        if (DeliveredMessage.isWaiting(failure)) {
+        var ticket = DeliveredMessage.ticketIn(failure);
+        if (ticket != null || isHandlerFailure(failure) || DeliveredMessage.isWaiting(failure)) {
+            delivery.entry.discardTicket(); // the limit's queue has seen it
+        }
+        if (ticket != null || DeliveredMessage.isWaiting(failure)) {
             destination.headAtLastSweep = null;
             if (isCurrentRound) {
-                backOff(destination, 0);
+                backOff(destination, ticket != null ? sender.parking().park(destination, delivery, ticket) : 0);
             }
             return;
         }
@@ -175,6 +180,8 @@ final class DeliveryRetries {
     }
 
     private void retry(Destination destination) {
+        destination.parkedUntilMillis = WakeTime.NEVER;
+        sender.interruptParking();
         var head = destination.channel.head();
         if (head == null || !destination.hasStopped) {
             destination.channel.resume();

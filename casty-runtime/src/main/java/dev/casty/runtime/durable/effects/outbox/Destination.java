@@ -1,5 +1,6 @@
 package dev.casty.runtime.durable.effects.outbox;
 
+import dev.casty.journal.WakeTime;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.durable.effects.context.ActivationTimer;
 import dev.casty.runtime.durable.effects.context.ReceiverLocator;
@@ -44,6 +45,9 @@ final class Destination {
     @Nullable
     PendingDelivery headAtLastSweep;
 
+    /** The end of the backoff if the head is parked, and otherwise {@code NEVER}. */
+    long parkedUntilMillis = WakeTime.NEVER;
+
     private record Name(String location, ActorType<?, ?> type) {}
 
     Destination(GeneratedRef ref, ReceiverLocator receivers) {
@@ -75,6 +79,10 @@ final class Destination {
         if (!receivers.hasStopped(receiverOf(ref))) {
             receiver = receiverOf(ref);
         }
+    }
+
+    boolean isParked() {
+        return parkedUntilMillis != WakeTime.NEVER;
     }
 
     /** Whether a delivery can be added to this sequence. */

@@ -62,6 +62,7 @@ public final class OutboxSender {
     private long retainedBytes;
     private @Nullable BacklogLedger backlog;
 
+    private @Nullable DeliveryParking parking;
     private @Nullable CallSender calls;
     /** The destinations with deliveries of an earlier activation, until background work may start. */
     private List<Destination> recovered;
@@ -94,7 +95,7 @@ public final class OutboxSender {
 
     /** Whether the actor may be passivated. */
     public boolean isIdle() {
-        return outbox.pending() == 0 && closer.isIdle() && hasIdleCalls();
+        return (outbox.pending() == 0 || isParked()) && closer.isIdle() && hasIdleCalls();
     }
 
     public boolean hasIdleCalls() {
@@ -144,6 +145,7 @@ public final class OutboxSender {
         if (timeoutMillis > 0) {
             calls().add(delivery.entry, stored, content, timeoutMillis);
         }
+        interruptParking();
         long now = activation.nanoTime();
         destination.lastUsedNanos = now;
         delivery.entry.addedAt(activation.wallMillis());
@@ -375,12 +377,13 @@ public final class OutboxSender {
 
     /**
      * Makes the actor's deliveries to itself be attempted again as soon as the running handler has committed, if they
-     * are backing off or waiting for a permit.
+     * are backing off, parked or waiting for a permit.
      */
     public void retryOwnDeliveries() {
         var own = destinations.get(Destination.keyOf(activation.host.self()));
         var head = own == null ? null : own.channel.head();
         if (own != null && head != null && head.isCommitted) {
+            interruptParking();
             activation.hold(DeferredEffect.of(() -> activation.runInTurn(() -> retryIfHeldUp(own, head))));
         }
     }
@@ -388,9 +391,31 @@ public final class OutboxSender {
     private void retryIfHeldUp(Destination destination, PendingDelivery head) {
         if (destination.channel.head() == head) {
             activation.failures.endBackoff(head.entry.id());
+            if (head.lastAttempt != null) {
+                head.entry.discardTicket(); // that attempt presents it
+            }
             if (!recovered.contains(destination) && (destination.channel.isBackingOff() || head.isLimited)) {
                 retries.resumeAfterDeadLetter(destination);
             }
+        }
+    }
+
+    // ---- parking
+
+    DeliveryParking parking() {
+        if (parking == null) {
+            parking = new DeliveryParking(activation, this, destinations.values());
+        }
+        return parking;
+    }
+
+    private boolean isParked() {
+        return parking != null && parking.isComplete();
+    }
+
+    void interruptParking() {
+        if (parking != null) {
+            parking.interrupt();
         }
     }
 
@@ -438,6 +463,7 @@ public final class OutboxSender {
      */
     @Nullable
     Destination reopen(DeliverySequence sequence) {
+        interruptParking();
         var receiver = OutboxRecovery.receiverOf(sequence, activation);
         if (receiver == null) {
             return null;
@@ -472,7 +498,7 @@ public final class OutboxSender {
         closeIdle(SWEEP_NANOS);
     }
 
-    private void closeIdle(long idleNanos) {
+    void closeIdle(long idleNanos) {
         retainedBytes = 0;
         var closings = new ArrayList<Runnable>();
         for (var destination : destinations.values()) {
@@ -508,7 +534,9 @@ public final class OutboxSender {
             if (head != null) {
                 handOver(head, isMoving);
             }
-            if (head != null && (destination.channel.hasUnsent() || destination.channel.isBackingOff())) {
+            if (head != null
+                    && !isParked()
+                    && (destination.channel.hasUnsent() || destination.channel.isBackingOff())) {
                 outbox.wakeImmediately(head.entry.sequence());
             }
         }

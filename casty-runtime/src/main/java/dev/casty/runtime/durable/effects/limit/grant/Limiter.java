@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The durable actor that grants the permits of one limit. A grant is committed before its reply is sent, so the limit also holds
@@ -31,11 +32,14 @@ final class Limiter {
     /** Not stored, so every lease begins again with each activation. */
     private final Map<Long, Contact> contacts = new HashMap<>();
 
+    /** When a permit was last granted or released; null before the activation's first report. */
+    private @Nullable Long progressMillis;
+
     private record Holder(long number, int held, int unused) {}
 
     private record Contact(long millis, long number, long waitingSince) {}
 
-    /** Returns the number of permits that the node gets. */
+    /** Returns the number of permits that the node gets, or {@link PermitReport#STALLED}. */
     int report(PermitReport report, long now) {
         var limit = report.limit();
         expire(report, now);
@@ -48,21 +52,19 @@ final class Limiter {
         var before = holders.remove(report.node());
         contacts.remove(report.node());
 
-        long available = Math.min(
-                limit.concurrent() == 0 ? Long.MAX_VALUE : limit.concurrent() - report.held() - sum(Holder::held),
-                limit.starts() == 0
-                        ? Long.MAX_VALUE
-                        : limit.starts()
-                                - report.unused()
-                                - sum(Holder::unused)
-                                - starts.values().stream()
-                                        .mapToLong(each -> each)
-                                        .sum());
+        long freePermits =
+                limit.concurrent() == 0 ? Long.MAX_VALUE : limit.concurrent() - report.held() - sum(Holder::held);
+        long freeStarts = limit.starts() == 0
+                ? Long.MAX_VALUE
+                : limit.starts()
+                        - report.unused()
+                        - sum(Holder::unused)
+                        - starts.values().stream().mapToLong(each -> each).sum();
         // One permit is left for each node that has waited longer.
         long ahead = contacts.values().stream()
                 .filter(each -> now - each.millis() < DEMAND_MILLIS && each.waitingSince() < waitingSince)
                 .count();
-        int granted = Math.clamp(available - ahead, 0, report.wanted());
+        int granted = Math.clamp(Math.min(freePermits, freeStarts) - ahead, 0, report.wanted());
 
         contacts.put(
                 report.node(),
@@ -76,7 +78,14 @@ final class Limiter {
             boolean isSame = before != null && before.held() == after.held() && before.unused() == after.unused();
             holders.put(report.node(), isSame ? before : after);
         }
-        return granted;
+        if (progressMillis == null
+                || now < progressMillis
+                || granted > 0
+                || before != null && report.held() < before.held()) {
+            progressMillis = now;
+        }
+        boolean isBlocked = report.wanted() > 0 && freePermits <= 0 && freeStarts > 0;
+        return isBlocked && now - progressMillis >= PermitReport.STALL_MILLIS ? PermitReport.STALLED : granted;
     }
 
     private long sum(ToLongFunction<Holder> count) {

@@ -30,6 +30,12 @@ public record PermitReport(
     /** How long a node keeps its permits without reporting. */
     public static final long LEASE_MILLIS = 30_000;
 
+    /** How long all permits may stay with the same attempts before the limit counts as stalled. */
+    public static final long STALL_MILLIS = 60_000;
+
+    /** The reply that grants nothing because the limit is stalled. Older nodes treat it like zero. */
+    public static final int STALLED = -1;
+
     static final Codec<PermitReport> CODEC = new Codec<>() {
         @Override
         public void write(Packer out, PermitReport report) {

@@ -1,4 +1,4 @@
-package dev.casty.tests.sagas;
+package dev.casty.tests.limits;
 
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package dev.casty.tests.sagas;
+package dev.casty.tests.limits;
 
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Keyed;
@@ -9,7 +9,7 @@ import dev.casty.annotation.Retry;
 import java.util.concurrent.CompletionStage;
 
 @Actor
-@Keyed("sagas.postman")
+@Keyed("limits.postman")
 final class Postman {
     record Mail(int number) {}
 

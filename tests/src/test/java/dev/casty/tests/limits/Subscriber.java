@@ -1,4 +1,4 @@
-package dev.casty.tests.sagas;
+package dev.casty.tests.limits;
 
 import dev.casty.Result;
 import dev.casty.annotation.Actor;
@@ -7,17 +7,24 @@ import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
 import dev.casty.annotation.OnResult;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 
 @Actor
 @Durable
-@Keyed("sagas.subscriber")
+@Keyed("limits.subscriber")
 final class Subscriber {
     record Notify() {}
 
     record NotifyWithin(Duration timeout) {}
 
+    record Grow(int bytes) {}
+
+    record GetResults() {}
+
     private final int number;
-    int results;
+    String profile = "";
+    List<String> results = new ArrayList<>();
 
     Subscriber(int number) {
         this.number = number;
@@ -33,8 +40,18 @@ final class Subscriber {
         ctx.call(PostmanRef.of(ctx, number), new Postman.Mail(number), notify.timeout());
     }
 
+    @On
+    void grow(Grow grow) {
+        profile = "x".repeat(grow.bytes());
+    }
+
+    @On
+    List<String> results(GetResults query) {
+        return List.copyOf(results);
+    }
+
     @OnResult(Postman.class)
     void sent(Postman.Mail mail, Result<Void> result) {
-        results++;
+        results.add(result.getClass().getSimpleName());
     }
 }

@@ -1,14 +1,17 @@
-package dev.casty.tests.sagas;
+package dev.casty.tests.limits;
 
+import static dev.casty.tests.limits.Meters.figure;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.casty.ActorSystem;
+import dev.casty.LimitOverride;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.journal.MemoryJournal;
-import dev.casty.telemetry.Figure;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.Simulation;
+import dev.casty.tests.outage.CapturedLog;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -19,13 +22,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LimitTest {
     private static final int NODES = 3;
     private static final int MAILS = 40;
-
-    private static double figure(ActorSystem system, String name) {
-        return system.figures().stream()
-                .filter(each -> each.measure().name().equals(name))
-                .mapToDouble(Figure::value)
-                .sum();
-    }
 
     private static void runFor(int seconds, MailServer server, Consumer<Duration> advance) {
         for (int step = 0; step < 2 * seconds; step++) {
@@ -123,5 +119,98 @@ class LimitTest {
             runFor(30, server, sim::advance);
             assertThat(server.starts).hasSize(10);
         });
+    }
+
+    @Test
+    void aLimitWhoseAttemptsDoNotEndIsReportedUntilOneDoes() {
+        try (var log = new CapturedLog()) {
+            Simulation.run(1, new MemoryJournal(), sim -> {
+                var server = new MailServer();
+                sim.provide(MailServer.class, server);
+                IntStream.range(0, 4)
+                        .forEach(each -> SubscriberRef.of(sim.system(), each)
+                                .ask(new Subscriber.NotifyWithin(Duration.ofSeconds(5))));
+                sim.advance(Duration.ofSeconds(10));
+                SubscriberRef.of(sim.system(), 4).ask(new Subscriber.Notify());
+                sim.advance(Duration.ofSeconds(45));
+                assertThat(sim.system().health().reasons()).isEmpty();
+
+                sim.advance(Duration.ofSeconds(100));
+                assertThat(sim.system().health().reasons())
+                        .singleElement()
+                        .asString()
+                        .contains("the limit mail makes no progress");
+
+                runFor(1, server, sim::advance);
+                assertThat(sim.system().health().reasons()).isEmpty();
+            });
+            assertThat(log.lines())
+                    .filteredOn(each -> each.contains("makes no progress"))
+                    .hasSize(2)
+                    .allMatch(each -> each.startsWith("WARN"));
+        }
+    }
+
+    @Test
+    void waitingForTheNextPeriodIsNoStall() {
+        Simulation.run(1, new MemoryJournal(), sim -> {
+            var server = new MailServer();
+            sim.provide(MailServer.class, server)
+                    .limit(LimitOverride.of("mail").starts(1).per(Duration.ofHours(1)));
+            IntStream.range(0, 2)
+                    .forEach(each -> SubscriberRef.of(sim.system(), each).ask(new Subscriber.Notify()));
+            runFor(90, server, sim::advance);
+
+            assertThat(server.sent).hasSize(1);
+            assertThat(sim.system().health().reasons()).isEmpty();
+        });
+    }
+
+    @Test
+    void anOverrideHoldsOnAllNodesAndAfterTheirRestart() {
+        ClusterSimulation.run(1, NODES, sim -> {
+            var server = new MailServer();
+            IntStream.range(0, NODES).forEach(node -> sim.provide(node, MailServer.class, server));
+            sim.limit(LimitOverride.of("mail").concurrent(2));
+            sim.kill(0);
+            sim.restart(0);
+            sim.advance(Duration.ofSeconds(10));
+            IntStream.range(0, 20)
+                    .forEach(each -> SubscriberRef.of(sim.node(1), each).ask(new Subscriber.Notify()));
+            runFor(15, server, sim::advance);
+
+            assertThat(server.mostAtOnce).isEqualTo(2);
+            assertThat(server.mostStartsWithin(10_000))
+                    .as("the declared number")
+                    .isEqualTo(10);
+        });
+    }
+
+    @Test
+    void anOverrideWithoutEffectIsLogged() {
+        try (var log = new CapturedLog()) {
+            ActorSystem.builder()
+                    .limit(LimitOverride.of("mail").starts(5))
+                    .limit(LimitOverride.of("mial").starts(5))
+                    .build()
+                    .close();
+
+            assertThat(log.lines())
+                    .filteredOn(each -> each.contains("is configured"))
+                    .singleElement()
+                    .asString()
+                    .contains("WARN", "limit mial", "bank, ", "mail");
+        }
+    }
+
+    @Test
+    void anOverrideMustHaveAValidNameAndPositiveNumbers() {
+        var mail = LimitOverride.of("mail");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> mail.concurrent(0))
+                .withMessage("concurrent of the limit mail must be positive, but was 0");
+        assertThatIllegalArgumentException().isThrownBy(() -> mail.starts(-1));
+        assertThatIllegalArgumentException().isThrownBy(() -> mail.per(Duration.ZERO));
+        assertThatIllegalArgumentException().isThrownBy(() -> LimitOverride.of("e mail"));
     }
 }

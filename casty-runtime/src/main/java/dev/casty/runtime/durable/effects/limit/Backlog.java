@@ -1,0 +1,124 @@
+package dev.casty.runtime.durable.effects.limit;
+
+import dev.casty.runtime.actor.delivery.QueueTicket;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which deliveries wait for a limit in memory, and issues tickets to the others. It only counts the parked
+ * deliveries, and remembers none of them. Not thread-safe.
+ *
+ * <p>A ticket's turn is the number of parked deliveries times the interval between two permits, so the deliveries
+ * return in order and as fast as the queue drains. That estimate can be far too late, as after an outage or when the
+ * limit is raised. A delivery with a distant turn therefore also checks in at doubling intervals, and is admitted early
+ * if the queue is running dry.
+ */
+final class Backlog {
+    /** The places in memory that are filled before any delivery is parked. */
+    private static final int CAPACITY = 400;
+
+    /** Below this load, every delivery is admitted so that no permit goes unused. */
+    private static final int LOW_WATER = CAPACITY / 4;
+
+    /** Above this load, even a delivery whose turn has come is parked again. */
+    private static final int HIGH_WATER = 2 * CAPACITY;
+
+    /** A sender takes one further place for each this many bytes of its stored state. */
+    private static final int BYTES_PER_PLACE = 4 << 10;
+
+    /** Limits the check-ins to 25 a second, however long the backlog is. */
+    private static final long CHECK_GAP_MILLIS = 40;
+
+    private static final long MIN_CHECK_MILLIS = TimeUnit.SECONDS.toMillis(10);
+    private static final long MAX_CHECK_MILLIS = TimeUnit.HOURS.toMillis(1);
+
+    /** Covers the skew between two nodes' clocks. */
+    private static final long TOLERANCE_MILLIS = 500;
+
+    /** A delivery that is this late has been dropped, or its receiver has moved to another node. */
+    private static final long OVERDUE_MILLIS = TimeUnit.MINUTES.toMillis(2);
+
+    private final long issuer;
+
+    /** The number of parked deliveries by the second of their wake time. */
+    private final NavigableMap<Long, Integer> bySecond = new TreeMap<>();
+
+    private long parked;
+    private long lastCheckMillis;
+    private long incompleteUntilMillis = Long.MIN_VALUE;
+
+    Backlog(long issuer) {
+        this.issuer = issuer;
+    }
+
+    static int placesOf(long senderBytes) {
+        return (int) Math.min(1 + senderBytes / BYTES_PER_PLACE, CAPACITY);
+    }
+
+    /**
+     * Returns the ticket with which a delivery is parked, or null if it may wait in memory.
+     *
+     * @param load the places that are taken by deliveries that could have been parked
+     * @param intervalMillis the expected time between two permits
+     */
+    @Nullable
+    QueueTicket arrive(QueueTicket presented, long load, double intervalMillis, long now) {
+        leave(presented, now);
+        boolean isDue = presented.isIssued() && presented.turnMillis() <= now + TOLERANCE_MILLIS;
+        if (load < (isDue ? HIGH_WATER : parked == 0 && !presented.isIssued() ? CAPACITY : LOW_WATER)) {
+            return null;
+        }
+        boolean isUnchanged = presented.issuer() == issuer && presented.wakeMillis() > now + TOLERANCE_MILLIS;
+        var ticket = isUnchanged ? presented : issue(presented, isDue, intervalMillis, now);
+        bySecond.merge(ticket.wakeMillis() / 1_000, 1, Integer::sum);
+        parked++;
+        return ticket;
+    }
+
+    private QueueTicket issue(QueueTicket presented, boolean isDue, double intervalMillis, long now) {
+        long turn = now + (long) Math.min((parked + 1) * intervalMillis, Long.MAX_VALUE / 2.0);
+        if (presented.isIssued() && !isDue) {
+            turn = isComplete(now) ? Math.min(turn, presented.turnMillis()) : presented.turnMillis();
+        }
+        long since = presented.isIssued() ? presented.sinceMillis() : now;
+        long slot = Math.max(lastCheckMillis, now) + CHECK_GAP_MILLIS;
+        long check = slot + Math.clamp(now - since, MIN_CHECK_MILLIS, MAX_CHECK_MILLIS);
+        if (check < turn) {
+            lastCheckMillis = slot;
+        }
+        return new QueueTicket(issuer, since, turn, Math.min(turn, check));
+    }
+
+    /** Stops counting a delivery that has presented its ticket. */
+    void leave(QueueTicket ticket, long now) {
+        long second = ticket.wakeMillis() / 1_000;
+        if (ticket.isIssued() && ticket.issuer() != issuer) {
+            incompleteUntilMillis = now + MAX_CHECK_MILLIS;
+        } else if (ticket.isIssued() && bySecond.containsKey(second)) {
+            bySecond.computeIfPresent(second, (any, count) -> count == 1 ? null : count - 1);
+            parked--;
+        }
+        removeOverdue(now);
+    }
+
+    long parked(long now) {
+        removeOverdue(now);
+        return parked;
+    }
+
+    /** Returns false if there are signs of parked deliveries that another process has counted, as after a restart. */
+    boolean isComplete(long now) {
+        return now > incompleteUntilMillis;
+    }
+
+    private void removeOverdue(long now) {
+        while (!bySecond.isEmpty() && bySecond.firstKey() < (now - OVERDUE_MILLIS) / 1_000) {
+            parked -= bySecond.pollFirstEntry().getValue();
+        }
+        if (parked == 0) {
+            lastCheckMillis = 0;
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package dev.casty.runtime.durable.effects.outbox;
+
+import dev.casty.journal.WakeTime;
+import dev.casty.runtime.actor.delivery.ParkingOffer;
+import dev.casty.runtime.actor.delivery.QueueTicket;
+import dev.casty.runtime.durable.effects.context.ActivationTimer;
+import dev.casty.runtime.durable.effects.context.EffectContext;
+import java.util.Collection;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passivates a keyed sender whose deliveries all wait for the time on a {@link QueueTicket}. It doesn't wait for the
+ * idle time, because a burst of such senders would fill the heap before then. Confined to the actor's thread.
+ */
+final class DeliveryParking {
+    /** Each activation repeats the head of every channel, so a sender with many receivers stays in memory. */
+    private static final int MAX_DESTINATIONS = 16;
+
+    /** Keeps a sender whose clock is ahead of the receiver's from repeating its delivery in a loop. */
+    private static final long MIN_WAIT_MILLIS = 1_000;
+
+    // Other bookkeeping may keep the actor in memory for a moment, so its passivation is retried.
+    private static final long FIRST_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long MAX_CHECK_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private final EffectContext activation;
+    private final OutboxSender sender;
+    private final Collection<Destination> destinations;
+    private final ActivationTimer check;
+    private long checkNanos;
+    private boolean isComplete;
+
+    /** {@code destinations} is a view of the sender's destinations. */
+    DeliveryParking(EffectContext activation, OutboxSender sender, Collection<Destination> destinations) {
+        this.activation = activation;
+        this.sender = sender;
+        this.destinations = destinations;
+        check = new ActivationTimer(activation, this::passivateIfComplete);
+    }
+
+    /** Returns null unless the sender could be passivated while the delivery waits. */
+    @Nullable
+    ParkingOffer offerFor(PendingDelivery delivery) {
+        var persistence = activation.host.persistence();
+        return activation.type().key() != null
+                        && persistence.wakesActors()
+                        && !activation.parts.isDeleted()
+                        && destinations.size() <= MAX_DESTINATIONS
+                ? new ParkingOffer(persistence.storedBytes(), delivery.entry.ticket())
+                : null;
+    }
+
+    /** Stores the ticket of a channel's head, and returns the nanoseconds for which the channel has to back off. */
+    long park(Destination destination, PendingDelivery head, QueueTicket ticket) {
+        long now = activation.wallMillis();
+        destination.parkedUntilMillis = Math.max(ticket.wakeMillis(), now + MIN_WAIT_MILLIS);
+        activation.parts.outbox().park(head.entry, ticket);
+        checkNanos = FIRST_CHECK_NANOS;
+        check.setWithin(0);
+        return TimeUnit.MILLISECONDS.toNanos(destination.parkedUntilMillis - now);
+    }
+
+    /** Whether every pending delivery is on a parked channel, and the wake time covers them. */
+    boolean isComplete() {
+        return isComplete;
+    }
+
+    /** Notes that the sender has a delivery to attempt. */
+    void interrupt() {
+        if (isComplete) {
+            isComplete = false;
+            activation.parts.outbox().wakeAt(activation.wallMillis());
+            setParkedCalls(0);
+        }
+    }
+
+    private void passivateIfComplete() {
+        if (destinations.stream().noneMatch(Destination::isParked)) {
+            return;
+        }
+        if (destinations.stream().allMatch(each -> each.isParked() || each.channel.head() == null)) {
+            complete();
+            activation.host.passivateIfIdle();
+        }
+        check.setWithin(checkNanos);
+        checkNanos = Math.min(2 * checkNanos, MAX_CHECK_NANOS);
+    }
+
+    private void complete() {
+        long wakeMillis = WakeTime.NEVER;
+        int calls = 0;
+        for (var destination : destinations) {
+            wakeMillis = destination.isParked() ? Math.min(wakeMillis, destination.parkedUntilMillis) : wakeMillis;
+            for (var each : destination.channel.unconfirmed()) {
+                var call =
+                        each.entry.message().isCall() ? activation.parts.calls().get(each.entry.id()) : null;
+                if (call != null && call.reply().isPending()) {
+                    wakeMillis = Math.min(wakeMillis, call.deadlineMillis());
+                    calls++;
+                }
+            }
+        }
+        isComplete = true;
+        activation.parts.outbox().wakeAt(wakeMillis);
+        setParkedCalls(calls);
+        if (destinations.stream().anyMatch(each -> each.channel.head() == null)) {
+            sender.closeIdle(0); // or those receivers would keep their marks for as long as the sender waits
+        }
+    }
+
+    private void setParkedCalls(int calls) {
+        if (activation.parts.hasCalls()) {
+            activation.parts.calls().setParked(calls);
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** Tests of {@code @Limit}. */
+@NullMarked
+package dev.casty.tests.limits;
+
+import org.jspecify.annotations.NullMarked;
