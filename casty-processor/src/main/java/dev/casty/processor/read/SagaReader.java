@@ -209,8 +209,8 @@ public final class SagaReader {
                         .map(this::stableName)
                         .orElse(""),
                 reach(method),
-                Stream.ofNullable(undo)
-                        .flatMap(each -> named(each.name()))
+                text(annotation, "undo").stream()
+                        .flatMap(this::named)
                         .map(this::reach)
                         .findFirst()
                         .orElse(SagaModel.Reach.BOTH),

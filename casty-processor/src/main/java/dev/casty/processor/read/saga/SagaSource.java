@@ -39,12 +39,13 @@ public final class SagaSource {
 
     /** Returns a method's source, followed by that of every method of the class that it may call. */
     List<SourceMember> calledFrom(String method) {
-        var reached = new ArrayList<SourceMember>();
-        var remaining = new ArrayList<>(methods);
-        remaining.removeIf(each -> each.name().equals(method) && reached.add(each));
+        var reached = new ArrayList<>(
+                methods.stream().filter(each -> each.name().equals(method)).toList());
         for (int at = 0; at < reached.size(); at++) {
             var body = reached.get(at).body();
-            remaining.removeIf(each -> calls(body, each.name()) && reached.add(each));
+            reached.addAll(methods.stream()
+                    .filter(each -> calls(body, each.name()) && !reached.contains(each))
+                    .toList());
         }
         return reached;
     }
