@@ -61,15 +61,15 @@ class ActorRefusalsTest {
 
     @Actor(refusals = OverdraftException.class)
     @Durable
-    @Keyed("purse")
-    @Prefix("Purse")
-    static final class Purse {
+    @Keyed("ledger")
+    @Prefix("Ledger")
+    static final class Ledger {
         long cents;
 
-        Purse(String owner) {}
+        Ledger(String owner) {}
 
         @On
-        long debit(Debit debit, PurseContext ctx) {
+        long debit(Debit debit, LedgerContext ctx) {
             if (debit.isDeclared()) {
                 throw new OverdraftException("refused");
             }
@@ -93,10 +93,10 @@ class ActorRefusalsTest {
 
         @Step
         void charge(PaymentContext ctx) {
-            ctx.call(PurseRef.of(ctx, "ada"), debit);
+            ctx.call(LedgerRef.of(ctx, "ada"), debit);
         }
 
-        @OnResult(Purse.class)
+        @OnResult(Ledger.class)
         void charged(Debit call, Result<Long> balance) {}
     }
 
@@ -104,26 +104,26 @@ class ActorRefusalsTest {
     @EnableWebMvc
     @ImportAutoConfiguration(ProblemAutoConfiguration.class)
     static class Application {
-        private final PurseRef purse = PurseRef.of(system, "ada");
+        private final LedgerRef ledger = LedgerRef.of(system, "ada");
 
         @GetMapping("/ask/{declared}")
         long ask(@PathVariable("declared") boolean declared) {
-            return purse.ask(new Debit(declared));
+            return ledger.ask(new Debit(declared));
         }
 
         @GetMapping("/async/{declared}")
         CompletableFuture<String> async(@PathVariable("declared") boolean declared) {
-            return purse.askAsync(new Debit(declared)).thenApply(String::valueOf);
+            return ledger.askAsync(new Debit(declared)).thenApply(String::valueOf);
         }
 
         @GetMapping("/join/{declared}")
         long join(@PathVariable("declared") boolean declared) {
-            return purse.askAsync(new Debit(declared)).join();
+            return ledger.askAsync(new Debit(declared)).join();
         }
 
         @GetMapping("/once/{declared}")
         long once(@PathVariable("declared") boolean declared) {
-            return purse.once("debit-" + declared).ask(new Debit(declared));
+            return ledger.once("debit-" + declared).ask(new Debit(declared));
         }
 
         @GetMapping("/saga/{declared}")
