@@ -110,6 +110,25 @@ class SagaTest {
                 .doesNotContain("s_mail -.->|refused| u_hold");
     }
 
+    @Test
+    void aStepThatMakesBothCallsAndDeliveriesGetsAWarning() {
+        var compiled = compile("""
+            @Actor @Durable @Keyed("till") @Prefix("Till") static final class Till {
+                Till(int number) {}
+                @On void add(Long cents) {}
+            }
+            @OnResult(Till.class) void added(Long cents, dev.casty.Result<Void> result) {}
+            @Step(undo = "back") void hold(JobContext ctx) { ctx.call(TillRef.of(ctx, 1), 5L); }
+            @Step void pay(JobContext ctx) { hold(ctx); ctx.deliverTo(TillRef.of(ctx, 2)).send(5L); }
+            """);
+
+        assertThat(messages(compiled))
+                .filteredOn(each -> each.contains("CASTY-"))
+                .singleElement()
+                .asString()
+                .contains("CASTY-0775", "pay makes both calls and deliveries");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         1 | PAY @Step void mail(StepId id) {}

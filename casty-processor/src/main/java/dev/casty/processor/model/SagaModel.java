@@ -120,6 +120,7 @@ public record SagaModel(
             String replacedBy,
             Reach reach,
             Reach undoReach,
+            boolean callsAndDelivers,
             ConditionCode conditionCode) {
         /** The value of {@code Retired.NOTHING}. */
         public static final String NOTHING = "-";

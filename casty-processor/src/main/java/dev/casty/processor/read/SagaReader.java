@@ -214,6 +214,7 @@ public final class SagaReader {
                         .map(this::reach)
                         .findFirst()
                         .orElse(SagaModel.Reach.BOTH),
+                reaches.callsAndDelivers(method),
                 when == null ? SagaModel.ConditionCode.NONE : ConditionReader.read(source, when.name()));
     }
 

@@ -7,11 +7,20 @@ import dev.casty.processor.report.Violation;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Finds the steps of a saga whose effect would remain if a later step failed, although no point of no return is declared. */
+/** Finds the steps whose effects could remain although their saga is undone. */
 public final class SagaWarnings {
     private SagaWarnings() {}
 
-    public static Stream<Violation> of(List<Step> all) {
+    public static Stream<Violation> of(List<Step> steps) {
+        return Stream.concat(
+                withoutUndo(steps),
+                steps.stream()
+                        .filter(each ->
+                                each.kind() == SagaModel.Kind.STEP && each.callsAndDelivers() && !each.isRetired())
+                        .map(SagaWarnings::mixed));
+    }
+
+    private static Stream<Violation> withoutUndo(List<Step> all) {
         var steps = all.stream()
                 .filter(each -> !each.isOptional() && !each.isRetired())
                 .toList();
@@ -29,6 +38,15 @@ public final class SagaWarnings {
     private static boolean hasEffect(Step step) {
         return step.kind() == SagaModel.Kind.STEP
                 && !step.body().method().parameters().isEmpty();
+    }
+
+    private static Violation mixed(Step step) {
+        return Violation.of(
+                        Code.HALF_DONE_SAGA,
+                        step.body().method().origin(),
+                        "the saga could end half done: " + step.name() + " makes both calls and deliveries")
+                .because("if all of its calls are refused, it is not undone, although its deliveries are committed")
+                .help("split it into a step for the calls and a later one for the deliveries");
     }
 
     private static Violation halfDone(Step step, Step later) {

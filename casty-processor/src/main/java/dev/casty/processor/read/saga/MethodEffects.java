@@ -44,6 +44,14 @@ final class MethodEffects {
         return words().anyMatch(at -> isSelected(at, DELIVERIES) || isContext(at) && mayUseActors(at));
     }
 
+    boolean makesCalls() {
+        return words().anyMatch(at -> isSelected(at, "call") && isContext(at - 2));
+    }
+
+    boolean makesDeliveries() {
+        return words().anyMatch(at -> isSelected(at, DELIVERIES));
+    }
+
     /** Returns whether it may do anything that a rollback doesn't reverse. */
     boolean isExternal() {
         return words().anyMatch(at -> isSelected(at, "ask", "askAsync")
@@ -60,7 +68,8 @@ final class MethodEffects {
     }
 
     private boolean startsName(int at) {
-        return !SourceVersion.isKeyword(body.at(at))
+        return body.isWord(at)
+                && !SourceVersion.isKeyword(body.at(at))
                 && (!body.is(at - 1, ".", "::") || SagaSource.isOwnMember(body, at));
     }
 

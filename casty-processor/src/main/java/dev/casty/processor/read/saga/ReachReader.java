@@ -3,6 +3,7 @@ package dev.casty.processor.read.saga;
 import dev.casty.processor.model.SagaModel.Reach;
 import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.KnownTypes;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,16 +30,26 @@ public final class ReachReader {
 
     public Reach read(ExecutableElement step, boolean takesContext) {
         boolean takesService = services(step).findAny().isPresent();
-        var code = source.calledFrom(step.getSimpleName().toString());
-        if (code.isEmpty()) {
+        var effects = effects(step);
+        if (effects.isEmpty()) {
             return Reach.of(takesContext, takesService || !injected.isEmpty());
         }
-        var effects = code.stream()
-                .map(each -> new MethodEffects(each, source, injected))
-                .toList();
         return Reach.of(
                 effects.stream().anyMatch(MethodEffects::usesActors),
                 takesService || effects.stream().anyMatch(MethodEffects::isExternal));
+    }
+
+    /** Returns whether the source shows that a step makes both calls and deliveries. */
+    public boolean callsAndDelivers(ExecutableElement step) {
+        var effects = effects(step);
+        return effects.stream().anyMatch(MethodEffects::makesCalls)
+                && effects.stream().anyMatch(MethodEffects::makesDeliveries);
+    }
+
+    private List<MethodEffects> effects(ExecutableElement method) {
+        return source.calledFrom(method.getSimpleName().toString()).stream()
+                .map(each -> new MethodEffects(each, source, injected))
+                .toList();
     }
 
     private static Stream<String> services(ExecutableElement method) {
