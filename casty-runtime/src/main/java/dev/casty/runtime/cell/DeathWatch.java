@@ -2,6 +2,7 @@ package dev.casty.runtime.cell;
 
 import dev.casty.ActorRef;
 import dev.casty.runtime.actor.event.LossLog;
+import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.Watchable;
 import dev.casty.runtime.actor.host.Watcher;
 import dev.casty.runtime.actor.mailbox.Envelope;
@@ -98,10 +99,25 @@ final class DeathWatch {
         if (watch != null && watch.hasStashedNotice && stash != null) {
             stash.elements().forEach(each -> {
                 if (each instanceof Notice notice && other.equals(notice.stopped)) {
-                    notice.isCanceled = true;
+                    cancel(cell, notice);
                 }
             });
         }
+    }
+
+    private static void cancel(Cell cell, Notice notice) {
+        if (cell.isHolding() && !notice.isCanceled) {
+            cell.hold(new DeferredEffect() {
+                @Override
+                public void release() {}
+
+                @Override
+                public void refuse(String reason, Throwable cause) {
+                    notice.restore(cell); // the state that no longer needed it has been rolled back
+                }
+            });
+        }
+        notice.isCanceled = true;
     }
 
     /** Resolves a path to its cell, since the path would also equal the next incarnation, which needs a new watch. */
@@ -198,6 +214,7 @@ final class DeathWatch {
         private @Nullable ObservedMessage observed;
         private boolean wasStashed;
         private boolean isCanceled;
+        private boolean isDiscarded;
 
         private Notice(Watchable stopped, Object message) {
             this.stopped = stopped;
@@ -218,8 +235,17 @@ final class DeathWatch {
             return wasStashed;
         }
 
+        private void restore(Cell cell) {
+            isCanceled = false;
+            if (isDiscarded) {
+                isDiscarded = false;
+                cell.ensureStash().addUnstashed(this);
+            }
+        }
+
         @Override
         public boolean discardIfCanceled() {
+            isDiscarded = isCanceled;
             return isCanceled;
         }
     }

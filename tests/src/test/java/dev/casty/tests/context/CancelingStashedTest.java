@@ -171,11 +171,12 @@ class CancelingStashedTest {
         });
     }
 
-    @Test
-    void aCancellationThatIsRolledBackKeepsTheReminder() {
-        withStashed(Source.REMINDER, (sim, puppet) -> {
+    @ParameterizedTest
+    @EnumSource(names = {"REMINDER", "WATCH"})
+    void aCancellationThatIsRolledBackKeepsTheMessage(Source source) {
+        withStashed(source, (sim, puppet) -> {
             puppet.send(run(ctx -> {
-                ctx.cancelReminder("due");
+                cancel(source, ctx);
                 ctx.unstash();
                 throw new IllegalStateException("rolled back");
             }));
