@@ -1,8 +1,8 @@
 package dev.casty.runtime.system;
 
+import dev.casty.runtime.actor.telemetry.CellStats;
 import dev.casty.runtime.actor.telemetry.EffectCounters;
 import dev.casty.runtime.cell.Cell;
-import dev.casty.runtime.cell.CellStats;
 import dev.casty.runtime.cell.TopLevelActors;
 import dev.casty.runtime.dispatch.Dispatcher;
 import dev.casty.telemetry.ClassTags;

@@ -1,4 +1,4 @@
-package dev.casty.runtime.cell;
+package dev.casty.runtime.actor.telemetry;
 
 /**
  * A snapshot of one actor's backlog for metrics, taken while the actor keeps running.
