@@ -214,7 +214,6 @@ final class DeathWatch {
         private @Nullable ObservedMessage observed;
         private boolean wasStashed;
         private boolean isCanceled;
-        private boolean isDiscarded;
 
         private Notice(Watchable stopped, Object message) {
             this.stopped = stopped;
@@ -237,15 +236,13 @@ final class DeathWatch {
 
         private void restore(Cell cell) {
             isCanceled = false;
-            if (isDiscarded) {
-                isDiscarded = false;
+            if (cell.ensureStash().elements().noneMatch(this::equals)) {
                 cell.ensureStash().addUnstashed(this);
             }
         }
 
         @Override
         public boolean discardIfCanceled() {
-            isDiscarded = isCanceled;
             return isCanceled;
         }
     }
