@@ -13,7 +13,8 @@ public interface Answer<M> {
     /**
      * Returns the reply to a message. If the message has no reply type, the result is ignored and may be null.
      *
-     * @throws Throwable to fail the ask with an {@link dev.casty.ActorFailedException} that has this cause
+     * @throws Throwable to fail the ask with an {@link dev.casty.ActorFailedException} that has this cause, unless
+     *     it is a declared refusal, which the ask throws as it is
      */
     @Nullable
     Object to(M message) throws Throwable;

@@ -57,7 +57,8 @@ public final class Fake<R extends ActorRef> extends Inbox<Object> {
 
     /**
      * Stubs the reply to messages of the given type. If {@code answer} throws an exception, the ask fails with an
-     * {@link dev.casty.ActorFailedException} that has it as its cause. If it throws an {@link AssertionError} or
+     * {@link dev.casty.ActorFailedException} that has it as its cause, or with the exception itself if the actor
+     * declares it as a refusal. If it throws an {@link AssertionError} or
      * returns a reply of the wrong type, the test fails.
      *
      * @param type a message class, or a common supertype of several

@@ -61,7 +61,7 @@ public final class Alone<C extends GeneratedContext<?>> {
 
     /** Creates a ref with the path {@code "/" + name} that records the messages and asks sent through it. */
     public <R extends ActorRef> R ref(String name, Class<R> ref) {
-        return ActorTypeLookup.byRef(ref).ref(new RecordingTarget(log, "/" + name, context::system));
+        return RecordingTarget.ref(ActorTypeLookup.byRef(ref), log, "/" + name, context::system);
     }
 
     /**

@@ -6,6 +6,7 @@ import dev.casty.testkit.Answer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Records the effects of a handler under test, and holds the stubbed replies to its asks. */
@@ -50,14 +51,16 @@ final class EffectLog {
     }
 
     @Nullable
-    Object ask(String path, Object message) {
+    Object ask(String path, Object message, Predicate<Throwable> isRefusal) {
         add(new Effect.Asked(path, message));
         for (var rule : rules) {
             if (rule.type().isInstance(message)) {
                 try {
                     return rule.reply(message);
                 } catch (Throwable e) {
-                    throw new ActorFailedException(path + " failed: " + e, e);
+                    throw e instanceof RuntimeException refusal && isRefusal.test(e)
+                            ? refusal
+                            : new ActorFailedException(path + " failed: " + e, e);
                 }
             }
         }

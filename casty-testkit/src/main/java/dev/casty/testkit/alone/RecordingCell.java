@@ -54,7 +54,7 @@ final class RecordingCell implements ActorCell {
     @Override
     public <C extends ActorRef> C actor(String name, ActorSpec<C> spec) {
         var path = self + "/" + name;
-        var child = spec.type().ref(new RecordingTarget(log, path, this::system));
+        var child = RecordingTarget.ref(spec.type(), log, path, this::system);
         log.add(new Effect.Spawned(path));
         children.add(child);
         return child;

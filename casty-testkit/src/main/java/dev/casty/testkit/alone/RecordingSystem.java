@@ -15,7 +15,7 @@ record RecordingSystem(EffectLog log, InstantSource clock) implements ActorSyste
 
     @Override
     public <R extends ActorRef> R actor(String name, ActorSpec<R> spec) {
-        return spec.type().ref(new RecordingTarget(log, "/" + name, () -> this));
+        return RecordingTarget.ref(spec.type(), log, "/" + name, () -> this);
     }
 
     @Override

@@ -1,15 +1,32 @@
 package dev.casty.testkit.alone;
 
+import dev.casty.ActorRef;
 import dev.casty.ActorSystem;
+import dev.casty.spi.ActorType;
 import dev.casty.spi.OnceKey;
 import dev.casty.spi.Target;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The target of a ref that records sends and asks as effects instead of delivering them. */
-record RecordingTarget(EffectLog log, String path, Supplier<ActorSystem> owner) implements Target {
+/**
+ * The target of a ref that records sends and asks as effects instead of delivering them.
+ *
+ * @param isRefusal selects the exceptions of a stub that an ask throws unwrapped
+ */
+record RecordingTarget(EffectLog log, String path, Supplier<ActorSystem> owner, Predicate<Throwable> isRefusal)
+        implements Target {
+    /** Creates a target that is not asked. */
+    RecordingTarget(EffectLog log, String path, Supplier<ActorSystem> owner) {
+        this(log, path, owner, any -> false);
+    }
+
+    static <R extends ActorRef> R ref(ActorType<?, R> type, EffectLog log, String path, Supplier<ActorSystem> owner) {
+        return type.ref(new RecordingTarget(log, path, owner, type::isRefusal));
+    }
+
     @Override
     public void tell(Object message) {
         log.add(new Effect.Sent(path, message));
@@ -17,7 +34,7 @@ record RecordingTarget(EffectLog log, String path, Supplier<ActorSystem> owner) 
 
     @Override
     public @Nullable Object ask(Object message, @Nullable Duration timeout) {
-        return log.ask(path, message instanceof OnceKey.Request once ? once.message() : message);
+        return log.ask(path, message instanceof OnceKey.Request once ? once.message() : message, isRefusal);
     }
 
     @Override

@@ -21,6 +21,7 @@ import dev.casty.journal.MemoryJournal;
 import dev.casty.saga.GetResult;
 import dev.casty.saga.SagaFailedException;
 import dev.casty.testkit.Simulation;
+import dev.casty.testkit.alone.Alone;
 import dev.casty.tests.calls.Till.Way;
 import dev.casty.tests.guarantees.program.Storage;
 import java.io.IOException;
@@ -233,6 +234,23 @@ class DeclaredRefusalsTest {
             jar.send(new Jar.Grab());
 
             assertThatThrownBy(() -> jar.ask(new Jar.Grab())).hasMessage("2 cents are missing");
+        });
+    }
+
+    @Test
+    void aStubRefusesLikeTheActorItStandsFor() {
+        var alone = Alone.with(CustomerContext.class);
+        alone.answer(Card.Spend.class, order -> {
+            throw new InsufficientFunds(1);
+        });
+        assertThatThrownBy(() -> alone.ref("card", CardRef.class).ask(new Card.Spend(1)))
+                .isInstanceOf(InsufficientFunds.class);
+
+        Simulation.run(1, simulation -> {
+            var jar = simulation.fake("jar", JarRef.class).answer(Jar.Grab.class, order -> {
+                throw new InsufficientFunds(1);
+            });
+            assertThatThrownBy(() -> jar.ref().ask(new Jar.Grab())).isInstanceOf(InsufficientFunds.class);
         });
     }
 
