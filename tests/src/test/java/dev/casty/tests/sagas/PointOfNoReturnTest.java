@@ -10,6 +10,7 @@ import dev.casty.saga.Cancel;
 import dev.casty.saga.Resolve;
 import dev.casty.saga.Resume;
 import dev.casty.saga.SagaStatus.Phase;
+import dev.casty.saga.StepInterceptor;
 import dev.casty.tests.sagas.Market.Fault;
 import dev.casty.tests.sagas.Sale.Option;
 import java.time.Duration;
@@ -84,6 +85,24 @@ class PointOfNoReturnTest {
 
             assertThat(sales.settled().phase()).isEqualTo(Phase.UNDONE);
             assertThat(sales.gains()).containsOnly(0);
+        });
+    }
+
+    @Test
+    void anUndoMethodCanBeSkippedOnlyOnceItHasFailed() {
+        Sales.simulate(sales -> {
+            sales.sim().provide(StepInterceptor.class, (id, isUndo) -> {
+                if (isUndo) {
+                    throw new IllegalStateException("the service is down");
+                }
+            });
+            sales.place(Option.APPROVED);
+            sales.sim().slowDisk(Duration.ofMillis(2), Duration.ofMillis(2));
+            sales.sale().send(new Cancel("not approved"));
+            assertThatThrownBy(() -> sales.sale().ask(Resolve.skip("debit"))).hasMessageContaining("hasn't failed");
+
+            sales.settled();
+            assertThat(sales.sale().ask(Resolve.skip("debit")).phase()).isEqualTo(Phase.UNDONE);
         });
     }
 

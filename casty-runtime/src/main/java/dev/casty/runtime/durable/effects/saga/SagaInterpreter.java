@@ -221,6 +221,12 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
     }
 
     private Optional<String> obstacleTo(Resolve decision) {
+        boolean skipsUndo =
+                decision.action() == Resolve.Action.SKIP && driver.state().isAttempting(decision.step(), true);
+        if (skipsUndo && !session.activation.failures.hasFailing()) {
+            // The decision was probably made about the step, before another one began to undo it.
+            return Optional.of("is undoing the step " + decision.step() + ", and that hasn't failed");
+        }
         return driver.machine()
                 .whyNotResolvable(decision, !session.notes.refusedCalls().isEmpty());
     }
