@@ -167,6 +167,25 @@ class LimitTest {
     }
 
     @Test
+    void aDeliveryThatHasReachedTheQueueAfterAFailoverIsNotStuck() {
+        ClusterSimulation.runWithSharedJournal(1, NODES, sim -> {
+            var server = new MailServer();
+            IntStream.range(0, NODES).forEach(node -> sim.provide(node, MailServer.class, server));
+            sim.limit(LimitOverride.of("mail").starts(1).per(Duration.ofHours(1)));
+            IntStream.range(0, 10)
+                    .forEach(each -> SubscriberRef.of(sim.node(0), each).ask(new Subscriber.Notify()));
+            runFor(1, server, sim::advance);
+            sim.kill(2);
+            sim.advance(Duration.ofSeconds(80));
+
+            assertThat(figure(sim.node(0), "casty.limit.waiting") + figure(sim.node(1), "casty.limit.waiting"))
+                    .isEqualTo(9);
+            assertThat(figure(sim.node(0), "casty.effects.stuck") + figure(sim.node(1), "casty.effects.stuck"))
+                    .isZero();
+        });
+    }
+
+    @Test
     void anOverrideHoldsOnAllNodesAndAfterTheirRestart() {
         ClusterSimulation.run(1, NODES, sim -> {
             var server = new MailServer();

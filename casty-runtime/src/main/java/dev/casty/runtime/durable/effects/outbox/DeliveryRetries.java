@@ -9,6 +9,7 @@ import dev.casty.journal.JournalException;
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
+import dev.casty.runtime.actor.delivery.QueueTicket;
 import dev.casty.runtime.actor.host.GivenUpDelivery;
 import dev.casty.runtime.actor.host.MissingActor;
 import dev.casty.runtime.actor.retry.AttemptHistory;
@@ -19,6 +20,7 @@ import dev.casty.runtime.durable.effects.context.EffectContext;
 import dev.casty.runtime.durable.effects.context.FailureTracker.Subject;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Applies the retry policy to the failed attempts of an {@link OutboxSender}. Confined to the actor's thread. */
 final class DeliveryRetries {
@@ -53,15 +55,12 @@ final class DeliveryRetries {
             boolean isPermanent,
             boolean isCurrentRound) {
         var ticket = DeliveredMessage.ticketIn(failure);
-        if (ticket != null || isHandlerFailure(failure) || DeliveredMessage.isWaiting(failure)) {
-            delivery.entry.discardTicket(); // the limit's queue has seen it
-        }
         if (ticket != null || DeliveredMessage.isWaiting(failure)) {
-            destination.headAtLastSweep = null;
-            if (isCurrentRound) {
-                backOff(destination, ticket != null ? sender.parking().park(destination, delivery, ticket) : 0);
-            }
+            waitsForPermit(destination, delivery, ticket, isCurrentRound);
             return;
+        }
+        if (isHandlerFailure(failure)) {
+            delivery.entry.discardTicket();
         }
         var subject = Subject.of(delivery.entry, destination.receiver.path());
         destination.hasStopped |= failure instanceof ActorStoppedException;
@@ -99,6 +98,20 @@ final class DeliveryRetries {
                 head.finalFailure = Descriptions.withRootCause(failure);
             }
             backOff(destination, attempts);
+        }
+    }
+
+    /** Waiting is no failure. It also shows that the receiver is reachable, so earlier misses no longer count. */
+    private void waitsForPermit(
+            Destination destination, PendingDelivery delivery, @Nullable QueueTicket ticket, boolean isCurrentRound) {
+        delivery.entry.discardTicket();
+        destination.headAtLastSweep = null;
+        var history = activation.failures.isEmpty() ? null : activation.failures.of(delivery.entry.id());
+        if (history != null && history.attempts().failures() == 0) {
+            activation.failures.clear(delivery.entry);
+        }
+        if (isCurrentRound) {
+            backOff(destination, ticket == null ? 0 : sender.parking().park(destination, delivery, ticket));
         }
     }
 
