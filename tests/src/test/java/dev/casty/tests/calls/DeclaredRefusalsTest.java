@@ -37,7 +37,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the exceptions in {@code @Actor(refusals = ...)}: what they roll back, and how they reach callers. */
 class DeclaredRefusalsTest {
-    @Actor(refusals = InsufficientFunds.class)
+    /** Has no string in its messages, but one of its refusals needs a codec for its own message. */
+    @Actor(refusals = {InsufficientFunds.class, IllegalStateException.class})
     @Prefix("Jar")
     static final class Jar {
         record Grab() {}

@@ -157,6 +157,8 @@ public final class ExceptionReader {
         return ExceptionParts.of(compilation, actor, type).map(parts -> {
             types.recordUse(type);
             types.recordUse(parts.constructor());
+            // The message has no field, and the actor may use no other string.
+            table.add(compilation.elements().getTypeElement("java.lang.String").asType(), actor);
             parts.used().forEach(each -> {
                 types.recordUse(each);
                 table.add(ExceptionParts.typeOf(each), each);
