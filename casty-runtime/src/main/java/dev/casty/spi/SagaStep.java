@@ -1,6 +1,7 @@
 package dev.casty.spi;
 
 import dev.casty.saga.StepId;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +23,9 @@ public final class SagaStep {
     private boolean isPointOfNoReturn;
     private boolean isRetired;
     private String replacement = "";
-    private Reach reach = Reach.BOTH;
+    private Reach reach = Reach.EXTERNAL;
     private Reach undoReach = Reach.ACTORS;
+    private @Nullable List<Class<?>> receivers;
 
     /** The annotation of the step's method. */
     public enum Kind {
@@ -110,6 +112,17 @@ public final class SagaStep {
     public SagaStep undoReach(Reach ways) {
         undoReach = ways;
         return this;
+    }
+
+    /** Sets the classes of all refs to which the step sends calls or deliveries. */
+    public SagaStep receivers(Class<?>... refs) {
+        receivers = List.of(refs);
+        return this;
+    }
+
+    /** Returns whether the step may send calls or deliveries to a ref of this class. */
+    public boolean maySendTo(Class<?> ref) {
+        return reach != Reach.EXTERNAL && (receivers == null || receivers.contains(ref));
     }
 
     public String name() {

@@ -38,6 +38,13 @@ final class CellSagas {
                 && interpreter(cell, saga, cell.context(), receiver -> {}).isObsolete(message);
     }
 
+    /** Keeps an ordinary handler from deleting a saga together with what it owes. */
+    static void checkDeletion(Cell cell) {
+        if (cell.instanceIfAny() instanceof SagaActor<?> saga) {
+            interpreter(cell, saga, cell.context(), receiver -> {}).checkDeletion();
+        }
+    }
+
     /** Passes the result of a call to its {@code @OnResult} method. Returns false if there is none. */
     static boolean handleResult(Cell cell, CallResult message) throws Throwable {
         if (cell.instance() instanceof SagaActor<?> saga) {

@@ -1,6 +1,7 @@
 package dev.casty.tests.sagas;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.saga.Abort;
 import dev.casty.saga.Cancel;
@@ -102,6 +103,33 @@ class SagaObligationsTest {
             assertThat(sales.market().booked).isEmpty();
             assertThat(sales.gains()).containsOnly(0);
             assertThat(sales.deadLetters()).containsExactly("Till.Change");
+        });
+    }
+
+    @Test
+    void aCallToAnExternalSystemIsUndoneIfItIsRefusedAfterALostResponse() {
+        for (var faults : List.of(List.of(Fault.REFUSE), List.of(Fault.LOSE_RESPONSE, Fault.REFUSE))) {
+            Sales.simulate(sales -> {
+                sales.market().faults.addAll(faults);
+
+                assertThat(sales.place(Option.GATEWAY).reason()).isEqualTo("charge was refused: the offer has expired");
+                assertThat(sales.market().booked).isEmpty();
+                assertThat(sales.market().requests).hasSize(faults.size() == 1 ? 1 : 3);
+            });
+        }
+    }
+
+    @Test
+    void aHandlerCannotDeleteASagaThatOwesAnUndo() {
+        Sales.simulate(sales -> {
+            sales.place(Option.APPROVED);
+            assertThatThrownBy(() -> sales.sale().ask(new Sale.Forget())).hasMessageContaining("half done");
+
+            sales.sale().ask(new Cancel("forget me"));
+            sales.settled();
+            sales.sale().ask(new Sale.Forget());
+            assertThat(SaleRef.find(sales.sim().system(), "1")).isEmpty();
+            assertThat(sales.gains()).containsOnly(0);
         });
     }
 

@@ -3,6 +3,7 @@ package dev.casty.tests.sagas;
 import dev.casty.Result;
 import dev.casty.annotation.Await;
 import dev.casty.annotation.Keyed;
+import dev.casty.annotation.On;
 import dev.casty.annotation.OnResult;
 import dev.casty.annotation.Provided;
 import dev.casty.annotation.Saga;
@@ -25,6 +26,7 @@ abstract class Sale {
         INSURED,
         BONUS,
         DECLINED,
+        GATEWAY,
         APPROVED,
         BROKEN,
         SHIPPED,
@@ -32,6 +34,8 @@ abstract class Sale {
     }
 
     record Place(List<Option> options) {}
+
+    record Forget() {}
 
     record Approve(@Sensitive String by) {}
 
@@ -75,6 +79,11 @@ abstract class Sale {
         }
     }
 
+    @Step(when = "usesGateway", undo = "uncharge")
+    void charge(StepId id, SaleContext ctx) {
+        ctx.call(GatewayRef.of(ctx), new Gateway.Charge(id, true));
+    }
+
     @Await(when = "needsApproval", timeout = "1h")
     void approval(Approve approval) {}
 
@@ -94,6 +103,14 @@ abstract class Sale {
         market.book(id);
     }
 
+    @On
+    void forget(Forget request, SaleContext ctx) {
+        ctx.deleteState();
+    }
+
+    @OnResult(Gateway.class)
+    void charged(Gateway.Charge charge, Result<Void> result) {}
+
     @OnResult(Till.class)
     void changed(Till.Change change, Result<Void> result) {
         if (change.cents() == -100 && options.contains(Option.DOUBTED)) {
@@ -112,6 +129,14 @@ abstract class Sale {
     void takeBack(@Provided Market market, StepId id, SaleContext ctx) {
         ctx.deliverTo(TillRef.of(ctx, "club")).send(new Till.Change(-5));
         market.cancel(id);
+    }
+
+    void uncharge(StepId id, SaleContext ctx) {
+        ctx.call(GatewayRef.of(ctx), new Gateway.Charge(id, false));
+    }
+
+    boolean usesGateway() {
+        return options.contains(Option.GATEWAY);
     }
 
     boolean isInsured() {

@@ -20,6 +20,7 @@ public record SagaNotes(StateParts parts) {
     private static final String LEDGER = PREFIX;
     private static final String REFUSAL = PREFIX + ":refusal";
     private static final String OUTSIDE_CALL = PREFIX + ":outside:";
+    private static final String DOUBTED_CALL = PREFIX + ":doubted:";
     private static final String HELD = PREFIX + ":held:";
     private static final String REFUSED_CALL = HELD + "call:";
     private static final String EARLY = HELD + "early:";
@@ -79,6 +80,19 @@ public record SagaNotes(StateParts parts) {
 
     public void setOutsideCall(String id, boolean isOutside) {
         set(OUTSIDE_CALL + id, isOutside ? StoredReply.none("") : null);
+    }
+
+    /** Records, between two handlers, that a call may have taken effect before it was refused. */
+    public void doubt(String id) {
+        parts.requests().note(DOUBTED_CALL + id, entry(DOUBTED_CALL + id, WakeTime.NEVER, StoredReply.none("")));
+    }
+
+    public boolean isDoubted(String id) {
+        return get(DOUBTED_CALL + id) != null;
+    }
+
+    public void clearDoubt(String id) {
+        set(DOUBTED_CALL + id, null);
     }
 
     /** Returns the number of open calls that belong to the current step. */

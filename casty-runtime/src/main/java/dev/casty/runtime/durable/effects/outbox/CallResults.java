@@ -9,6 +9,7 @@ import dev.casty.runtime.durable.effects.context.EffectContext;
 import dev.casty.runtime.durable.effects.context.EffectMessage;
 import dev.casty.runtime.durable.effects.context.FailureTracker.Subject;
 import dev.casty.runtime.durable.parts.CallTable;
+import dev.casty.runtime.durable.parts.SagaNotes;
 import dev.casty.runtime.durable.parts.StoredReply;
 import dev.casty.telemetry.ActorInfo;
 import dev.casty.telemetry.MessageInfo;
@@ -81,7 +82,10 @@ final class CallResults {
         Result<?> result = switch (outcome.state()) {
             case DONE ->
                 new Result.Done<@Nullable Object>(outcome.reply(type.codecs(), number, activation.host.surroundings()));
-            case REFUSED -> new Result.Refused<>(outcome.reason());
+            case REFUSED ->
+                new SagaNotes(activation.parts).isDoubted(call.id)
+                        ? new Result.Unknown<>()
+                        : new Result.Refused<>(outcome.reason());
             case PENDING, NO_REPLY ->
                 call.needsCertainty() && outcome.reason().endsWith(RequestTag.WITHDRAWN)
                         ? new Result.Refused<>(RequestTag.WITHDRAWN)

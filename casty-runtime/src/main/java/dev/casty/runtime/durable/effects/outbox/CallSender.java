@@ -16,6 +16,7 @@ import dev.casty.runtime.durable.effects.context.EffectContext;
 import dev.casty.runtime.durable.parts.CallTable;
 import dev.casty.runtime.durable.parts.CallTable.Call;
 import dev.casty.runtime.durable.parts.OutboxEntry;
+import dev.casty.runtime.durable.parts.SagaNotes;
 import dev.casty.runtime.durable.parts.StoredMessage;
 import dev.casty.runtime.durable.parts.StoredReply;
 import dev.casty.spi.Addresses;
@@ -220,6 +221,7 @@ public final class CallSender {
         } else if (failure != null && result.isPermanent() && !isDurable) {
             // A durable receiver refuses with a status instead, once the refusal is committed.
             var cause = Objects.requireNonNullElse(failure.getCause(), failure);
+            doubtIfRetried(attempt.delivery);
             reply = RequestStatus.refused(
                     DeclaredRefusal.isCauseOf(failure) ? new DeclaredRefusal((RuntimeException) cause) : cause);
         } else if (failure != null) {
@@ -230,6 +232,17 @@ public final class CallSender {
             call.confirmed(reply, attempt.destination.type, attempt.delivery.content);
         }
         return new AttemptResult(null, null, false);
+    }
+
+    /** A receiver that is not durable stands for an external system, where a failed attempt may have taken effect. */
+    private void doubtIfRetried(PendingDelivery delivery) {
+        var call = open.get(delivery.entry.id());
+        if (call != null
+                && call.isPending()
+                && call.needsCertainty()
+                && (delivery.hasLostAttempt || activation.failures.isFailing(call.id))) {
+            new SagaNotes(activation.parts).doubt(call.id);
+        }
     }
 
     /** Called if the receiver of a call has stopped for good. */

@@ -290,6 +290,20 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
         context.deleteState();
     }
 
+    /** Throws if a handler outside of the steps would drop an undo that is owed, or may soon be. */
+    public void checkDeletion() {
+        if (!isStarted() || driver.status().hasEnded() || session.isInMethod()) {
+            return;
+        }
+        var state = driver.state();
+        boolean isUnderway = state.stage() == Stage.CALLING || state.work().effect() != SagaState.Effect.NONE;
+        if (state.completed().stream().anyMatch(driver.plan::needsUndo)
+                || isUnderway && driver.plan.hasUndo(state.step())) {
+            throw new IllegalStateException(methods.name() + " must not delete its state at the step " + state.step()
+                    + ", because that would leave it half done: send it Cancel, and wait for its end");
+        }
+    }
+
     private void report(SagaState state) throws Exception {
         boolean lackedUndo = state.work().isUndo() && state.work().calls() == 0;
         if (state.stage() == Stage.BLOCKED && lackedUndo && driver.plan.hasUndo(state.step())) {

@@ -92,7 +92,9 @@ final class SagaMachine {
         if (!reason.isEmpty()) {
             return undoNext();
         }
-        replacements.promised().forEach(plan::indexOf); // after a rollback, waits for the release that has them
+        // After a rollback, a step that this release lacks may be one half of a pair.
+        replacements.promised().forEach(plan::indexOf);
+        completed.stream().filter(Completed::owesUndo).forEach(each -> plan.indexOf(each.step()));
         int at = index;
         for (; at < plan.steps().size() && !plan.applies(plan.steps().get(at), state()); at++) {
             replacements = plan.after(plan.steps().get(at), state());
@@ -204,8 +206,16 @@ final class SagaMachine {
         if (work.isUndo()) {
             return work.failure().isEmpty() ? undone() : block();
         }
-        boolean isLate = !work.givenUp().isEmpty() && work.calls() > 0 && !isAtFinalStep() && point.isEmpty();
+        boolean isLate = !work.givenUp().isEmpty() && work.calls() > 0 && canTakeBackCurrent();
         return work.failure().isEmpty() && !isLate ? succeeded() : failed(work.givenUp());
+    }
+
+    /** Whether a step that has succeeded can still give way to a timeout or a cancellation. */
+    private boolean canTakeBackCurrent() {
+        boolean isLast = plan.indexOf(step) == plan.steps().size() - 1;
+        return point.isEmpty()
+                && !isAtFinalStep()
+                && (current().undo() != null || current().isOptional() || !isLast);
     }
 
     // ---- waits, timeouts and cancellations
@@ -283,7 +293,7 @@ final class SagaMachine {
         if (point.isEmpty() && isAtFinalStep()) {
             point = step;
         }
-        if (!point.isEmpty()) {
+        if (!canTakeBackCurrent()) {
             reason = ""; // a cancellation came too late
         }
         completed.add(new Completed(step, Effect.COMMITTED, current().undo() != null));

@@ -27,8 +27,9 @@ record SagaMethods(SagaActor<?> saga, SagaSession session, SagaRun.Refusals refu
      * The outcome of a method that has not failed.
      *
      * @param isThrown whether the refusal was thrown, rather than passed to {@code ctx.refuse}
+     * @param isAbort whether it only counts as a refusal because {@code @Retry(abortOn)} lists it
      */
-    record Returned(int calls, @Nullable Throwable refusal, boolean isThrown) {
+    record Returned(int calls, @Nullable Throwable refusal, boolean isThrown, boolean isAbort) {
         /** Returns the end of a sentence about the step, or an empty string. */
         String failure() {
             return refusal == null ? "" : refusedFor(refusal.getMessage());
@@ -81,10 +82,11 @@ record SagaMethods(SagaActor<?> saga, SagaSession session, SagaRun.Refusals refu
         session.enter(scope);
         try {
             body.run();
-            return new Returned(session.leave(), refusal.get(), false);
+            return new Returned(session.leave(), refusal.get(), false, false);
         } catch (Exception e) {
-            if (e instanceof StepRefusedException || type.isRefusal(e) || RetryPolicy.aborts(message, type, e)) {
-                return new Returned(session.leave(), e, true);
+            boolean isRefusal = e instanceof StepRefusedException || type.isRefusal(e);
+            if (isRefusal || RetryPolicy.aborts(message, type, e)) {
+                return new Returned(session.leave(), e, true, !isRefusal);
             }
             throw e;
         } finally {
@@ -100,7 +102,7 @@ record SagaMethods(SagaActor<?> saga, SagaSession session, SagaRun.Refusals refu
             return returned;
         }
         session.activation.host.rollBackInPlace(refusal);
-        return new Returned(0, refusal, true);
+        return new Returned(0, refusal, true, returned.isAbort());
     }
 
     String name() {

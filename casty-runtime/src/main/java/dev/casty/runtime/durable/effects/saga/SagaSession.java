@@ -7,7 +7,9 @@ import dev.casty.runtime.durable.effects.outbox.OutboxSender;
 import dev.casty.runtime.durable.effects.outbox.RunningRepairs;
 import dev.casty.runtime.durable.parts.SagaNotes;
 import dev.casty.spi.GeneratedRef;
+import dev.casty.spi.SagaStep;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The part of a saga that lives as long as its activation, and so outlasts a failed handler. It knows which method is
@@ -18,9 +20,7 @@ public final class SagaSession {
     enum Scope {
         OUTSIDE,
         STEP,
-        UNDO,
-        /** The undo method of a step whose own calls and deliveries have had no effect. */
-        EXTERNAL_UNDO
+        UNDO
     }
 
     final EffectContext activation;
@@ -34,7 +34,12 @@ public final class SagaSession {
     /** The step of which this activation has begun an attempt. */
     String attempted = "";
 
+    /** The step that is being undone although its own calls and deliveries have had no effect, or null. */
+    @Nullable
+    SagaStep uncommitted;
+
     private Scope scope = Scope.OUTSIDE;
+    private boolean isInMethod;
     private int calls;
     private boolean hasDelivered;
 
@@ -47,6 +52,7 @@ public final class SagaSession {
 
     void enter(Scope entered) {
         scope = entered;
+        isInMethod = true;
         calls = 0;
         hasDelivered = false;
     }
@@ -59,12 +65,13 @@ public final class SagaSession {
     /** Returns the number of calls that were made in the scope. */
     int leave() {
         scope = Scope.OUTSIDE;
+        isInMethod = false;
         return calls;
     }
 
     /** Adds a delivery to the running handler's change. It is a call unless the timeout is zero. */
     public void deliver(GeneratedRef to, Object message, DeliveryTerms.Kind kind, long timeoutMillis) {
-        if (scope == Scope.EXTERNAL_UNDO && to.actorType().standsFor().durable()) {
+        if (scope == Scope.UNDO && reversesNothing(to)) {
             deadLetters.keepUnsent(to, message);
         } else if (timeoutMillis == 0) {
             hasDelivered = true;
@@ -75,6 +82,12 @@ public final class SagaSession {
             notes.setOutsideCall(sender.get().calls().latestId(), scope == Scope.OUTSIDE);
             calls++;
         }
+    }
+
+    private boolean reversesNothing(GeneratedRef to) {
+        return uncommitted != null
+                && uncommitted.maySendTo(to.getClass())
+                && to.actorType().standsFor().durable();
     }
 
     /** A step counts as done once it is committed, so its deliveries aren't given up unless their handler asks for that. */
@@ -89,6 +102,11 @@ public final class SagaSession {
                 || retry.maxAttempts().isEmpty()
                         && retry.timeLimit().isEmpty()
                         && retry.abortOn().isEmpty();
+    }
+
+    /** Whether a method with a role in the saga is running, as opposed to an ordinary handler or hook. */
+    boolean isInMethod() {
+        return isInMethod;
     }
 
     /** Lets an erasure follow the messages that the saga has stored for later steps. */

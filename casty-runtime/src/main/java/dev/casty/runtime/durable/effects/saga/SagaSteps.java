@@ -9,6 +9,7 @@ import dev.casty.runtime.durable.effects.saga.SagaMethods.Returned;
 import dev.casty.runtime.durable.effects.saga.SagaSession.Scope;
 import dev.casty.runtime.durable.effects.saga.SagaState.Effect;
 import dev.casty.runtime.durable.effects.saga.SagaState.Stage;
+import dev.casty.runtime.durable.parts.StoredReply;
 import dev.casty.spi.GeneratedContext;
 import dev.casty.spi.SagaStep;
 import java.util.Objects;
@@ -29,14 +30,22 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
             throw e;
         }
         if (returned.refusal() != null && machine.trustsRefusal()) {
-            warn("is undone because its final step " + step.name() + " was refused, but an attempt before a restart"
-                    + " may have taken effect. Check that, and declare"
-                    + " the step with pointOfNoReturn = true to have"
-                    + " such a saga wait for an operator");
+            weighRefusal(returned, step);
         }
         recordRefusal(returned.refusal());
         machine.attemptEnded(returned.calls(), returned.failure());
         driver.perform(nextIfDone(session.notes.countStepCalls()), false);
+    }
+
+    /** An exception in {@code abortOn}, such as a duplicate key, may be the very trace of an earlier attempt. */
+    private void weighRefusal(Returned returned, SagaStep step) {
+        if (returned.isAbort()) {
+            driver.machine().attemptFailed();
+        } else {
+            warn("is undone because its final step " + step.name() + " was refused, but an attempt before a restart"
+                    + " may have taken effect. Check that, and declare the step with pointOfNoReturn = true to have"
+                    + " such a saga wait for an operator");
+        }
     }
 
     /** A refused step is not undone, so its deliveries must not be committed. */
@@ -46,7 +55,7 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
         }
         warn("has rolled back the step " + driver.state().step() + " with its deliveries, because it called ctx.refuse."
                 + " To announce a refusal, deliver the message from an undo method");
-        return new Returned(returned.calls(), returned.refusal(), true);
+        return new Returned(returned.calls(), returned.refusal(), true, false);
     }
 
     private void warn(String text) {
@@ -72,12 +81,9 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
 
     private Scope scope() {
         var work = driver.state().work();
-        if (!work.isUndo()) {
-            return Scope.STEP;
-        }
-        return work.effect() == Effect.UNCERTAIN && driver.machine().current().reach() != SagaStep.Reach.EXTERNAL
-                ? Scope.EXTERNAL_UNDO
-                : Scope.UNDO;
+        session.uncommitted =
+                work.effect() == Effect.UNCERTAIN ? driver.machine().current() : null;
+        return work.isUndo() ? Scope.UNDO : Scope.STEP;
     }
 
     /**
@@ -103,7 +109,8 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
                     Objects.requireNonNull(session.activation.parts.calls().get(message.id())));
         }
         recordRefusal(returned.refusal() != null ? returned.refusal() : message.refusal());
-        var failure = returned.refusal() != null ? returned.failure() : failureOf(message.result(), outcome);
+        var failure = returned.refusal() != null ? returned.failure() : failureOf(message, outcome);
+        session.notes.clearDoubt(message.id());
         machine.answered(outcome, failure, returned.calls());
         driver.perform(nextIfDone(session.notes.countStepCalls() - 1), false);
     }
@@ -122,12 +129,17 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
         };
     }
 
-    private static String failureOf(Result<?> result, CallOutcome outcome) {
+    private String failureOf(CallResult message, CallOutcome outcome) {
+        var stored = Objects.requireNonNull(session.activation.parts.calls().get(message.id()), "call")
+                .reply();
         return switch (outcome) {
             case DONE -> "";
-            case REFUSED -> SagaMethods.refusedFor(((Result.Refused<?>) result).reason());
+            case REFUSED -> SagaMethods.refusedFor(stored.reason());
             case WITHDRAWN -> "has a call that was withdrawn";
-            case UNKNOWN -> "has a call with an unknown result";
+            case UNKNOWN ->
+                stored.state() == StoredReply.State.REFUSED
+                        ? SagaMethods.refusedFor(stored.reason())
+                        : "has a call with an unknown result";
         };
     }
 

@@ -1,11 +1,13 @@
 package dev.casty.runtime.durable.effects.saga;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.depth.Depth;
 import dev.casty.runtime.durable.effects.saga.Explorer.Shape;
 import dev.casty.runtime.durable.effects.saga.SagaMachine.Next;
 import dev.casty.runtime.durable.effects.saga.SagaState.Stage;
+import dev.casty.saga.SagaStatus.Phase;
 import dev.casty.spi.SagaStep;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -46,6 +48,29 @@ class SagaMachineTest {
             }
         }
         return machine.state();
+    }
+
+    @Test
+    void aReleaseThatLacksAStepWhoseUndoIsOwedCannotContinue() {
+        var wait = SagaStep.await("wait", (id, message) -> {});
+        var started = run(SagaState.NEW, new ArrayList<>(), step("fee").undo("refund", (id, message) -> {}), wait);
+
+        assertThatThrownBy(() -> run(started, new ArrayList<>(), wait)).hasMessageContaining("has no step fee");
+    }
+
+    @Test
+    void aLastStepThatNothingCanUndoCompletesTheSagaDespiteATimeoutAndACancellation() {
+        var machine = new SagaMachine(new SagaPlan("saga", List.of(step("pay"))), SagaState.NEW);
+        machine.start();
+        machine.decided(true);
+        machine.attemptEnded(1, "");
+        machine.timedOut();
+        machine.cancel("too slow", false);
+        machine.answered(SagaMachine.CallOutcome.DONE, "", 0);
+        machine.callsEnded();
+        machine.decided(true);
+
+        assertThat(machine.state().phase()).isEqualTo(Phase.COMPLETED);
     }
 
     @Test
