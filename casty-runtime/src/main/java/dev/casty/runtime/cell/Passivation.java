@@ -99,6 +99,9 @@ final class Passivation {
         if (cell.is(CellState.RUNNING) && passivation != null && hasNoWork(cold) && !cell.hasMessages()) {
             CellEffects.ifPresent(cell, ActorEffects::beforePassivation);
             cell.enter(CellState.PASSIVATING);
+            passivation
+                    .cancelTimer(); // or it would reactivate the actor if the last write takes longer than the idle
+                                    // time
             cold.forwarding = passivation.forwarding;
             if (passivation.isLocal() && cold.persistence != null) {
                 passivation.storeSpec(cold.persistence);

@@ -12,7 +12,7 @@ import java.util.Collections;
 import java.util.List;
 
 @Saga
-@Keyed("limits.invoice")
+@Keyed(value = "limits.invoice", idle = "200ms")
 abstract class Invoice {
     /** A large invoice takes many places in a queue, so that a few invoices fill it. */
     record Issue(int bytes) {}
@@ -21,14 +21,16 @@ abstract class Invoice {
     static final class Bank {
         final List<Integer> charged = Collections.synchronizedList(new ArrayList<>());
         final List<Integer> released = Collections.synchronizedList(new ArrayList<>());
+        final List<Integer> activated = Collections.synchronizedList(new ArrayList<>());
         boolean isDown;
     }
 
     private final int number;
     String document = "";
 
-    Invoice(int number) {
+    Invoice(int number, @Provided Bank bank) {
         this.number = number;
+        bank.activated.add(number);
     }
 
     @Start

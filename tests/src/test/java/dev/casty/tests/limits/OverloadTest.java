@@ -85,6 +85,17 @@ class OverloadTest {
     }
 
     @Test
+    void aParkedSenderStaysPassivatedIfItsLastWriteOutlastsItsIdleTime() {
+        withBacklog(sim -> {
+            sim.slowDisk(Duration.ofMillis(300), Duration.ofMillis(300));
+            InvoiceRef.of(sim.system(), INVOICES).ask(new Invoice.Issue(0));
+            sim.advance(Duration.ofSeconds(8));
+
+            assertThat(bank.activated).containsOnlyOnce(INVOICES);
+        });
+    }
+
+    @Test
     void aRaisedLimitDrainsTheBacklogBeforeItsTurnAndAnUnknownBacklogIsNotZero() {
         withBacklog(sim -> {
             sim.limit(LimitOverride.of("bank").starts(1_000));
