@@ -13,6 +13,16 @@ class BillingService {
     /** A stand-in that declines the card of every customer whose id starts with x. */
     @Bean
     PaymentProvider paymentProvider() {
-        return (idempotencyKey, customer, cents) -> !customer.startsWith("x");
+        return new PaymentProvider() {
+            @Override
+            public boolean charge(String idempotencyKey, String customer, int cents) {
+                return !customer.startsWith("x");
+            }
+
+            @Override
+            public void refund(String idempotencyKey) {
+                // The stand-in moves no money.
+            }
+        };
     }
 }

@@ -11,7 +11,10 @@ import dev.casty.annotation.Step;
 import dev.casty.saga.StepId;
 import java.time.Duration;
 
-/** Collects one invoice: by card, by card again three days later, or by a bank transfer within two weeks. */
+/**
+ * Collects one invoice: by card, by card again three days later, or by a bank transfer within two weeks. It can be canceled
+ * until it settles the invoice, which refunds any charge.
+ */
 @Saga
 @Keyed("dunning")
 abstract class Dunning {
@@ -33,7 +36,7 @@ abstract class Dunning {
     }
 
     // region limit
-    @Step(pointOfNoReturn = true)
+    @Step(undo = "refund")
     @Limit(name = "provider", concurrent = 8, starts = 100, per = "1s")
     void charge(@Provided PaymentProvider provider, StepId id) {
         isPaid = provider.charge(id.toString(), customer, cents);
@@ -45,7 +48,7 @@ abstract class Dunning {
     }
     // endregion limit
 
-    @Step(when = "isUnpaid")
+    @Step(when = "isUnpaid", undo = "refund")
     @Limit(name = "provider", concurrent = 8, starts = 100, per = "1s")
     void chargeAgain(@Provided PaymentProvider provider, StepId id) {
         charge(provider, id);
@@ -56,9 +59,14 @@ abstract class Dunning {
         isPaid = true;
     }
 
-    @Step
+    @Step(pointOfNoReturn = true)
     void settle(DunningContext ctx) {
         ctx.deliverTo(SubscriptionRef.of(ctx, customer)).send(new Subscription.Settle(cents, isPaid));
+    }
+
+    @Limit(name = "provider", concurrent = 8, starts = 100, per = "1s")
+    void refund(@Provided PaymentProvider provider, StepId id) {
+        provider.refund(id.toString());
     }
 
     boolean isUnpaid() {

@@ -2,7 +2,11 @@ package casty.samples.billing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.journal.MemoryJournal;
 import dev.casty.query.Listed;
+import dev.casty.saga.Cancel;
+import dev.casty.saga.GetStatus;
+import dev.casty.saga.SagaStatus;
 import dev.casty.stream.Logged;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.Simulation;
@@ -17,18 +21,41 @@ import org.junit.jupiter.api.Test;
 class BillingTest {
     private final Map<String, Integer> charges = new HashMap<>();
 
-    private boolean charge(String idempotencyKey, String customer, int cents) {
-        if (customer.startsWith("x")) {
-            return false;
+    private final PaymentProvider provider = new PaymentProvider() {
+        @Override
+        public boolean charge(String idempotencyKey, String customer, int cents) {
+            if (customer.startsWith("x")) {
+                return false;
+            }
+            charges.put(idempotencyKey, cents);
+            return true;
         }
-        charges.put(idempotencyKey, cents);
-        return true;
+
+        @Override
+        public void refund(String idempotencyKey) {
+            charges.remove(idempotencyKey);
+        }
+    };
+
+    @Test
+    void aDeclinedDunningCanBeCanceled() {
+        Simulation.run(1, new MemoryJournal(), sim -> {
+            sim.provide(PaymentProvider.class, provider);
+            var dunning = DunningRef.of(sim.system(), "xavier", 1);
+            dunning.ask(new Dunning.Collect(900));
+            sim.advance(Duration.ofDays(4));
+
+            dunning.ask(new Cancel("waived"));
+            sim.advance(Duration.ofMinutes(1));
+
+            assertThat(dunning.ask(new GetStatus()).phase()).isEqualTo(SagaStatus.Phase.UNDONE);
+        });
     }
 
     @Test
     void aYearOfRenewalsOnThreeNodes() {
         ClusterSimulation.runWithSharedJournal(1, 3, cluster -> {
-            IntStream.range(0, 3).forEach(node -> cluster.provide(node, PaymentProvider.class, this::charge));
+            IntStream.range(0, 3).forEach(node -> cluster.provide(node, PaymentProvider.class, provider));
             var system = cluster.node(0);
             List.of("ada", "bob", "xavier", "xenia")
                     .forEach(each -> SubscriptionRef.of(system, each)
@@ -57,7 +84,7 @@ class BillingTest {
         Simulation.crashAtEveryCommit(
                 sim -> {
                     charges.clear();
-                    sim.provide(PaymentProvider.class, this::charge);
+                    sim.provide(PaymentProvider.class, provider);
                     SubscriptionRef.of(sim.system(), "ada").ask(new Subscription.Subscribe("ada@example.org", 900));
                 },
                 Duration.ofMinutes(2),
