@@ -78,6 +78,8 @@ class SagaSchemaTest {
         a:by=b go b -> a go b                                 | 0776] the step a is no longer replaced by b
         a go b -> a:by=b go b                                 | 0776] the step a is replaced by the existing step b
         go -> a go b                                          | 0776] the step b is added together with a
+        go -> a:retired go b:when=ranA:retired                | retire only a: remove @Retired from b;
+        go -> a:retired go -> a:retired go b:retired          | 0776] the step b is added as retired, like a
         a b go -> a:retired b:retired go                      | 0776] the step b is retired as well as a
         a:retired b:when=ranA -> a:retired b:when=ranA:retired | 0776] the step b is retired as well as a
         a go b -> a:when=isLarge go b:when=isLarge            | 0776] the step b shares a changed condition with a
@@ -98,6 +100,7 @@ class SagaSchemaTest {
         a go -> a:by=- go b -> a:by=- go b c d
         a go -> a go b:by=a -> a:by=b go b -> a:by=b go b:by=c c
         a:when=isLarge b:when=isLarge -> a:when=isBig b:when=isBig -> a:when=isHuge b:when=ranA
+        go -> a:retired go b:when=ranA -> a go b:when=ranA
         go -> a go b:when=ranA -> a:retired go b:when=ranA
         """)
     void aSafeChangeIsAccepted(String releases) {
@@ -116,7 +119,7 @@ class SagaSchemaTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"go, a go b", "a go b, a:retired go b:retired"})
+    @CsvSource({"go, a go b", "a go b, a:retired go b:retired", "go, a:retired go b:retired"})
     void theSuggestedLineAcceptsAChangeToIndependentSteps(String before, String after) throws IOException {
         var module = new SchemaModule(temp).release(saga(before));
         var line = module.check(saga(after))

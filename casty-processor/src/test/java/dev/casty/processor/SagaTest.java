@@ -134,7 +134,7 @@ class SagaTest {
         1 | PAY @Step void mail(StepId id) {}
         1 | PAY @Await(timeout = "1d") void signed(String name) {}
         1 | PAY @Step(pointOfNoReturn = true) void ship(StepId id) {} @Step void mail(StepId id) {}
-        0 | PAY @Step void note() {} @Await void signed(String name) {} @Step(optional = true) void mail(StepId id) {}
+        0 | PAY @Step void note() {} @Step(optional = true) void mail(StepId id) {}
         0 | @Step(pointOfNoReturn = true) void ship() {} PAY @Step void mail(StepId id) {}
         0 | @SuppressWarnings("CASTY-0775") PAY @Step void mail(StepId id) {}
         """)

@@ -34,7 +34,7 @@ abstract class Journey {
         done++;
     }
 
-    @Step
+    @Step(pointOfNoReturn = true)
     void car(JourneyContext ctx) {
         done++;
         for (int i = 0; i < calls; i++) {

@@ -37,6 +37,11 @@ record SagaHistory(Evolution evolution) {
         return !step.isRetired() && (!recorded.exists() || wasRetired(step) && !wasActive(step));
     }
 
+    /** Returns whether a step is retired although no release has run it, which prepares a rollback of the next release. */
+    boolean isStaged(Step step) {
+        return step.isRetired() && (!recorded(step).exists() || wasRetired(step) && !wasActive(step));
+    }
+
     boolean isNewlyRetired(Step step) {
         return step.isRetired() && wasActive(step) && !wasRetired(step);
     }

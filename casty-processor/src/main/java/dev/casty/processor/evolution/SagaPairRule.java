@@ -20,7 +20,10 @@ record SagaPairRule(SagaHistory history) {
     Stream<Violation> check() {
         return history.steps().stream()
                 .filter(each -> each.kind() == SagaModel.Kind.STEP)
-                .flatMap(each -> (each.isRetired() ? retired(each) : added(each).or(() -> changed(each))).stream());
+                .flatMap(each -> (each.isRetired()
+                                ? retired(each).or(() -> staged(each))
+                                : added(each).or(() -> changed(each)))
+                        .stream());
     }
 
     private Stream<Step> earlier(Step step) {
@@ -66,6 +69,25 @@ record SagaPairRule(SagaHistory history) {
                                         + ";",
                                 "otherwise, or once all sagas that ran " + first.name() + " have ended, "
                                         + adding(step, StepFacts.RETIRED)));
+    }
+
+    /** A release that has both steps as retired, to allow a rollback, skips the second in a saga that has run the first. */
+    private Optional<Violation> staged(Step step) {
+        if (history.recorded(step).exists() || step.replacement().isPresent()) {
+            return Optional.empty();
+        }
+        return earlier(step)
+                .filter(each -> history.isStaged(each) && each.replacement().isEmpty())
+                .findFirst()
+                .map(first -> history.violation(
+                                Code.INCONSISTENT_SAGA, step, "is added as retired, like " + first.name(), List.of())
+                        .because("after a rollback to this release, a saga that has run " + first.name()
+                                + " would skip " + step.name())
+                        .help(
+                                "if it depends on " + first.name() + ", retire only " + first.name()
+                                        + ": remove @Retired from " + step.name()
+                                        + (step.conditionCode().readsProgress() ? "" : ", " + following(first)) + ";",
+                                "otherwise " + adding(step, StepFacts.RETIRED)));
     }
 
     private Optional<Violation> changed(Step step) {

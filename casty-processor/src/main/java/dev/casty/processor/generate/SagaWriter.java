@@ -312,7 +312,7 @@ public final class SagaWriter {
                         saga.actor().nestedClass("Undo" + step.identifier()),
                         call(undo),
                         REACH,
-                        step.undoReach()));
+                        step.undoEffects().reach()));
         if (step.isRetired()) {
             all.add(".retired($S)", step.replacement().orElse(""));
         }
@@ -323,7 +323,15 @@ public final class SagaWriter {
             all.add(".timeout(() -> $L)", SupervisionWriter.duration(step.timeout()));
         }
         if (step.kind() == SagaModel.Kind.STEP) {
-            all.add(".reach($T.$L)", REACH, step.reach());
+            all.add(".reach($T.$L)", REACH, step.effects().reach());
+        }
+        var receivers = step.effects().receivers();
+        if (step.effects().reach() == SagaModel.Reach.BOTH && step.undo() != null && !receivers.isEmpty()) {
+            all.add(
+                    ".receivers($L)",
+                    receivers.stream()
+                            .map(each -> CodeBlock.of("$T.class", each))
+                            .collect(CodeBlock.joining(", ")));
         }
         return all.add(step.isOptional() ? ".optional()" : "")
                 .add(step.isPointOfNoReturn() ? ".pointOfNoReturn()" : "")

@@ -118,9 +118,8 @@ public record SagaModel(
             boolean isPointOfNoReturn,
             boolean isRetired,
             String replacedBy,
-            Reach reach,
-            Reach undoReach,
-            boolean callsAndDelivers,
+            StepEffects effects,
+            StepEffects undoEffects,
             ConditionCode conditionCode) {
         /** The value of {@code Retired.NOTHING}. */
         public static final String NOTHING = "-";

@@ -3,6 +3,7 @@ package dev.casty.processor.read;
 import com.palantir.javapoet.AnnotationSpec;
 import com.palantir.javapoet.ClassName;
 import dev.casty.processor.model.SagaModel;
+import dev.casty.processor.model.StepEffects;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.model.declaration.Parameter;
 import dev.casty.processor.model.declaration.ProvidedParameter;
@@ -19,7 +20,7 @@ import dev.casty.processor.read.element.TypeHierarchy;
 import dev.casty.processor.read.handler.LimitReader;
 import dev.casty.processor.read.handler.MethodReader;
 import dev.casty.processor.read.saga.ConditionReader;
-import dev.casty.processor.read.saga.ReachReader;
+import dev.casty.processor.read.saga.EffectsReader;
 import dev.casty.processor.read.saga.SagaSource;
 import dev.casty.processor.read.type.TypeReader;
 import dev.casty.processor.read.type.TypeTableReader;
@@ -54,7 +55,7 @@ public final class SagaReader {
     private final TypeReader types;
     private final MethodReader methods;
     private final SagaSource source;
-    private final ReachReader reaches;
+    private final EffectsReader effects;
     private final List<ExecutableElement> declared;
 
     private SagaReader(Compilation compilation, TypeElement saga) {
@@ -63,7 +64,7 @@ public final class SagaReader {
         types = new TypeReader(compilation, saga);
         methods = new MethodReader(compilation, types, saga, GeneratedNames.name(saga, GeneratedNames.Role.CONTEXT));
         source = new SagaSource(compilation, saga);
-        reaches = new ReachReader(source, saga);
+        effects = new EffectsReader(compilation, source, saga);
         declared = ElementFilter.methodsIn(saga.getEnclosedElements());
     }
 
@@ -208,20 +209,20 @@ public final class SagaReader {
                         .flatMap(each -> text(each, "replacedBy"))
                         .map(this::stableName)
                         .orElse(""),
-                reach(method),
+                effects(method, undo == null ? "" : undo.name()),
                 text(annotation, "undo").stream()
                         .flatMap(this::named)
-                        .map(this::reach)
+                        .map(each -> effects(each, ""))
                         .findFirst()
-                        .orElse(SagaModel.Reach.BOTH),
-                reaches.callsAndDelivers(method),
+                        .orElse(StepEffects.UNKNOWN),
                 when == null ? SagaModel.ConditionCode.NONE : ConditionReader.read(source, when.name()));
     }
 
-    private SagaModel.Reach reach(ExecutableElement method) {
-        return reaches.read(
+    private StepEffects effects(ExecutableElement method, String undo) {
+        return effects.read(
                 method,
-                !method(method).method().parameters(Parameter.Role.CONTEXT).isEmpty());
+                !method(method).method().parameters(Parameter.Role.CONTEXT).isEmpty(),
+                undo);
     }
 
     private String stepName(ExecutableElement method) {

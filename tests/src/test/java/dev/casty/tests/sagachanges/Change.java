@@ -35,6 +35,11 @@ enum Change {
     DECLARE_THE_POINT_OF_NO_RETURN("debit credit! approval", "debit credit!:pointOfNoReturn approval"),
     MAKE_A_STEP_OPTIONAL("debit tip approval credit!", "debit tip:optional approval credit!"),
     ADD_A_PAIR("debit approval credit!", "fee debit approval collect:when=paidFee credit!"),
+    ADD_A_PAIR_AND_ROLL_BACK(
+            List.of(0, 1, 2, 1),
+            "debit approval credit!",
+            "fee:retired debit approval collect:when=paidFee credit!",
+            "fee debit approval collect:when=paidFee credit!"),
     RETIRE_A_PAIR("fee debit collect credit!", "fee:retired debit collect:when=paidFee credit!"),
     LET_A_STEP_FOLLOW_ITS_PARTNER(
             "fee:when=isLarge debit collect:when=isLarge credit!",

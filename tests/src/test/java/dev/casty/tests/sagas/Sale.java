@@ -70,6 +70,7 @@ abstract class Sale {
     }
 
     @Step(when = "hasBonus", undo = "takeBack")
+    @SuppressWarnings("CASTY-0775") // the delivery is the subject of the tests
     void bonus(@Provided Market market, StepId id, SaleContext ctx) {
         ctx.deliverTo(TillRef.of(ctx, "club")).send(new Till.Change(5));
         if (options.contains(Option.DECLINED)) {

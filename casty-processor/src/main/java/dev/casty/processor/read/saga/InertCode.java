@@ -37,7 +37,12 @@ final class InertCode {
 
     /** Returns whether a static field is a plain constant, or a logger. */
     static boolean isConstant(VariableElement field) {
-        return field.getModifiers().contains(Modifier.FINAL) && isValue(field.asType(), new HashSet<>());
+        return field.getModifiers().contains(Modifier.FINAL) && isValue(field.asType());
+    }
+
+    /** Returns whether a type has immutable values, which can't be services. */
+    static boolean isValue(TypeMirror type) {
+        return isValue(type, new HashSet<>());
     }
 
     private static boolean isValue(TypeMirror type, Set<TypeElement> seen) {

@@ -3,8 +3,11 @@ package dev.casty.processor.read.saga;
 import dev.casty.processor.read.source.SourceMember;
 import dev.casty.processor.read.source.Tokens;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.lang.model.SourceVersion;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
@@ -14,21 +17,35 @@ import javax.lang.model.element.VariableElement;
 
 /** The ways in which the body of one method takes effect, apart from the methods of its own class that it calls. */
 final class MethodEffects {
+    /**
+     * A place that sends a message.
+     *
+     * @param receiver the expression of the ref; empty if it isn't visible
+     * @param message the simple name of the message's class; empty if it isn't visible
+     */
+    record Send(SourceMember method, Tokens receiver, String message) {}
+
     private static final String[] DELIVERIES = {"deliverTo", "deliverToExisting", "deliverToUnion", "compensate"};
 
     /** The methods of a context that no rollback reverses. */
     private static final String[] IMMEDIATE = {"actor", "schedule", "tick", "pipeToSelf"};
 
+    private final SourceMember method;
     private final Tokens body;
     private final NameScope scope;
     private final SagaSource source;
-    private final Set<String> injected;
+    private final List<VariableElement> injected;
 
     /** The names of the parameters and variables that hold a context. */
     private final Set<String> contexts = new HashSet<>();
 
-    /** {@code injected} has the names of the constructor's {@code @Provided} parameters. */
-    MethodEffects(SourceMember method, SagaSource source, Set<String> injected) {
+    /** The names of the parameters and variables that hold a service. */
+    private final Set<String> services = new HashSet<>();
+
+    /** {@code injected} are the {@code @Provided} parameters of the constructor, and {@code provided} those of the step. */
+    MethodEffects(
+            SourceMember method, SagaSource source, List<VariableElement> injected, List<VariableElement> provided) {
+        this.method = method;
         this.body = method.body();
         this.source = source;
         this.scope = source.scope();
@@ -37,26 +54,119 @@ final class MethodEffects {
         IntStream.range(0, code.size())
                 .filter(at -> code.isWord(at + 1) && scope.isContext(code.at(at)))
                 .forEach(at -> contexts.add(code.at(at + 1)));
+        provided.stream()
+                .filter(each -> !InertCode.isValue(each.asType()))
+                .map(each -> each.asType().toString().replaceFirst("<.*", "").replaceFirst(".*[. ]", ""))
+                .flatMapToInt(code::indexesOf)
+                .filter(at -> code.isWord(at + 1))
+                .forEach(at -> services.add(code.at(at + 1)));
     }
 
     /** Returns whether it may make a call or a delivery, or emit an event, all of which are committed with the step. */
     boolean usesActors() {
-        return words().anyMatch(at -> isSelected(at, DELIVERIES) || isContext(at) && mayUseActors(at));
+        return words().anyMatch(at -> isCall(at) || isSelected(at, DELIVERIES)) || emits() || passesContext();
     }
 
-    boolean makesCalls() {
-        return words().anyMatch(at -> isSelected(at, "call") && isContext(at - 2));
+    boolean emits() {
+        return words().anyMatch(at -> isSelected(at, "emit") && isContext(at - 2));
     }
 
-    boolean makesDeliveries() {
-        return words().anyMatch(at -> isSelected(at, DELIVERIES));
+    /** Returns whether a context reaches code that can't be read. */
+    boolean passesContext() {
+        return words().anyMatch(at -> isContext(at) && !body.is(at + 1, ".", "::") && escapes(at));
+    }
+
+    boolean isCall(int at) {
+        return isSelected(at, "call") && isContext(at - 2);
+    }
+
+    Stream<Send> calls() {
+        return words().filter(this::isCall).mapToObj(at -> new Send(method, firstArgument(at), ""));
+    }
+
+    Stream<Send> deliveries() {
+        return words().filter(at -> isSelected(at, DELIVERIES))
+                .mapToObj(at -> new Send(method, firstArgument(at), createdMessage(body.after(at + 1))));
+    }
+
+    Stream<Send> asks() {
+        return words().filter(at -> isSelected(at, "ask", "askAsync"))
+                .mapToObj(at -> new Send(method, target(at - 1), ""));
+    }
+
+    private Tokens firstArgument(int callee) {
+        var arguments = body.is(callee + 1, "(") ? body.inside(callee + 1) : Tokens.NONE;
+        return arguments.slice(0, arguments.find(","));
+    }
+
+    /** Reads {@code Change} from {@code .send(new Account.Change(5))}. */
+    private String createdMessage(int dot) {
+        var message = body.is(dot + 1, "send") ? firstArgument(dot + 1) : Tokens.NONE;
+        return message.is(0, "new") ? message.at(message.find("(") - 1) : "";
+    }
+
+    /** Returns the expression before a dot, without a trailing {@code once(id)}. */
+    private Tokens target(int dot) {
+        int name = body.is(dot - 1, ")") ? enclosingBracket(dot - 1) - 1 : dot - 1;
+        if (isSelected(name, "once")) {
+            return target(name - 1);
+        }
+        return body.slice(Math.max(0, body.is(name - 1, ".") ? name - 2 : name), dot);
+    }
+
+    /** Returns whether it asks or sends, neither of which waits for the commit. */
+    boolean sendsDirectly() {
+        return words().anyMatch(
+                        at -> isSelected(at, "ask", "askAsync") || isSelected(at, "send") && !isDelivery(at - 2));
     }
 
     /** Returns whether it may do anything that a rollback doesn't reverse. */
     boolean isExternal() {
-        return words().anyMatch(at -> isSelected(at, "ask", "askAsync")
-                || isSelected(at, "send") && !isDelivery(at - 2)
-                || (isContext(at) ? body.is(at + 1, ".", "::") && body.is(at + 2, IMMEDIATE) : leavesSaga(at)));
+        return sendsDirectly()
+                || words().anyMatch(at ->
+                        isContext(at) ? body.is(at + 1, ".", "::") && body.is(at + 2, IMMEDIATE) : leavesSaga(at));
+    }
+
+    boolean isService(int at) {
+        return startsName(at) && services.contains(body.at(at))
+                || field(at)
+                        .filter(each -> isInjected(each) && !InertCode.isValue(each.asType()))
+                        .isPresent();
+    }
+
+    Stream<VariableElement> injectedFields() {
+        return words().boxed().flatMap(at -> field(at).stream()).filter(this::isInjected);
+    }
+
+    /** Returns whether it assigns a field, or uses a mutable one. */
+    boolean changesField() {
+        return words().anyMatch(at -> field(at)
+                .filter(each -> !isInjected(each))
+                .filter(each -> !InertCode.isValue(each.asType())
+                        || body.at(at + 1).matches("[-+*/|&^]?=|\\+\\+|--")
+                        || body.is(at - (SagaSource.isOwnMember(body, at) ? 3 : 1), "++", "--"))
+                .isPresent());
+    }
+
+    private Optional<VariableElement> field(int at) {
+        return Optional.of(at)
+                .filter(this::startsName)
+                .flatMap(name -> scope.resolve(body, name))
+                .map(each -> each.element() instanceof VariableElement field ? field : null)
+                .filter(each -> !each.getModifiers().contains(Modifier.STATIC));
+    }
+
+    /** A field that isn't named after its parameter is recognized by its type. */
+    private boolean isInjected(VariableElement field) {
+        var modifiers = field.getModifiers();
+        boolean mayHoldService = (modifiers.contains(Modifier.FINAL) || modifiers.contains(Modifier.TRANSIENT))
+                && !InertCode.isValue(field.asType());
+        return injected.stream()
+                .anyMatch(each -> each.getSimpleName().contentEquals(field.getSimpleName())
+                        || mayHoldService
+                                && each.asType()
+                                        .toString()
+                                        .equals(field.asType().toString()));
     }
 
     private IntStream words() {
@@ -82,10 +192,7 @@ final class MethodEffects {
                                 .isPresent());
     }
 
-    private boolean mayUseActors(int context) {
-        if (body.is(context + 1, ".", "::")) {
-            return body.is(context + 2, "call", "emit");
-        }
+    private boolean escapes(int context) {
         int callee = enclosingBracket(context) - 1;
         boolean createsRef = body.is(callee - 1, ".") && body.at(callee - 2).endsWith("Ref");
         return !createsRef && !(startsName(callee) && source.hasMethod(body.at(callee)));
@@ -130,11 +237,11 @@ final class MethodEffects {
             case VariableElement field
             when field.getModifiers().contains(Modifier.STATIC) -> !InertCode.isConstant(field);
             case VariableElement field ->
-                (field.getModifiers().contains(Modifier.TRANSIENT) || injected.contains(body.at(start)))
+                (field.getModifiers().contains(Modifier.TRANSIENT) || isInjected(field))
                         && !InertCode.isClock(field.asType());
-            case ExecutableElement method ->
+            case ExecutableElement callee ->
                 !(end == start + 1 && source.hasMethod(body.at(start)))
-                        && !(method.getEnclosingElement() instanceof TypeElement holder && InertCode.isInert(holder));
+                        && !(callee.getEnclosingElement() instanceof TypeElement holder && InertCode.isInert(holder));
             case TypeElement type -> !InertCode.isInert(type) && isRun(start, end);
             default -> false;
         };

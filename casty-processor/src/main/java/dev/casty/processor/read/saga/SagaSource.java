@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.StreamSupport;
 import javax.lang.model.element.TypeElement;
 
-/** The source of a saga's methods. There is none under ECJ, and none for a Kotlin class, whose stub has no bodies. */
+/** The source of the methods of a saga, or of a class that it uses. There is none under ECJ, and none for a Kotlin class, whose stub has no bodies. */
 public final class SagaSource {
     private final List<SourceMember> methods;
     private final NameScope scope;
@@ -33,14 +33,25 @@ public final class SagaSource {
         return scope;
     }
 
+    List<SourceMember> methods() {
+        return methods;
+    }
+
+    List<SourceMember> named(String name) {
+        return methods.stream().filter(each -> each.name().equals(name)).toList();
+    }
+
     boolean hasMethod(String name) {
-        return methods.stream().anyMatch(each -> each.name().equals(name));
+        return !named(name).isEmpty();
     }
 
     /** Returns a method's source, followed by that of every method of the class that it may call. */
     List<SourceMember> calledFrom(String method) {
-        var reached = new ArrayList<>(
-                methods.stream().filter(each -> each.name().equals(method)).toList());
+        return calledFrom(named(method));
+    }
+
+    List<SourceMember> calledFrom(List<SourceMember> roots) {
+        var reached = new ArrayList<>(roots);
         for (int at = 0; at < reached.size(); at++) {
             var body = reached.get(at).body();
             reached.addAll(methods.stream()
@@ -51,7 +62,11 @@ public final class SagaSource {
     }
 
     private static boolean calls(Tokens body, String method) {
-        return body.indexesOf(method)
-                .anyMatch(at -> body.is(at - 1, ".", "::") ? isOwnMember(body, at) : body.is(at + 1, "("));
+        return body.indexesOf(method).anyMatch(at -> isOwnCall(body, at));
+    }
+
+    /** Returns whether the name at an index may invoke a method of the class. */
+    static boolean isOwnCall(Tokens code, int name) {
+        return code.is(name - 1, ".", "::") ? isOwnMember(code, name) : code.is(name + 1, "(");
     }
 }

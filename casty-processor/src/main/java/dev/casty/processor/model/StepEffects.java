@@ -1,0 +1,45 @@
+package dev.casty.processor.model;
+
+import com.palantir.javapoet.ClassName;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What a step or an undo method of a saga does, as far as its source or else its parameters show.
+ *
+ * @param receivers the ref classes of all of its calls and deliveries; empty unless the list is certainly complete
+ * @param asked the ref classes of all of its asks; empty unless the list is certainly complete
+ * @param refusers the durable actors that visibly can refuse a message that it delivers
+ */
+public record StepEffects(
+        SagaModel.Reach reach,
+        Set<Trait> traits,
+        List<ClassName> receivers,
+        List<ClassName> asked,
+        List<ClassName> refusers) {
+    public static final StepEffects UNKNOWN =
+            new StepEffects(SagaModel.Reach.BOTH, Set.of(), List.of(), List.of(), List.of());
+
+    public enum Trait {
+        /** It changes more than the saga's fields. Unlike the reach, this needs evidence: unreadable code isn't enough. */
+        HAS_EFFECT,
+        /** It makes calls or deliveries, or passes its context to code that may. */
+        MESSAGES_ACTORS,
+        CALLS,
+        /** A single attempt can make more than one call. */
+        CALLS_SEVERAL,
+        DELIVERS,
+        ASKS,
+        USES_SERVICE,
+        LOOPS_OVER_SERVICE,
+        /** An attempt can end with a refusal. */
+        REFUSES,
+        INVOKES_ITS_UNDO,
+        /** An {@code @OnResult} method of its saga changes a field. */
+        RESULTS_ARE_RECORDED
+    }
+
+    public boolean has(Trait... all) {
+        return traits.containsAll(List.of(all));
+    }
+}

@@ -1,0 +1,70 @@
+package dev.casty.processor.read.saga;
+
+import com.palantir.javapoet.ClassName;
+import dev.casty.processor.read.element.Annotations;
+import dev.casty.processor.read.element.Compilation;
+import dev.casty.processor.read.element.KnownTypes;
+import dev.casty.processor.read.element.Sagas;
+import dev.casty.processor.read.source.SourceMember;
+import java.util.List;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.TypeElement;
+
+/** Finds visible evidence that a step, or the receiver of its delivery, can refuse. */
+record Refusals(Compilation compilation) {
+    private static final String STEP_REFUSED = "StepRefusedException";
+
+    /** {@code code} is the source that the step runs, and {@code services} are the classes of the services that it uses. */
+    boolean canRefuse(ExecutableElement step, List<SourceMember> code, List<TypeElement> services) {
+        boolean mayThrow = !services.isEmpty() || code.stream().anyMatch(Refusals::throwsAnything);
+        boolean isDeclared =
+                lists(step, KnownTypes.RETRY, "abortOn") || lists(step.getEnclosingElement(), Sagas.SAGA, "refusals");
+        return mayThrow && isDeclared
+                || code.stream().anyMatch(each -> refuses(each) || mentions(each, STEP_REFUSED))
+                || services.stream()
+                        .flatMap(each -> new SagaSource(compilation, each).methods().stream())
+                        .anyMatch(each -> mentions(each, STEP_REFUSED));
+    }
+
+    /** {@code message} is the simple name of the message's class, or an empty string if that is unknown. */
+    boolean canRefuse(TypeElement actor, String message) {
+        if (!Annotations.has(actor, KnownTypes.DURABLE)) {
+            return false;
+        }
+        var source = new SagaSource(compilation, actor);
+        var handlers = source.methods().stream()
+                .filter(each -> each.hasAnnotation("On") && takes(each, message))
+                .toList();
+        var code = handlers.isEmpty() ? source.methods() : source.calledFrom(handlers);
+        // If the actor throws nothing itself, its declared refusals come from other classes, in any of its handlers.
+        return code.stream().anyMatch(Refusals::refuses)
+                || lists(actor, KnownTypes.ACTOR, "refusals")
+                        && (code.stream().anyMatch(Refusals::throwsAnything)
+                                || source.methods().stream().noneMatch(Refusals::throwsAnything));
+    }
+
+    private static boolean takes(SourceMember handler, String message) {
+        var code = handler.tokens().simplified();
+        return code.inside(code.find("(")).list().contains(message);
+    }
+
+    private static boolean refuses(SourceMember method) {
+        var body = method.body();
+        return body.indexesOf("refuse").anyMatch(at -> body.is(at - 1, ".", "::"));
+    }
+
+    private static boolean throwsAnything(SourceMember method) {
+        return mentions(method, "throw") || mentions(method, "throws") || mentions(method, "orElseThrow");
+    }
+
+    private static boolean mentions(SourceMember method, String word) {
+        return method.tokens().list().contains(word);
+    }
+
+    private static boolean lists(Element element, ClassName annotation, String member) {
+        return Annotations.find(element, annotation)
+                .filter(each -> !Annotations.values(each, member).isEmpty())
+                .isPresent();
+    }
+}
