@@ -36,11 +36,18 @@ public final class SagaStep {
 
     /** The ways in which a step can take effect. */
     public enum Reach {
+        /** It only changes the saga's fields. */
+        NONE,
         /** Only through calls and deliveries, which are committed with the step or not at all. */
         ACTORS,
         /** Only through work that no rollback reaches, such as a request to a service or a blocking ask. */
         EXTERNAL,
-        BOTH
+        BOTH;
+
+        /** Returns whether an attempt can take effect without being committed. */
+        public boolean isExternal() {
+            return this == EXTERNAL || this == BOTH;
+        }
     }
 
     /** Calls a method of the user's class. */
@@ -122,7 +129,7 @@ public final class SagaStep {
 
     /** Returns whether the step may send calls or deliveries to a ref of this class. */
     public boolean maySendTo(Class<?> ref) {
-        return reach != Reach.EXTERNAL && (receivers == null || receivers.contains(ref));
+        return (reach == Reach.ACTORS || reach == Reach.BOTH) && (receivers == null || receivers.contains(ref));
     }
 
     public String name() {

@@ -139,7 +139,7 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
             return null;
         }
         var machine = driver.machine();
-        var obstacle = machine.whyNotCancelable();
+        var obstacle = machine.whyNotCancelable(givesUpStep);
         if (obstacle.isPresent()) {
             return refuse(message, obstacle.get());
         } else if (driver.state().phase() == Phase.RUNNING) {

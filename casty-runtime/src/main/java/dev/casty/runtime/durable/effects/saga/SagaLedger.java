@@ -156,7 +156,7 @@ final class SagaLedger {
         var status = progress.status();
         boolean mayHaveBegun = stage == Stage.ATTEMPTING
                 && status.phase() == Phase.RUNNING
-                && plan.step(status.step()).reach() != SagaStep.Reach.ACTORS;
+                && plan.step(status.step()).reach().isExternal();
         var work = status.phase() == Phase.UNDOING
                 ? Work.of(true, Effect.COMMITTED)
                 : Work.of(false, mayHaveBegun ? Effect.UNCERTAIN : Effect.NONE);

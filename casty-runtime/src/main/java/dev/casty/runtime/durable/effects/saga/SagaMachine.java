@@ -138,7 +138,7 @@ final class SagaMachine {
     }
 
     private boolean isExternal() {
-        return current().reach() != Reach.ACTORS;
+        return current().reach().isExternal();
     }
 
     /** An attempt has thrown an exception, and will be repeated. */
@@ -166,7 +166,7 @@ final class SagaMachine {
     /** A step that makes calls often only reads from the services that it uses, unless its declaration says otherwise. */
     private boolean mindsExternalWork() {
         return current().isPointOfNoReturn()
-                || current().undo() != null && current().undoReach() != Reach.ACTORS;
+                || current().undo() != null && current().undoReach().isExternal();
     }
 
     /**
@@ -174,10 +174,7 @@ final class SagaMachine {
      * no return must not start to wait for an operator after a restart.
      */
     boolean trustsRefusal() {
-        return work.effect() == Effect.UNCERTAIN
-                && !work.hasFailedAttempt()
-                && isAtFinalStep()
-                && !current().isPointOfNoReturn();
+        return isDoubtedOnlyForRestart() && isAtFinalStep() && !current().isPointOfNoReturn();
     }
 
     /**
@@ -215,7 +212,10 @@ final class SagaMachine {
         boolean isLast = plan.indexOf(step) == plan.steps().size() - 1;
         return point.isEmpty()
                 && !isAtFinalStep()
-                && (current().undo() != null || current().isOptional() || !isLast);
+                && (current().undo() != null
+                        || current().isOptional()
+                        || current().reach() == Reach.NONE
+                        || !isLast);
     }
 
     // ---- waits, timeouts and cancellations
@@ -243,10 +243,19 @@ final class SagaMachine {
         }
         return switch (stage) {
             case WAITING -> current().kind() == Kind.SLEEP ? succeeded() : failed(TIMED_OUT);
-            case ATTEMPTING -> failed(TIMED_OUT);
+            case ATTEMPTING -> needsAnotherAttempt() ? Next.NOTHING : failed(TIMED_OUT);
             case CALLING -> giveUpCalls(TIMED_OUT);
             case DECIDING, BLOCKED, ENDED -> Next.NOTHING;
         };
+    }
+
+    /** If only a restart casts doubt on a final step that uses actors, an attempt settles that without an operator. */
+    private boolean needsAnotherAttempt() {
+        return isDoubtedOnlyForRestart() && isAtFinalStep() && current().reach() == Reach.BOTH;
+    }
+
+    private boolean isDoubtedOnlyForRestart() {
+        return work.effect() == Effect.UNCERTAIN && !work.hasFailedAttempt();
     }
 
     /** Withdrawing some of several calls could leave a step half done, which only an undo method repairs. */
@@ -260,14 +269,16 @@ final class SagaMachine {
     }
 
     /** Returns why the saga refuses {@code Cancel} and {@code Abort}. */
-    Optional<String> whyNotCancelable() {
+    Optional<String> whyNotCancelable(boolean givesUpStep) {
+        var last = point.isEmpty() && !givesUpStep
+                ? plan.endOfCancellation(completed).orElse("")
+                : point;
         if (phase == Phase.COMPLETED) {
             return Optional.of("is already completed");
         } else if (phase != Phase.RUNNING) {
             return Optional.empty();
-        } else if (!point.isEmpty()) {
-            return Optional.of(
-                    "can no longer be canceled, because its completed step " + point + " has no undo method");
+        } else if (!last.isEmpty()) {
+            return Optional.of("can no longer be canceled, because its completed step " + last + " has no undo method");
         }
         return stage == Stage.BLOCKED && !work.isUndo()
                 ? Optional.of("can't be canceled, because its step " + step + " may have taken effect")

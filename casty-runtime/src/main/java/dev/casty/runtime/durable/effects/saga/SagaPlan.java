@@ -49,11 +49,25 @@ record SagaPlan(String saga, List<SagaStep> steps) {
 
     /** Whether undoing the saga would reverse earlier steps but leave this one, such as the credit after a debit. */
     boolean isFinal(SagaStep step, List<Completed> earlier) {
-        return step.isPointOfNoReturn()
-                || step.kind() == SagaStep.Kind.STEP
-                        && step.undo() == null
-                        && !step.isOptional()
-                        && earlier.stream().anyMatch(this::needsUndo);
+        return step.isPointOfNoReturn() || step.reach() != SagaStep.Reach.NONE && lacksUndo(step, earlier);
+    }
+
+    private boolean lacksUndo(SagaStep step, List<Completed> earlier) {
+        return step.kind() == SagaStep.Kind.STEP
+                && step.undo() == null
+                && !step.isOptional()
+                && earlier.stream().anyMatch(this::needsUndo);
+    }
+
+    /** Returns a completed step that would be final if it had an effect. It ends the time for {@code Cancel} all the same. */
+    Optional<String> endOfCancellation(List<Completed> completed) {
+        return IntStream.range(0, completed.size())
+                .mapToObj(at ->
+                        find(completed.get(at).step()).filter(each -> lacksUndo(each, completed.subList(0, at))))
+                .flatMap(Optional::stream)
+                .filter(each -> each.reach() == SagaStep.Reach.NONE)
+                .map(SagaStep::name)
+                .findFirst();
     }
 
     // ---- retired steps and their replacements

@@ -134,7 +134,7 @@ final class Explorer {
 
     private void expand(Node node) {
         var machine = new SagaMachine(plan, node.state());
-        if (machine.whyNotCancelable().isEmpty()) {
+        if (machine.whyNotCancelable(true).isEmpty()) {
             follow(node, each -> each.cancel("", false));
             follow(node, each -> each.cancel("", true));
         }

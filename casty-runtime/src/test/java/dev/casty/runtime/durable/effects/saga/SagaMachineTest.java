@@ -74,6 +74,21 @@ class SagaMachineTest {
     }
 
     @Test
+    void aStepWithoutEffectsEndsCancellationButIsNoPointOfNoReturn() {
+        var steps = new SagaStep[] {
+            step("debit").undo("refund", (id, message) -> {}),
+            step("note").reach(SagaStep.Reach.NONE),
+            SagaStep.await("wait", (id, message) -> {})
+        };
+        var machine =
+                new SagaMachine(new SagaPlan("saga", List.of(steps)), run(SagaState.NEW, new ArrayList<>(), steps));
+
+        assertThat(machine.whyNotCancelable(false)).isPresent();
+        machine.timedOut();
+        assertThat(machine.state().isAttempting("debit", true)).isTrue();
+    }
+
+    @Test
     void aMovedStepRunsOnceWhicheverReleaseBeginsAndEndsTheSaga() {
         var wait = SagaStep.await("wait", (id, message) -> {});
         var movedBack = List.of(
