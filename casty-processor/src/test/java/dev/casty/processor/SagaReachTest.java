@@ -62,7 +62,7 @@ class SagaReachTest {
         ACTORS   |                         | ctx.deliverTo(till(ctx)).send(new Till.Pay(1));
         ACTORS   |                         | var safe = ctx.compensate(till(ctx)); safe.send(new Till.Pay(1));
         ACTORS   |                         | if (trail.isEmpty()) throw new IllegalStateException(); pay(ctx);
-        EXTERNAL |                         | trail.add("done");
+        NONE     |                         | trail.add("done");
         EXTERNAL |                         | till(ctx).ask(new Till.Pay(1));
         EXTERNAL |                         | TillRef.of(ctx, 1).send(new Till.Pay(1));
         EXTERNAL | , @Provided Bank bank   | bank.charge(); ctx.refuse(new IllegalStateException());

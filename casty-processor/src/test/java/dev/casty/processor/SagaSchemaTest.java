@@ -54,7 +54,8 @@ class SagaSchemaTest {
         return retired
                 + (text.startsWith("go")
                         ? " @Await(%s) void go(String go) {}".formatted(elements)
-                        : " @Step(%s) void %s() {}".formatted(elements, words.getFirst()));
+                        : " @SuppressWarnings(\"CASTY-0775\") @Step(%s) void %s(dev.casty.saga.StepId id) {}"
+                                .formatted(elements, words.getFirst()));
     }
 
     /** Accepts all releases but the last, and returns the errors of that one. */

@@ -81,7 +81,7 @@ class SagaTest {
                 .contains(
                         "SagaStatus progress() { return SagaProgress.statusOf(sagaProgress); }",
                         "sagaUsesStepIds() { return false; }",
-                        ".undoReach(SagaStep.Reach.EXTERNAL)");
+                        ".undoReach(SagaStep.Reach.NONE)");
     }
 
     @Test
@@ -99,7 +99,8 @@ class SagaTest {
 
     @Test
     void theDiagramShowsThatAFailurePastThePointOfNoReturnWaitsForAnOperator() {
-        var compiled = compile("@Step(undo = \"back\") void hold() {} @Step void pay() {} @Step void mail() {}");
+        var compiled =
+                compile("@Step(undo = \"back\") void hold() {} @Step void pay(StepId id) {} @Step void mail() {}");
 
         assertThat(String.join("\n", messages(compiled)))
                 .contains(

@@ -64,7 +64,8 @@ class SagaWarningsTest {
         a has no undo method, and b can fail | @Step void a() { house.pay(); } @Step void b() { house.pay(); }
         a has no undo method, and b can fail | @Step void a(CTX) { CALL } @Step void b() { throw new StepRefusedException(""); }
         a has no undo method | @Step(undo = "back", when = "isLarge") void b() {} @Step void a(CTX) { CALL } WAIT
-        - | @Step(undo = "back") void b() {} @Step void a(CTX) { CALL } @Step void c(CTX) { CALL } WAIT
+        a has no undo method, and c can fail | @Step(undo = "back") void b() {} @Step void a(CTX) { CALL } @Step void c(CTX) { CALL }
+        - | @Step(undo = "back") void b() {} @Step void a(CTX) { CALL } WAIT
         - | @Step(pointOfNoReturn = true) void a(CTX) { CALL CALL } @Step void b(CTX) { CALL CALL } WAIT
         - | @Step void a() { cents = Other.price(); } @Step void b(CTX) { ctx.clock(); } WAIT
         - | @Step void a(@Provided String region) { cents = region.length(); } WAIT

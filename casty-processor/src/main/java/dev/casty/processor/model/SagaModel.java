@@ -69,6 +69,7 @@ public record SagaModel(
 
     /** The ways in which a step can take effect. The runtime has constants with the same names. */
     public enum Reach {
+        NONE,
         ACTORS,
         EXTERNAL,
         BOTH;
@@ -158,6 +159,7 @@ public record SagaModel(
                 || step.kind() == Kind.STEP
                         && step.undo() == null
                         && !step.isOptional()
+                        && step.effects().reach() != Reach.NONE
                         && steps.subList(0, steps.indexOf(step)).stream().anyMatch(each -> each.undo() != null);
     }
 

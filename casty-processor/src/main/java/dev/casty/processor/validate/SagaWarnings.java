@@ -71,13 +71,29 @@ public final class SagaWarnings {
                     "if its calls are refused, the saga is undone, although the service may have done its work",
                     "if it can't be undone, " + DECLARE + ", so that a refused call waits for an operator;",
                     "otherwise use the service in a step of its own, with an undo method that may be empty");
-        } else if (isFinal(step) || !effects.has(Trait.HAS_EFFECT)) {
+        } else if (isFinal(step)) {
+            return undeclaredPoint();
+        } else if (!effects.has(Trait.HAS_EFFECT)) {
             return Optional.empty();
         }
         return outlived(
                         "if it can't be undone, " + DECLARE + ", so that a later failure waits for an operator;",
                         "otherwise " + ADD_UNDO)
                 .or(this::partlyRefused);
+    }
+
+    /** The author may take the step for harmless, and expect a later failure to undo the saga. */
+    private Optional<Violation> undeclaredPoint() {
+        return steps.stream()
+                .skip(steps.indexOf(step) + 1L)
+                .filter(each ->
+                        each.kind() == Kind.STEP ? canUndoSaga(each) : each.timeout() != null && !each.isOptional())
+                .findFirst()
+                .flatMap(later -> warn(
+                        "has no undo method, and " + later.name() + " can fail after it",
+                        "that makes it a point of no return, so such a failure waits for an operator",
+                        "if it can't be undone, " + DECLARE + ";",
+                        "otherwise " + ADD_UNDO));
     }
 
     private Optional<Violation> outlived(String... help) {

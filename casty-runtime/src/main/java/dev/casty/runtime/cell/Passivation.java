@@ -99,9 +99,8 @@ final class Passivation {
         if (cell.is(CellState.RUNNING) && passivation != null && hasNoWork(cold) && !cell.hasMessages()) {
             CellEffects.ifPresent(cell, ActorEffects::beforePassivation);
             cell.enter(CellState.PASSIVATING);
-            passivation
-                    .cancelTimer(); // or it would reactivate the actor if the last write takes longer than the idle
-                                    // time
+            // The timer would reactivate the actor if the last write takes longer than the idle time.
+            passivation.cancelTimer();
             cold.forwarding = passivation.forwarding;
             if (passivation.isLocal() && cold.persistence != null) {
                 passivation.storeSpec(cold.persistence);

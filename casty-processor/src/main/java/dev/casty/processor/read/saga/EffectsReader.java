@@ -59,9 +59,11 @@ public final class EffectsReader {
             return fromParameters(step, takesContext);
         }
         var methods = effects(code, provided(step));
-        var reach = Reach.of(
-                any(methods, MethodEffects::usesActors),
-                !provided(step).isEmpty() || any(methods, MethodEffects::isExternal));
+        boolean usesActors = any(methods, MethodEffects::usesActors);
+        boolean isExternal = !provided(step).isEmpty() || any(methods, MethodEffects::isExternal);
+        // An id or an undo method suggests an effect that the source doesn't show.
+        boolean isInert = !usesActors && !isExternal && !takesId(step) && undo.isEmpty();
+        var reach = isInert ? Reach.NONE : Reach.of(usesActors, isExternal);
         var traits = traits(step, code, takesContext);
         add(
                 traits,

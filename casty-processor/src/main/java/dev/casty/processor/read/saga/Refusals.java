@@ -7,6 +7,7 @@ import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.Sagas;
 import dev.casty.processor.read.source.SourceMember;
 import java.util.List;
+import java.util.Objects;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
@@ -18,8 +19,8 @@ record Refusals(Compilation compilation) {
     /** {@code code} is the source that the step runs, and {@code services} are the classes of the services that it uses. */
     boolean canRefuse(ExecutableElement step, List<SourceMember> code, List<TypeElement> services) {
         boolean mayThrow = !services.isEmpty() || code.stream().anyMatch(Refusals::throwsAnything);
-        boolean isDeclared =
-                lists(step, KnownTypes.RETRY, "abortOn") || lists(step.getEnclosingElement(), Sagas.SAGA, "refusals");
+        var saga = Objects.requireNonNull(step.getEnclosingElement(), "saga");
+        boolean isDeclared = lists(step, KnownTypes.RETRY, "abortOn") || lists(saga, Sagas.SAGA, "refusals");
         return mayThrow && isDeclared
                 || code.stream().anyMatch(each -> refuses(each) || mentions(each, STEP_REFUSED))
                 || services.stream()

@@ -71,11 +71,10 @@ final class Changes {
         sources.replace(
                 "Account", "new Sold\\(sell.sale\\(\\), sell.buyer\\(\\)", "$0, java.util.Optional.of(\"web\")");
         sources.replace("Purchase", "void debit", "@StableName(\"debit\") void withdraw");
-        // Unless it is optional, a step without an undo method is the point of no return.
         sources.replace(
                 "Purchase",
                 "@Await",
-                (release == Release.COMPATIBLE ? "@Retired " : "") + "@Step(optional = true) void reserve() {} $0");
+                (release == Release.COMPATIBLE ? "@Retired " : "") + "@Step void reserve() {} $0");
     }
 
     private void sendNewMessage() {

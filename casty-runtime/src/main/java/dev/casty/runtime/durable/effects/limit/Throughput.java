@@ -21,7 +21,7 @@ final class Throughput {
     void granted(LimitSettings limit, int count, long nanos) {
         waitedMillis += nanos / 1e6;
         permits += count;
-        if (waitedMillis > Math.max(MIN_WINDOW_MILLIS, (double) PERIODS_PER_WINDOW * limit.periodMillis())) {
+        if (waitedMillis > Math.max((double) MIN_WINDOW_MILLIS, (double) PERIODS_PER_WINDOW * limit.periodMillis())) {
             waitedMillis /= 2;
             permits /= 2;
         }

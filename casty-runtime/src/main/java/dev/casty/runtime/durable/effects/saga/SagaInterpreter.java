@@ -172,10 +172,10 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
     }
 
     private void repeatTrigger(SagaState state) throws Exception {
-        var trigger =
-                driver.plan.find(state.step()).map(state.work().isUndo() ? SagaStep::undoTrigger : SagaStep::trigger);
-        if (trigger.isPresent()) {
-            driver.trigger(trigger.get());
+        var step = driver.plan.find(state.step()).orElse(null);
+        var trigger = step == null ? null : state.work().isUndo() ? step.undoTrigger() : step.trigger();
+        if (trigger != null) {
+            driver.trigger(trigger);
         } else if (state.work().isUndo()) {
             driver.interrupt(driver.machine().undoIsMissing());
         }

@@ -110,6 +110,7 @@ final class SagaLedger {
                 stored.replacements());
     }
 
+    @SuppressWarnings("EnumOrdinal") // part of the format
     private static SagaState read(Unpacker in) {
         var stage = Stage.values()[in.unpackInt()];
         var work = new Work(
