@@ -22,6 +22,7 @@ public final class FormatGuard {
     private static final String TOMBSTONES = "(Casty with tombstones and stashed deliveries)";
     private static final String CALLS_AND_EVENTS = "(Casty with calls and events)";
     private static final String DELIVERY_TERMS = "(Casty with compensations and calls without a deadline)";
+    private static final String SAGA_OBLIGATIONS = "(Casty with saga obligations)";
 
     /** Follows the fields of a versioned state, which versions without migrations would misread. */
     private static final String VERSIONED = "(Casty with state migrations)";
@@ -33,6 +34,18 @@ public final class FormatGuard {
     private static final byte[] TOMBSTONES_BYTES = encode(TOMBSTONES, false);
     private static final byte[] CALLS_AND_EVENTS_BYTES = encode(CALLS_AND_EVENTS, true);
     private static final byte[] DELIVERY_TERMS_BYTES = encode(DELIVERY_TERMS, true);
+    private static final byte[] SAGA_OBLIGATIONS_BYTES = encode(SAGA_OBLIGATIONS, true);
+
+    /** The markers that depend on the elements of a part, and not just on its presence. Later ones imply earlier ones. */
+    public enum Marker {
+        NONE,
+        DELIVERY_TERMS,
+        SAGA_OBLIGATIONS;
+
+        public Marker or(Marker other) {
+            return compareTo(other) < 0 ? other : this;
+        }
+    }
 
     private FormatGuard() {}
 
@@ -42,19 +55,18 @@ public final class FormatGuard {
                 || type.equals(TOMBSTONES)
                 || type.equals(VERSIONED)
                 || type.equals(CALLS_AND_EVENTS)
-                || type.equals(DELIVERY_TERMS);
+                || type.equals(DELIVERY_TERMS)
+                || type.equals(SAGA_OBLIGATIONS);
     }
 
     /** Whether an entry has a marker after its wake time. */
     public static boolean isIn(byte[] payload) {
-        return has(payload, TOMBSTONES_BYTES)
-                || has(payload, CALLS_AND_EVENTS_BYTES)
-                || has(payload, DELIVERY_TERMS_BYTES);
+        return has(payload, TOMBSTONES_BYTES) || has(payload, CALLS_AND_EVENTS_BYTES) || isNewestIn(payload);
     }
 
-    /** Whether an entry has the marker that only this version knows. */
+    /** Whether an entry has a {@link Marker}, which a later snapshot may no longer need. */
     public static boolean isNewestIn(byte[] payload) {
-        return has(payload, DELIVERY_TERMS_BYTES);
+        return has(payload, DELIVERY_TERMS_BYTES) || has(payload, SAGA_OBLIGATIONS_BYTES);
     }
 
     /** Returns the newest feature that an entry's marker stands for, or null if it has none. */
@@ -73,11 +85,10 @@ public final class FormatGuard {
      * Returns a snapshot with the wake time and the marker that it needs, if any.
      *
      * @param parts indexed like {@link EntryWriter#PART_KEYS}; null for a part that the snapshot lacks
-     * @param needsNewestMarker whether a part has an element that versions without that marker would misread
+     * @param needed the marker that the elements of the parts need
      */
-    public static byte[] withPrefix(
-            byte[] snapshot, long wakeMillis, @Nullable Object[] parts, boolean needsNewestMarker) {
-        var marker = markerFor(parts, needsNewestMarker);
+    public static byte[] withPrefix(byte[] snapshot, long wakeMillis, @Nullable Object[] parts, Marker needed) {
+        var marker = markerFor(parts, needed);
         if (marker.length == 0 && wakeMillis == WakeTime.NEVER) {
             return snapshot;
         }
@@ -86,9 +97,9 @@ public final class FormatGuard {
     }
 
     /** Returns the encoded marker for an entry with these parts, which is empty if none is needed. */
-    static byte[] markerFor(@Nullable Object[] parts, boolean needsNewestMarker) {
-        if (needsNewestMarker) {
-            return DELIVERY_TERMS_BYTES;
+    static byte[] markerFor(@Nullable Object[] parts, Marker needed) {
+        if (needed != Marker.NONE) {
+            return needed == Marker.DELIVERY_TERMS ? DELIVERY_TERMS_BYTES : SAGA_OBLIGATIONS_BYTES;
         }
         for (int part = parts.length - 1; part >= FIRST_TOMBSTONES_PART; part--) {
             if (parts[part] != null) {

@@ -84,6 +84,6 @@ public final class OfflineDeletion {
             out.packString(type);
             kept.write(out);
         });
-        return FormatGuard.withPrefix(snapshot, kept.wakeMillis(), kept.values(), kept.needsNewestMarker());
+        return FormatGuard.withPrefix(snapshot, kept.wakeMillis(), kept.values(), kept.marker());
     }
 }

@@ -18,6 +18,7 @@ public record SagaNotes(StateParts parts) {
 
     private static final String PREFIX = RequestTable.SKIPPED + "saga";
     private static final String LEDGER = PREFIX;
+    private static final String UNSAFE = PREFIX + ":unsafe";
     private static final String REFUSAL = PREFIX + ":refusal";
     private static final String OUTSIDE_CALL = PREFIX + ":outside:";
     private static final String DOUBTED_CALL = PREFIX + ":doubted:";
@@ -50,6 +51,18 @@ public record SagaNotes(StateParts parts) {
             parts.requests().note(LEDGER, entry(LEDGER, WakeTime.NEVER, ofBytes(ledger)));
             parts.requests().writeSoon();
         }
+    }
+
+    /** Sets whether release 4e69c452 would do harm by ignoring the ledger. */
+    public void setUnsafeToIgnore(boolean isUnsafe) {
+        if (isUnsafe != (get(UNSAFE) != null)) {
+            set(UNSAFE, isUnsafe ? StoredReply.none("") : null);
+        }
+    }
+
+    /** Whether release 4e69c452 must refuse the state. It would give a later run the step ids of the first. */
+    boolean needsMarker() {
+        return get(UNSAFE) != null || run() > 1;
     }
 
     /** Returns the number of the latest run under this key, or 0. It survives a deletion. */
@@ -138,6 +151,7 @@ public record SagaNotes(StateParts parts) {
     /** Removes what only a running saga needs. */
     public void ended() {
         set(LEDGER, null);
+        set(UNSAFE, null);
         clear(HELD);
     }
 

@@ -236,16 +236,19 @@ public final class StateParts {
 
     /** Returns a snapshot that contains these parts, with the wake time and the format marker that they need. */
     public byte[] withPrefix(byte[] snapshot) {
-        return FormatGuard.withPrefix(snapshot, wakeMillis(), all, needsNewestMarker());
+        return FormatGuard.withPrefix(snapshot, wakeMillis(), all, marker());
     }
 
-    private boolean needsNewestMarker() {
+    private FormatGuard.Marker marker() {
+        if (hasRequests() && new SagaNotes(this).needsMarker()) {
+            return FormatGuard.Marker.SAGA_OBLIGATIONS;
+        }
         for (var part : all) {
             if (part != null && part.needsNewestMarker()) {
-                return true;
+                return FormatGuard.Marker.DELIVERY_TERMS;
             }
         }
-        return false;
+        return FormatGuard.Marker.NONE;
     }
 
     /** Reads the value of a key. Returns false, having read nothing, if the key is not that of a part. */
@@ -312,7 +315,7 @@ public final class StateParts {
     }
 
     private @Nullable PartChanges unlessEmpty(byte[] @Nullable [] values, boolean needsEntry) {
-        var changes = new PartChanges(values, wakeMillis(), needsEntry, needsNewestMarker());
+        var changes = new PartChanges(values, wakeMillis(), needsEntry, marker());
         return changes.count() > 0 || changes.wakeMillis() != WakeTime.NEVER ? changes : null;
     }
 

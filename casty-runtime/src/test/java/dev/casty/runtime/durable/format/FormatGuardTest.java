@@ -17,7 +17,7 @@ class FormatGuardTest {
         for (var key : keys) {
             parts[EntryWriter.partIndex(key)] = key;
         }
-        return FormatGuard.withPrefix(EMPTY_MAP, wakeMillis, parts, false);
+        return FormatGuard.withPrefix(EMPTY_MAP, wakeMillis, parts, FormatGuard.Marker.NONE);
     }
 
     private static String text(byte[] entry) {
@@ -55,7 +55,8 @@ class FormatGuardTest {
 
     @Test
     void aPartCanRequestTheNewestMarkerWhateverItsKey() {
-        var guarded = FormatGuard.withPrefix(EMPTY_MAP, WakeTime.NEVER, new Object[0], true);
+        var guarded =
+                FormatGuard.withPrefix(EMPTY_MAP, WakeTime.NEVER, new Object[0], FormatGuard.Marker.DELIVERY_TERMS);
 
         assertThat(FormatGuard.isIn(guarded)).isTrue();
         assertThat(text(guarded))

@@ -8,6 +8,7 @@ import dev.casty.codec.Unpacker;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
 import dev.casty.runtime.actor.delivery.DeliveryTerms.Kind;
 import dev.casty.runtime.durable.format.EntryWriter;
+import dev.casty.runtime.durable.format.FormatGuard;
 import dev.casty.runtime.durable.format.StateEncoder;
 import dev.casty.spi.RetrySettings;
 import io.netty.buffer.Unpooled;
@@ -67,8 +68,10 @@ class StoredMessageTest {
         var entry = parts.outbox().add(parts.outbox().open(7, new byte[0], null), ofKind(kind));
         boolean isNew = kind == Kind.COMPENSATION || kind == Kind.TO_EXISTING;
 
-        assertThat(parts.changes(encoder).needsNewestMarker()).isEqualTo(isNew);
-        assertThat(parts.snapshot(encoder).needsNewestMarker()).isEqualTo(isNew);
+        assertThat(parts.changes(encoder).marker() == FormatGuard.Marker.DELIVERY_TERMS)
+                .isEqualTo(isNew);
+        assertThat(parts.snapshot(encoder).marker() == FormatGuard.Marker.DELIVERY_TERMS)
+                .isEqualTo(isNew);
         var recovered = new StateParts();
         recovered.load(
                 EntryWriter.OUTBOX,
@@ -76,7 +79,8 @@ class StoredMessageTest {
         assertThat(recovered.outbox().needsNewestMarker()).isEqualTo(isNew);
 
         parts.outbox().confirm(entry);
-        assertThat(parts.snapshot(encoder).needsNewestMarker()).isFalse();
+        assertThat(parts.snapshot(encoder).marker() == FormatGuard.Marker.DELIVERY_TERMS)
+                .isFalse();
     }
 
     @Test
@@ -84,7 +88,7 @@ class StoredMessageTest {
         var parts = new StateParts();
         parts.stash().add(new DurableStash.Item("7-1", false, ofKind(Kind.COMPENSATION)));
 
-        assertThat(parts.changes(new StateEncoder(Surroundings.NONE)).needsNewestMarker())
+        assertThat(parts.changes(new StateEncoder(Surroundings.NONE)).marker() == FormatGuard.Marker.DELIVERY_TERMS)
                 .isTrue();
     }
 }

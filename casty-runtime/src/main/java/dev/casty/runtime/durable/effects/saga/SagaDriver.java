@@ -163,6 +163,7 @@ final class SagaDriver<R extends @Nullable Object> {
         if (next != Next.END) {
             boolean isPrepared = state().step().equals(session.unattempted);
             session.notes.setLedger(SagaLedger.write(isPrepared ? machine().beforeAttempt() : state(), progress()));
+            session.notes.setUnsafeToIgnore(SagaLedger.isUnsafeToIgnore(state(), plan));
         }
     }
 

@@ -69,6 +69,20 @@ final class SagaLedger {
         return ByteBufUtil.getBytes(out.buffer());
     }
 
+    /** Whether the progress alone would make a node repeat work, skip it, or reverse what hasn't happened. */
+    static boolean isUnsafeToIgnore(SagaState state, SagaPlan plan) {
+        var work = state.work();
+        return state.stage() == Stage.BLOCKED
+                || state.stage() == Stage.DECIDING
+                || work.isUndo() && state.phase() == Phase.RUNNING
+                || !work.givenUp().isEmpty()
+                || !state.replacements().equals(Replacements.NONE)
+                || state.completed().stream()
+                        .filter(each -> each.effect() == Effect.UNCERTAIN)
+                        .flatMap(each -> plan.find(each.step()).stream())
+                        .anyMatch(each -> each.reach() == SagaStep.Reach.BOTH);
+    }
+
     /** Identifies the position for which a ledger was written. These hash codes are specified, so they never change. */
     private static int positionOf(SagaProgress progress) {
         var status = progress.status();
