@@ -81,12 +81,17 @@ public final class SourceFiles {
                                 .filter(each -> each.endsWith(".*"))
                                 .map(each -> each.substring(0, each.length() - 1)))
                 .toList();
+        // Looking up an imported name in the file's own package could make the compiler load an unrelated source file.
+        var imported = importsOf(type).stream()
+                .map(each -> each.substring(each.lastIndexOf('.') + 1))
+                .toList();
         return CLASS_NAME
                 .matcher(text(file))
                 .results()
                 .map(match -> match.group(1))
                 .filter(Objects::nonNull)
                 .distinct()
+                .filter(name -> !imported.contains(name))
                 .flatMap(name ->
                         name.contains(".") ? Stream.of(name) : prefixes.stream().map(each -> each + name))
                 .filter(name ->
