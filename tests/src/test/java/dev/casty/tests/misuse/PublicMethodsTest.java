@@ -12,6 +12,7 @@ import dev.casty.Cancellable;
 import dev.casty.Directive;
 import dev.casty.Events;
 import dev.casty.Health;
+import dev.casty.LimitOverride;
 import dev.casty.Mailbox;
 import dev.casty.Provider;
 import dev.casty.Provisions;
@@ -166,6 +167,7 @@ class PublicMethodsTest {
         receivers.put(ReplyTo.class, replyTo);
         receivers.put(ActorSpec.class, PuppetRef.spec(new Script()));
         receivers.put(Supervision.class, Supervision.restart());
+        receivers.put(LimitOverride.class, LimitOverride.of("provider"));
         receivers.put(Mailbox.class, Mailbox.unbounded());
         receivers.put(Provisions.class, Provisions.none().with(Samples.PROVIDER));
         receivers.put(Requirement.class, Samples.REQUIREMENT);

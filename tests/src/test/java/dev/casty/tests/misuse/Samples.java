@@ -2,6 +2,7 @@ package dev.casty.tests.misuse;
 
 import dev.casty.ActorRef;
 import dev.casty.ActorSpec;
+import dev.casty.LimitOverride;
 import dev.casty.Mailbox;
 import dev.casty.Provider;
 import dev.casty.Recipient;
@@ -62,6 +63,7 @@ final class Samples {
         add(List.class, List.of(ref));
         add(Class.class, Puppet.Note.class);
         add(Object.class, new Puppet.Note("sample"));
+        add(LimitOverride.class, LimitOverride.of("provider"));
         add(Supervision.class, Supervision.restart());
         add(SupervisionStrategy.class, SupervisionStrategy.RESTART);
         add(MultiChildStrategy.class, MultiChildStrategy.ONE_FOR_ALL);
