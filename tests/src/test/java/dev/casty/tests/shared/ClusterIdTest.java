@@ -98,7 +98,8 @@ class ClusterIdTest {
             var other = PatientCluster.config()
                     .clusterId("billing")
                     .seeds(running.address())
-                    .joinTimeout(Duration.ofMillis(300))
+                    // A seed that hasn't answered by then counts as down, and the node would start alone.
+                    .joinTimeout(Duration.ofSeconds(4))
                     .journal(journal)
                     .build();
 
