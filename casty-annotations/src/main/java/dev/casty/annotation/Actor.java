@@ -37,9 +37,10 @@ public @interface Actor {
      * The exceptions with which the actor's handlers refuse a message. Each must be unchecked and serializable, and
      * stands for its subclasses too.
      *
-     * <p>A refusal is an answer rather than a failure: it is not retried or logged as an error, and the actor doesn't
-     * restart. The caller gets the exception itself, not an {@code ActorFailedException}. If a handler of a durable
-     * actor throws a refusal, its changes and effects are rolled back. Any other actor has no committed state to
+     * <p>A refusal is an answer rather than a failure: it is not retried or logged as an error, and supervision is
+     * not involved. The caller gets the exception itself, not an {@code ActorFailedException}. If a handler of a durable
+     * actor throws a refusal, its changes and effects are rolled back. If it had changed the state, an instance with a
+     * start hook or unpersisted fields is then replaced, as in a restart. Any other actor has no committed state to
      * return to, so it must refuse before it changes anything.
      *
      * <p>An exception from a hook, a continuation or an {@code @OnResult} method is always a failure.

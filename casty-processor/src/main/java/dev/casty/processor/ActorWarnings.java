@@ -4,6 +4,7 @@ import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.UnpersistedChange;
 import dev.casty.processor.read.IgnoredAnnotationReader;
+import dev.casty.processor.read.LateRefusalReader;
 import dev.casty.processor.read.UninheritedAnnotationReader;
 import dev.casty.processor.read.UnpersistedChangeReader;
 import dev.casty.processor.read.element.Compilation;
@@ -40,6 +41,10 @@ final class ActorWarnings {
     /** Reports the problems that would only add noise to an actor with errors. */
     static void reportForValid(Compilation compilation, TypeElement type, ActorModel actor, Reporter reporter) {
         warn(reporter, type, SagaWarnings.of(actor.steps()));
+        warn(
+                reporter,
+                type,
+                LateRefusalReader.read(compilation, type, actor).stream().map(Warnings::describe));
         if (compilation.isClustered()) {
             warn(reporter, type, new LocalMessageRule().check(actor));
         }

@@ -83,6 +83,11 @@ class SagaWarningsTest {
         - | UNDOABLE(BANK) { for (int i = 0; i < 2; i++) bank.pay(); }
         - | UNDOABLE(@Provided Picky picky) { picky.pay(); picky.pay(); }
         - | UNDOABLE(@Provided Picky picky) { try { while (cents-- > 0) picky.pay(); } catch (StepRefusedException e) { back(); throw e; } }
+        a makes several asks | UNDOABLE(CTX) { ASK ASK } // declares
+        a makes several asks | UNDOABLE(CTX) { while (cents-- > 0) ASK } // declares
+        - | UNDOABLE(CTX) { ASK ASK }
+        - | UNDOABLE(CTX) { if (cents > 0) ASK else ASK } // declares
+        - | UNDOABLE(CTX) { try { ASK ASK } catch (IllegalStateException e) { back(); throw e; } } // declares
         a asks an actor, and refund reverses | REFUNDED(CTX) { till(ctx).once("id").ask(new Pay()); } void refund(CTX) { CALL }
         - | REFUNDED(CTX) { SafeRef.of(ctx, 1).ask(new Note()); CALL } void refund(CTX) { CALL }
         no @OnResult method records | REFUNDED(CTX) { CALL CALL } void refund(CTX) { CALL CALL }
@@ -120,6 +125,10 @@ class SagaWarningsTest {
         for (int at = 0; at < rows.size(); at++) {
             var steps = column(rows.get(at), 1);
             all.append(SAGA.formatted(steps.endsWith("// records") ? "cents++;" : "", steps)
+                    .replace(
+                            "@Saga",
+                            steps.endsWith("// declares") ? "@Saga(refusals = IllegalStateException.class)" : "@Saga")
+                    .replace("ASK", "SafeRef.of(ctx, 1).ask(new Pay());")
                     .replace("UNDOABLE", "@Step(undo = \"back\") void a")
                     .replace("REFUNDED", "@Step(undo = \"refund\") void a")
                     .replace("WAIT", "@Await void go(String go) {}")

@@ -69,6 +69,14 @@ public abstract class ActorType<A, R extends ActorRef> {
         return standsFor().codecs().isRefusal(thrown.getClass());
     }
 
+    /**
+     * Returns whether an instance may hold state that is derived from its persisted fields, so that restoring those
+     * fields is not enough to roll back a refusal. Only meaningful for a durable actor with refusals, or a saga.
+     */
+    public boolean mayHoldDerivedState() {
+        return false;
+    }
+
     /** Returns the name that identifies the class in journals and between nodes; see {@code @StableName}. */
     public String stableName() {
         return actorClass().getName();

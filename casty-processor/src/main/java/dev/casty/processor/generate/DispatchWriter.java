@@ -41,6 +41,7 @@ final class DispatchWriter {
             RetryWriter::emit,
             LimitWriter::emit,
             DispatchWriter::addState,
+            DispatchWriter::addDerivedState,
             KeyWriter::addDescriptor,
             ViewWriter::addDescriptor,
             DispatchWriter::addSensitive,
@@ -177,6 +178,17 @@ final class DispatchWriter {
         dispatch.addMethod(getter("messages", RuntimeTypes.MESSAGE_SET, CodeBlock.of("MESSAGES")));
         dispatch.addMethod(
                 getter("handlers", ParameterizedTypeName.get(RuntimeTypes.HANDLERS, actorClass), CodeBlock.of("BASE")));
+    }
+
+    // @Override
+    // public boolean mayHoldDerivedState() {
+    //     return true;
+    // }
+    private static void addDerivedState(ActorModel actor, TypeSpec.Builder dispatch) {
+        boolean rollsBackInPlace = !actor.refusals().isEmpty() || !actor.steps().isEmpty();
+        if (rollsBackInPlace && actor.mayHoldDerivedState()) {
+            dispatch.addMethod(getter("mayHoldDerivedState", TypeName.BOOLEAN, CodeBlock.of("true")));
+        }
     }
 
     private static MethodSpec getter(String name, TypeName type, CodeBlock value) {

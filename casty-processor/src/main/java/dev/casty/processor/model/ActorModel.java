@@ -4,8 +4,10 @@ import dev.casty.processor.model.declaration.AmbiguousName;
 import dev.casty.processor.model.declaration.Constructor;
 import dev.casty.processor.model.declaration.Declaration;
 import dev.casty.processor.model.declaration.GeneratedName;
+import dev.casty.processor.model.declaration.ProvidedParameter;
 import dev.casty.processor.model.declaration.TypeFormatter;
 import dev.casty.processor.model.declaration.Visibility;
+import dev.casty.processor.model.type.JdkTypes;
 import dev.casty.processor.model.type.KeyShape;
 import dev.casty.processor.model.type.SerializabilityCheck;
 import dev.casty.processor.model.type.TypeTable;
@@ -112,6 +114,40 @@ public record ActorModel(
     /** Returns whether the class's own annotations show that journals store its messages and replies. */
     public boolean expectsStoredMessages() {
         return key instanceof KeyModel.Keyed || calls.retention() != null;
+    }
+
+    /** Returns whether a durable actor may hold state that restoring its persisted fields would leave stale. */
+    public boolean mayHoldDerivedState() {
+        return durability instanceof Durability.Durable durable
+                && (!hooks(Hook.Kind.ON_START).isEmpty()
+                        || !hooks(Hook.Kind.POST_RESTART).isEmpty()
+                        || derivedFields().findAny().isPresent()
+                        || durable.behaviors().stream()
+                                .anyMatch(each -> each.restoredFields().size()
+                                        < each.fields().size()));
+    }
+
+    /**
+     * Returns the fields of a durable actor that may be derived from its state, because they are neither persisted nor
+     * set from a constructor parameter. Which fields a {@code @SaveState} method covers is unknown, so none is exempt.
+     */
+    public Stream<Durability.Field> derivedFields() {
+        return durability instanceof Durability.Durable durable
+                ? durable.fields().stream()
+                        .filter(each -> durable.isCustom() || !each.isPersisted())
+                        .filter(each -> !each.fromConstructor() && !isInjected(each))
+                : Stream.empty();
+    }
+
+    /** A final field that isn't named after its parameter is recognized by its type. */
+    private boolean isInjected(Durability.Field field) {
+        return constructors.stream()
+                .flatMap(each -> each.providedParameters().stream())
+                .map(ProvidedParameter::parameter)
+                .filter(each ->
+                        each.type().withoutAnnotations().equals(field.type().withoutAnnotations()))
+                .anyMatch(each ->
+                        each.name().equals(field.name()) || field.isFinal() && !JdkTypes.isCollection(field.type()));
     }
 
     /** Returns the hooks of one kind. A valid actor has at most one. */

@@ -36,6 +36,14 @@ public record ExceptionModel(ClassName name, String stableName, List<Argument> a
         }
     }
 
+    /**
+     * A method that throws a declared refusal after a change that is not rolled back.
+     *
+     * @param change what the method does first, such as "changes balance"
+     * @param isDurable whether the actor is durable, in which case the change is to a field that is not persisted
+     */
+    public record LateRefusal(String method, String change, boolean isDurable, Origin origin) {}
+
     /** An argument of the exception's constructor. */
     public sealed interface Argument {}
 

@@ -30,6 +30,8 @@ public record StepEffects(
         CALLS_SEVERAL,
         DELIVERS,
         ASKS,
+        /** A single attempt can make more than one ask. */
+        ASKS_SEVERAL,
         USES_SERVICE,
         LOOPS_OVER_SERVICE,
         /** An attempt can end with a refusal. */

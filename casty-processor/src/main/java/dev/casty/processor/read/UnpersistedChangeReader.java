@@ -77,7 +77,7 @@ public final class UnpersistedChangeReader {
     }
 
     private Optional<UnpersistedChange> change(ActorModel actor, Field field) {
-        return declaredType(field).flatMap(this::shape).flatMap(shape -> {
+        return declaredType(field).flatMap(held -> shape(compilation, held)).flatMap(shape -> {
             var uses = new FieldUses(field.name(), shape);
             var handlerCode = handlerCode(field);
             boolean isCopy = Stream.concat(source.initializers().stream(), source.constructors().stream())
@@ -117,7 +117,8 @@ public final class UnpersistedChangeReader {
             return Optional.empty();
         }
         var uses = new FieldUses(
-                field.name(), declaredType(field).flatMap(this::shape).orElse(FieldUses.Shape.RECORD));
+                field.name(),
+                declaredType(field).flatMap(held -> shape(compilation, held)).orElse(FieldUses.Shape.RECORD));
         return firstChange(field, Reason.NOT_SAVED, code -> uses.isAssignedIn(code) || uses.isModifiedIn(code));
     }
 
@@ -155,7 +156,7 @@ public final class UnpersistedChangeReader {
     }
 
     /** Any other interface is a service rather than state. */
-    private Optional<FieldUses.Shape> shape(TypeMirror held) {
+    static Optional<FieldUses.Shape> shape(Compilation compilation, TypeMirror held) {
         if (held.getKind() == TypeKind.ARRAY) {
             return Optional.of(FieldUses.Shape.CONTAINER);
         }

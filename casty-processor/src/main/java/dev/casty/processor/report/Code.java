@@ -77,6 +77,7 @@ public enum Code {
     UNSERIALIZABLE_REFUSAL("0420", "A refusal is not serializable"),
     UNUSABLE_KOTLIN("0421", "A Kotlin declaration is not usable from Java"),
     UNRESOLVED_BY_KAPT("0422", "kapt cannot resolve a generated type"),
+    LATE_REFUSAL("0423", "A refusal follows a change that is not rolled back"),
 
     NAME_TAKEN("0501", "A generated class name is already in use"),
     BAD_DURATION("0502", "A duration is invalid"),

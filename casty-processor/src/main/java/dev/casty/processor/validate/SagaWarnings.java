@@ -122,9 +122,12 @@ public final class SagaWarnings {
         var reversal = step.undoEffects();
         if (isPastPointOfNoReturn(step) && !step.isOptional()) {
             return Optional.empty();
-        } else if (effects.has(Trait.LOOPS_OVER_SERVICE, Trait.REFUSES) && !effects.has(Trait.INVOKES_ITS_UNDO)) {
+        } else if ((effects.has(Trait.LOOPS_OVER_SERVICE) || effects.has(Trait.ASKS_SEVERAL))
+                && effects.has(Trait.REFUSES)
+                && !effects.has(Trait.INVOKES_ITS_UNDO)) {
             return warn(
-                    "uses a service in a loop, and can be refused",
+                    (effects.has(Trait.LOOPS_OVER_SERVICE) ? "uses a service in a loop" : "makes several asks")
+                            + ", and can be refused",
                     "a step whose first attempt is refused is not undone, so the requests before the refusal remain",
                     "catch the refusal in the step, invoke " + undo + ", and throw the refusal again;",
                     "or make each request in a step of its own");

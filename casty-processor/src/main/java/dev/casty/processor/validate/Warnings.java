@@ -1,5 +1,6 @@
 package dev.casty.processor.validate;
 
+import dev.casty.processor.model.ExceptionModel.LateRefusal;
 import dev.casty.processor.model.IgnoredAnnotation;
 import dev.casty.processor.model.UninheritedAnnotations;
 import dev.casty.processor.model.UnpersistedChange;
@@ -63,6 +64,23 @@ public final class Warnings {
         return missing.annotations().contains("Durable")
                 ? violation.because(missing.actor() + " is not durable, so a restart loses its whole state")
                 : violation;
+    }
+
+    /** Describes a change that outlasts a refusal. */
+    public static Violation describe(LateRefusal late) {
+        return Violation.of(
+                        Code.LATE_REFUSAL,
+                        late.origin(),
+                        late.method() + " " + late.change() + " before it throws a refusal")
+                .because(
+                        late.isDurable()
+                                ? "the field is not persisted, so the change stays unless a persisted field has"
+                                        + " changed too"
+                                : "the actor is not durable, so a refusal neither rolls the handler back nor restarts"
+                                        + " the actor")
+                .help(
+                        "throw the refusal first;",
+                        "if the order is intended, add @SuppressWarnings(\"" + Code.LATE_REFUSAL + "\")");
     }
 
     /** Describes a change that a restart would undo. */

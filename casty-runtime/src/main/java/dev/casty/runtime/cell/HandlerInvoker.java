@@ -89,7 +89,7 @@ final class HandlerInvoker {
             thrown = e;
         }
         int finalMarks = cell.takeMarks();
-        if (thrown != null || (finalMarks & Marks.STOPS) != 0) {
+        if (thrown != null || (finalMarks & (Marks.STOPS | Marks.STALE)) != 0) {
             failOrStop(cell, thrown, message, ask, finalMarks);
         }
         return thrown;
@@ -151,6 +151,8 @@ final class HandlerInvoker {
         try {
             if (thrown != null) {
                 handlerFailed(cell, thrown, message, ask, marks);
+            } else if ((marks & Marks.STALE) != 0) {
+                Supervisor.of(cell).replaceStaleInstance();
             }
         } finally {
             if ((marks & Marks.STOPS) != 0) {

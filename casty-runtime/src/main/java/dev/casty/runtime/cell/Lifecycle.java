@@ -95,7 +95,7 @@ final class Lifecycle {
             Supervisor.clearFailure(cell);
             CellEffects.start(cell);
         }
-        if (restart != null) {
+        if (restart != null && restart.isReported()) {
             var cause = restart.failure().cause();
             JfrEvents.restarted(cell.path(), cause);
             cell.publish(new SystemEvent.ActorRestarted(cell.path(), cause, restart.count()));
@@ -167,6 +167,9 @@ final class Lifecycle {
      * Rolls back the changes, the effects and the reply of the running handler, which may then continue on the same
      * instance. Does nothing if the actor is not durable, because it has no committed state to return to.
      *
+     * <p>The rollback creates new objects for the changed fields, and touches nothing that was derived from the old
+     * ones, such as an index in a transient field. An instance that may hold such state is replaced after the handler.
+     *
      * @throws dev.casty.StateException if the fields can't be restored, in which case the handler must fail
      */
     static void rollBackInPlace(Cell cell, Throwable refusal) {
@@ -175,8 +178,11 @@ final class Lifecycle {
             return;
         }
         var ask = cell.currentAsk();
-        persistence.rollBackInPlace(
+        boolean hadChanged = persistence.rollBackInPlace(
                 refusal, effect -> ask != null && ask.isAnsweredBy(effect), stack -> restoreBehaviors(cell, stack));
+        if (hadChanged && cell.type().mayHoldDerivedState()) {
+            Supervisor.of(cell).markStale(refusal);
+        }
         cell.unmark(Marks.ANSWERED);
         if (cell.element() instanceof RequestMessage request) {
             request.rolledBack();

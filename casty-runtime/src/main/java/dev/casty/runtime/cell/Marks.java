@@ -13,6 +13,8 @@ final class Marks {
     static final int EFFECT = 1 << 3;
     /** The actor stops when the handler returns. */
     static final int STOPS = 1 << 4;
+    /** The instance is replaced when the handler returns, because a rollback may have left derived state stale. */
+    static final int STALE = 1 << 5;
 
     private Marks() {}
 }

@@ -30,6 +30,8 @@ final class Supervisor {
     private final Cell cell;
     private final FailureHistory history = new FailureHistory();
     private @Nullable Restart restart;
+    /** The refusal for which the running handler has the mark {@link Marks#STALE}. */
+    private @Nullable ActorFailure refusal;
     /** The failure that the actor has not recovered from. Also read by threads that ask the stopped actor. */
     private volatile @Nullable ActorFailure lastFailure;
 
@@ -37,8 +39,13 @@ final class Supervisor {
      * A restart in progress.
      *
      * @param count the number of recent restarts, or 0 if this restart doesn't count toward the limit
+     * @param isReported false if the restart only replaces an instance after a refusal, which is not a failure
      */
-    record Restart(ActorFailure failure, long delayNanos, int count) {}
+    record Restart(ActorFailure failure, long delayNanos, int count, boolean isReported) {
+        Restart(ActorFailure failure, long delayNanos, int count) {
+            this(failure, delayNanos, count, true);
+        }
+    }
 
     private Supervisor(Cell cell) {
         this.cell = cell;
@@ -90,6 +97,7 @@ final class Supervisor {
         var cause = failure.cause();
         boolean isStarting = cell.is(CellState.STARTING);
         lastFailure = failure;
+        refusal = null;
         Lifecycle.rollBack(cell, cause);
         cell.enter(CellState.FAILED);
         if (cause instanceof StateLostException) {
@@ -286,6 +294,27 @@ final class Supervisor {
         var cause = new IllegalStateException("an operator has asked for a restart");
         beginRestart(new Restart(new ActorFailure(cause, null, false), 0, 0));
         return true;
+    }
+
+    /** Requests a new instance for the time after the running handler, whose changes a refusal has rolled back. */
+    void markStale(Throwable cause) {
+        refusal = new ActorFailure(cause, cell.current(), false);
+        cell.mark(Marks.STALE);
+    }
+
+    /** Restarts the actor after a handler that was {@linkplain #markStale marked}, whatever its policy is. */
+    void replaceStaleInstance() {
+        var cause = Objects.requireNonNull(refusal, "refusal");
+        refusal = null;
+        Objects.requireNonNull(cell.persistence(), "persistence").abandonInstance();
+        if (cell.isRunning()) {
+            cell.enterHook();
+            try {
+                beginRestart(new Restart(cause, 0, 0, false));
+            } finally {
+                cell.leaveHook();
+            }
+        }
     }
 
     private void beginRestart(Restart next) {

@@ -47,7 +47,7 @@ public final class Persistence {
 
     private boolean unreadable;
     private boolean hasFailedWrite;
-    /** Whether the last handler failed, so that the instance holds rolled-back changes. */
+    /** Whether the instance may hold rolled-back changes, as it does after a failed handler. */
     private boolean rolledBack;
     /** Whether the state will be deleted when the handler ends. */
     private boolean deleting;
@@ -347,14 +347,21 @@ public final class Persistence {
      *
      * @param isSuperseded selects the effects that are dropped without being refused
      * @param replaceBehaviors gets the recreated behavior stack, if the handler has changed it
+     * @return whether the handler had changed a field or the behavior stack
      * @throws StateException if the fields can't be restored, in which case the handler must fail
      */
-    public void rollBackInPlace(
+    public boolean rollBackInPlace(
             Throwable cause, Predicate<DeferredEffect> isSuperseded, Consumer<List<Restored<?>>> replaceBehaviors) {
         var current = Objects.requireNonNull(state.tracker(), "state");
         boolean hadChanged = current.rollBack(actor.instance(), actor.behaviors(), replaceBehaviors);
         discardChanges();
         effects.discardAndContinue(cause, isSuperseded, hadChanged);
+        return hadChanged;
+    }
+
+    /** Stops writing the instance's fields, because its last hook might copy rolled-back changes into them. */
+    public void abandonInstance() {
+        rolledBack = true;
     }
 
     private void discard(Throwable cause) {

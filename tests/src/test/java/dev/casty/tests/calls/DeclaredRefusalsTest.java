@@ -46,6 +46,7 @@ class DeclaredRefusalsTest {
         int grabs;
 
         @On
+        @SuppressWarnings("CASTY-0423")
         void grab(Grab order) {
             throw new InsufficientFunds(++grabs);
         }
@@ -202,7 +203,7 @@ class DeclaredRefusalsTest {
     }
 
     @Test
-    void aThrownRefusalRollsBackChangesAndEffectsOnTheSameInstance() {
+    void aThrownRefusalRollsBackChangesAndEffects() {
         Simulation.run(1, new MemoryJournal(), simulation -> {
             var events = recordEvents(simulation.system());
             var till = TillRef.of(simulation.system(), "1");
@@ -220,7 +221,7 @@ class DeclaredRefusalsTest {
             simulation.advance(Duration.ofSeconds(5));
 
             var state = "30 item number 29 " + items + " [spare] {all=" + sales + "}";
-            assertThat(till.ask(new Till.Show())).isEqualTo(state + ", handled 60");
+            assertThat(till.ask(new Till.Show())).isEqualTo(state + ", handled 1");
             assertThat(events).hasSize(30).allMatch(SystemEvent.DeadLetter.class::isInstance);
             simulation.crash();
             assertThat(TillRef.of(simulation.system(), "1").ask(new Till.Show()))

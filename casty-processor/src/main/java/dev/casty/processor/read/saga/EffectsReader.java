@@ -102,6 +102,7 @@ public final class EffectsReader {
                 .toList();
         var calls = new Occurrences(source, each -> effects(each, provided)::isCall).in(name);
         var requests = new Occurrences(source, each -> effects(each, provided)::isService).in(name);
+        var asks = new Occurrences(source, each -> effects(each, provided)::isAsk).in(name);
         boolean delivers = any(methods, each -> each.deliveries().findAny().isPresent());
         var traits = EnumSet.noneOf(Trait.class);
         add(traits, Trait.CALLS, calls != Count.NEVER);
@@ -112,9 +113,10 @@ public final class EffectsReader {
                 Trait.MESSAGES_ACTORS,
                 calls != Count.NEVER || delivers || any(methods, MethodEffects::passesContext));
         add(traits, Trait.ASKS, any(methods, each -> each.asks().findAny().isPresent()));
+        add(traits, Trait.ASKS_SEVERAL, asks.compareTo(Count.ONCE) > 0);
         add(traits, Trait.USES_SERVICE, !services.isEmpty());
         add(traits, Trait.LOOPS_OVER_SERVICE, requests == Count.IN_A_LOOP);
-        add(traits, Trait.REFUSES, refusals.canRefuse(step, code, services));
+        add(traits, Trait.REFUSES, refusals.canRefuse(step, code, services, asks != Count.NEVER));
         add(traits, Trait.RESULTS_ARE_RECORDED, any(resultHandlers, MethodEffects::changesField));
         // A step needs its id only as the idempotency key of a request.
         add(

@@ -90,8 +90,11 @@ final class MethodEffects {
     }
 
     Stream<Send> asks() {
-        return words().filter(at -> isSelected(at, "ask", "askAsync"))
-                .mapToObj(at -> new Send(method, target(at - 1), ""));
+        return words().filter(this::isAsk).mapToObj(at -> new Send(method, target(at - 1), ""));
+    }
+
+    boolean isAsk(int at) {
+        return isSelected(at, "ask", "askAsync");
     }
 
     private Tokens firstArgument(int callee) {
@@ -116,8 +119,7 @@ final class MethodEffects {
 
     /** Returns whether it asks or sends, neither of which waits for the commit. */
     boolean sendsDirectly() {
-        return words().anyMatch(
-                        at -> isSelected(at, "ask", "askAsync") || isSelected(at, "send") && !isDelivery(at - 2));
+        return words().anyMatch(at -> isAsk(at) || isSelected(at, "send") && !isDelivery(at - 2));
     }
 
     /** Returns whether it may do anything that a rollback doesn't reverse. */

@@ -69,9 +69,9 @@ final class Occurrences {
                 next = code.after(at);
                 if (code.is(at, "if")) {
                     int then = code.after(at + 1);
-                    int otherwise = afterStatement(then);
+                    int otherwise = code.afterStatement(then);
                     boolean exits = exits(then, otherwise);
-                    next = exits ? to : afterStatement(at);
+                    next = exits ? to : code.afterStatement(at);
                     count = count.plus(range(at + 1, then))
                             .plus(range(then, otherwise).or(range(otherwise, next)));
                 } else if (code.is(at, "switch")) {
@@ -80,7 +80,7 @@ final class Occurrences {
                     count = count.plus(range(at + 1, block)).plus(cases(block + 1, next - 1));
                 } else if (code.is(at, "for", "while", "do")) {
                     int body = code.is(at, "do") ? at + 1 : code.after(at + 1);
-                    next = afterStatement(body);
+                    next = code.afterStatement(body);
                     count = count.plus(range(at + 1, body))
                             .plus(range(body, next).repeated());
                 } else if (code.is(at, "(", "[", "{")) {
@@ -119,24 +119,6 @@ final class Occurrences {
             var statements = code.is(from, "{") ? code.inside(from) : code.slice(from, Math.min(from + 1, to));
             int exit = statements.find("return", "throw");
             return exit < statements.size() && statements.is(exit - 1, "", ";", "}");
-        }
-
-        private int afterStatement(int start) {
-            if (code.is(start, "if", "for", "while", "switch", "synchronized", "catch")) {
-                int end = afterStatement(code.after(start + 1));
-                return code.is(start, "if") && code.is(end, "else") ? afterStatement(end + 1) : end;
-            } else if (code.is(start, "try")) {
-                int end = afterStatement(code.is(start + 1, "(") ? code.after(start + 1) : start + 1);
-                while (code.is(end, "catch", "finally")) {
-                    end = afterStatement(code.is(end, "catch") ? end : end + 1);
-                }
-                return end;
-            }
-            return Math.min(
-                    code.size(),
-                    code.is(start, "{")
-                            ? code.after(start)
-                            : start + code.from(start).find(";") + 1);
         }
     }
 }

@@ -16,9 +16,15 @@ import javax.lang.model.element.TypeElement;
 record Refusals(Compilation compilation) {
     private static final String STEP_REFUSED = "StepRefusedException";
 
-    /** {@code code} is the source that the step runs, and {@code services} are the classes of the services that it uses. */
-    boolean canRefuse(ExecutableElement step, List<SourceMember> code, List<TypeElement> services) {
-        boolean mayThrow = !services.isEmpty() || code.stream().anyMatch(Refusals::throwsAnything);
+    /**
+     * Returns whether an attempt of a step can end with a refusal.
+     *
+     * @param code the source that the step runs
+     * @param services the classes of the services that it uses
+     * @param asks whether it asks an actor, whose refusal the ask throws
+     */
+    boolean canRefuse(ExecutableElement step, List<SourceMember> code, List<TypeElement> services, boolean asks) {
+        boolean mayThrow = asks || !services.isEmpty() || code.stream().anyMatch(Refusals::throwsAnything);
         var saga = Objects.requireNonNull(step.getEnclosingElement(), "saga");
         boolean isDeclared = lists(step, KnownTypes.RETRY, "abortOn") || lists(saga, Sagas.SAGA, "refusals");
         return mayThrow && isDeclared

@@ -94,6 +94,22 @@ public record Tokens(List<String> list) {
         return next;
     }
 
+    /** Returns the index after the statement that starts at an index. */
+    public int afterStatement(int start) {
+        if (is(start, "if", "for", "while", "switch", "synchronized", "catch")) {
+            int end = afterStatement(after(start + 1));
+            return is(start, "if") && is(end, "else") ? afterStatement(end + 1) : end;
+        } else if (is(start, "try")) {
+            int end = afterStatement(is(start + 1, "(") ? after(start + 1) : start + 1);
+            while (is(end, "catch", "finally")) {
+                end = afterStatement(is(end, "catch") ? end : end + 1);
+            }
+            return end;
+        }
+        return Math.min(
+                size(), is(start, "{") ? after(start) : start + from(start).find(";") + 1);
+    }
+
     public Tokens slice(int from, int to) {
         return new Tokens(list.subList(from, Math.max(from, to)));
     }
