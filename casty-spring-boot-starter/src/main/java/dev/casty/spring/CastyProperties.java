@@ -3,11 +3,13 @@ package dev.casty.spring;
 import dev.casty.cluster.Consistency;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.boot.convert.DurationUnit;
 
 /**
  * The {@code casty.*} configuration properties. The parameter descriptions in this file become the configuration
@@ -59,12 +61,12 @@ record CastyProperties(
      *
      * @param concurrent Number of attempts that may be in progress at once.
      * @param starts Number of attempts that may start within any period.
-     * @param per Length of that period.
+     * @param per Length of that period, in seconds if it has no unit.
      */
     record Limit(
             @Nullable Integer concurrent,
             @Nullable Integer starts,
-            @Nullable Duration per) {}
+            @DurationUnit(ChronoUnit.SECONDS) @Nullable Duration per) {}
 
     /**
      * The {@code casty.cluster.*} properties.

@@ -8,6 +8,7 @@ import dev.casty.dashboard.Operators;
 import dev.casty.postgres.PostgresJournal;
 import dev.casty.spring.actuator.RepairEndpoint;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -88,6 +89,14 @@ class ConfigurationTest {
                 .run(context -> assertThat(context).hasNotFailed());
 
         assertThat(output).contains("the limit mail.eu is configured, but no @Limit with that name was found");
+    }
+
+    @Test
+    void aPeriodWithoutAUnitIsInSeconds() {
+        contexts.withPropertyValues("casty.limits.sms.starts=5", "casty.limits.sms.per=60")
+                .run(context -> assertThat(
+                                context.getBean(CastyProperties.class).limits())
+                        .containsEntry("sms", new CastyProperties.Limit(null, 5, Duration.ofMinutes(1))));
     }
 
     @Test
