@@ -2,7 +2,7 @@ package dev.casty.runtime.time;
 
 import java.time.Duration;
 
-/** Admits a fixed number of log lines per time window, and counts the rest. Thread-safe. */
+/** Admits a fixed number of events, such as log lines, per time window, and counts the rest. Thread-safe. */
 public final class RateLimit {
     private final int lines;
     private final long windowNanos;

@@ -96,6 +96,26 @@ class OverloadTest {
     }
 
     @Test
+    void aBacklogThatWasParkedDuringAStallDrainsAtTheNormalRateAfterward() {
+        Simulation.run(1, new MemoryJournal(), sim -> {
+            var server = new MailServer();
+            sim.provide(MailServer.class, server)
+                    .limit(LimitOverride.of("mail").concurrent(8).starts(100_000));
+            for (int each = 0; each < 1_200; each++) {
+                SubscriberRef.of(sim.system(), each).ask(new Subscriber.Notify());
+                sim.advance(Duration.ofMillis(each == 100 ? 5_000 : 0));
+            }
+            assertThat(server.sent).isEmpty();
+
+            for (int round = 0; round < 230; round++) { // 80 a second, with 8 s to spare
+                server.finishAll();
+                sim.advance(Duration.ofMillis(100));
+            }
+            assertThat(server.sent.size()).isEqualTo(1_200);
+        });
+    }
+
+    @Test
     void aRaisedLimitDrainsTheBacklogBeforeItsTurnAndAnUnknownBacklogIsNotZero() {
         withBacklog(sim -> {
             sim.limit(LimitOverride.of("bank").starts(1_000));

@@ -27,6 +27,9 @@ public final class Limits {
     private static final Measure RUNNING =
             Measure.level("casty.limit.running", "messages", "Attempts on this node that hold a permit.");
 
+    /** The heap that the waiting senders of all limits share. */
+    private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory() / 8;
+
     private final Platform platform;
     private final EventBus events;
     private final boolean isOnlyProcess;
@@ -74,7 +77,13 @@ public final class Limits {
                         platform,
                         events,
                         isOnlyProcess,
+                        this::heapBytesPerQueue,
                         () -> LimiterType.INSTANCE.of(system.get(), name)));
+    }
+
+    /** A simulation must not depend on the heap, so its queues have the minimum size. */
+    private long heapBytesPerQueue() {
+        return platform.isProduction() ? HEAP_BYTES / Math.max(1, queues.size()) : 0;
     }
 
     /** Returns a warning for each limit that makes no progress. */

@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -73,6 +74,7 @@ final class PermitQueue {
             Platform platform,
             EventBus events,
             boolean isOnlyProcess,
+            LongSupplier heapBytes,
             Supplier<LimiterType.Ref> limiter) {
         this.settings = settings;
         this.platform = platform;
@@ -82,7 +84,7 @@ final class PermitQueue {
         node = platform.random().nextLong() + platform.clock().wallMillis();
         answeredNanos = platform.clock().nanoTime();
         line = new WaitingLine(this::giveBack, answeredNanos);
-        backlog = new Backlog(node);
+        backlog = new Backlog(node, heapBytes);
         stall = new StallReport(name, platform.clock(), events);
     }
 
@@ -118,6 +120,7 @@ final class PermitQueue {
                 : backlog.arrive(
                         offer.ticket(),
                         line.load(),
+                        settings.get(),
                         throughput.intervalMillis(settings.get()),
                         platform.clock().wallMillis());
         if (ticket != null) {
@@ -247,8 +250,9 @@ final class PermitQueue {
         var admitted = line.take(granted, 2 * throughput.attemptNanos() + POLL_NANOS, now);
         admitted.forEach(each -> permits.put(each.delivered(), new Permit(Stage.GRANTED, each, sentNanos)));
         if (report.wanted() > 0) {
-            // A slow answer, as during a failover, says nothing about the limit.
-            long waited = Math.min(now - answeredNanos, Math.min(now - sentNanos + POLL_NANOS, RETRY_NANOS));
+            // Slow answers count, so that an overloaded node recalls fewer senders. Failed reports don't.
+            long oldestWait = now - sentNanos + TimeUnit.MILLISECONDS.toNanos(report.waitMillis());
+            long waited = Math.min(now - answeredNanos, oldestWait);
             throughput.granted(report.limit(), admitted.size(), waited);
         }
         answeredNanos = now;
@@ -267,6 +271,7 @@ final class PermitQueue {
 
     private synchronized void failed(@Nullable Throwable failure) {
         isReporting = false;
+        answeredNanos = platform.clock().nanoTime();
         if (isClosed) {
             return;
         }

@@ -29,8 +29,12 @@ final class Throughput {
 
     /** Returns the expected time between two permits. */
     double intervalMillis(LimitSettings limit) {
-        double shortest = limit.starts() == 0 ? 0 : (double) limit.periodMillis() / limit.starts();
-        return Math.max(shortest, waitedMillis / Math.max(1, permits));
+        return Math.max(shortestMillis(limit), waitedMillis / Math.max(1, permits));
+    }
+
+    /** Returns the time between two permits at the limit's full rate, or zero if it has no rate. */
+    static double shortestMillis(LimitSettings limit) {
+        return limit.starts() == 0 ? 0 : (double) limit.periodMillis() / limit.starts();
     }
 
     void attemptEnded(long nanos) {
