@@ -146,9 +146,13 @@ class DerivedStateTest {
             throw new InsufficientFunds(400);
         }
 
-        @Await
+        @Await(when = "isSolvent")
         void add(Add order) {
             alias[0] += order.cents();
+        }
+
+        boolean isSolvent() {
+            return alias[0] > 0;
         }
 
         @On

@@ -42,6 +42,7 @@ final class SagaDriver<R extends @Nullable Object> {
     private final ActorCell cell;
     private final SagaSession session;
     private @Nullable SagaMachine machine;
+    private boolean defersConditions;
 
     SagaDriver(SagaActor<R> saga, GeneratedContext<?> context, ActorCell cell, SagaSession session) {
         this.saga = saga;
@@ -111,6 +112,11 @@ final class SagaDriver<R extends @Nullable Object> {
         }
     }
 
+    /** After a rollback, fields that are derived from the state are stale until the next message. */
+    void rolledBack() {
+        defersConditions = session.activation.type().mayHoldDerivedState();
+    }
+
     private void saveProgress(Instant since) {
         saga.sagaProgress(SagaLedger.progressOf(state(), progress(), since));
     }
@@ -138,6 +144,10 @@ final class SagaDriver<R extends @Nullable Object> {
         Object time = null;
         while (next == Next.DECIDE) {
             saveProgress(context.clock().instant());
+            if (defersConditions) {
+                trigger(new Resume());
+                break;
+            }
             boolean holds;
             try {
                 holds = conditionHolds();

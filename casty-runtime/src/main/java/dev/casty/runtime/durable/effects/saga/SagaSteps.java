@@ -32,6 +32,9 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
         if (returned.refusal() != null && machine.trustsRefusal()) {
             weighRefusal(returned, step);
         }
+        if (returned.isThrown()) {
+            driver.rolledBack();
+        }
         recordRefusal(returned.refusal());
         machine.attemptEnded(returned.calls(), returned.failure());
         driver.perform(nextIfDone(session.notes.countStepCalls()), false);
