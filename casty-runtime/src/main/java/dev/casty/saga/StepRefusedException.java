@@ -2,7 +2,7 @@ package dev.casty.saga;
 
 /**
  * Fails a step without a retry. Thrown by the step itself, it rolls the attempt back, which must have had no external effect. Thrown by
- * an {@code @OnResult} method, it rolls nothing back, and the step is undone with the earlier ones.
+ * an {@code @OnResult} or {@code @Await} method, it rolls nothing back.
  *
  * @since 0.1.0
  */

@@ -122,6 +122,27 @@ class PointOfNoReturnTest {
     }
 
     @Test
+    void aDeclaredPointRefusesACancellationOnceItsCallsAreMade() {
+        Sales.simulate(sales -> {
+            sales.market().failing.add("seller");
+            sales.place();
+
+            assertThatThrownBy(() -> sales.sale().ask(new Cancel("slow")))
+                    .hasMessageContaining("may have taken effect");
+        });
+    }
+
+    @Test
+    void aStepIsNotRetriedIfItsResultMethodHasRejectedACall() {
+        Sales.simulate(sales -> {
+            sales.market().closed.add("broker");
+            sales.place(Option.DISPUTED);
+
+            assertThatThrownBy(() -> sales.sale().ask(Resolve.retry("credit"))).hasMessageContaining("safely");
+        });
+    }
+
+    @Test
     void aRefusedRefundCanBeRetried() {
         Sales.simulate(sales -> {
             sales.place(Option.APPROVED);

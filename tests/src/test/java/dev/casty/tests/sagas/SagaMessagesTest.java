@@ -94,6 +94,42 @@ class SagaMessagesTest {
     }
 
     @Test
+    void aRefusedOrASecondDifferentMessageIsKept() {
+        Sales.simulate(sales -> {
+            sales.place(Option.APPROVED);
+            sales.sale().send(new Sale.Approve("nobody"));
+            sales.sale().send(APPROVAL);
+            sales.sale().send(new Sale.Approve("the deputy"));
+            sales.sale().send(Sale.place());
+
+            assertThat(sales.settled().phase()).isEqualTo(Phase.COMPLETED);
+            assertThat(sales.deadLetters()).containsExactlyInAnyOrder("Sale.Approve", "Sale.Approve", "Sale.Place");
+        });
+    }
+
+    @Test
+    void anAwaitMethodThatRefusesTheSagaKeepsItsDeliveries() {
+        Sales.simulate(sales -> {
+            sales.place(Option.APPROVED);
+            sales.sale().ask(new Sale.Approve("an impostor"));
+
+            assertThat(sales.settled().phase()).isEqualTo(Phase.UNDONE);
+            assertThat(sales.gains()).containsExactly(0, 0, 0, 1);
+        });
+    }
+
+    @Test
+    void aLateMessageDoesNotCountForTheNextRun() {
+        Sales.simulate(sales -> {
+            sales.place();
+            sales.sim().advance(Duration.ofHours(25));
+            sales.sale().send(APPROVAL);
+
+            assertThat(sales.place(Option.APPROVED).step()).isEqualTo("approval");
+        });
+    }
+
+    @Test
     void anErasureIsIncompleteWhileAMessageIsStored() {
         Sales.simulate(sales -> {
             var operations = sales.sim().system().inspector().operations();

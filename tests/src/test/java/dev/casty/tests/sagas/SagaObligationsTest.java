@@ -67,6 +67,18 @@ class SagaObligationsTest {
     }
 
     @Test
+    void aCallOutsideAStepDoesNotDelayAnUndo() {
+        Sales.simulate(sales -> {
+            sales.market().failing.add("reviewer");
+            sales.place(Option.INSURED, Option.APPROVED);
+            sales.sale().ask(new Sale.Review());
+
+            assertThat(sales.after(Duration.ofHours(2)).phase()).isEqualTo(Phase.UNDONE);
+            assertThat(sales.gains()).containsOnly(0);
+        });
+    }
+
+    @Test
     void aResultMethodFailsItsStepWhichIsThenUndone() {
         Sales.simulate(sales -> {
             assertThat(sales.place(Option.DOUBTED).reason()).isEqualTo("debit was refused: it looks like fraud");

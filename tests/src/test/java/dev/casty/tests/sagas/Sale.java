@@ -23,6 +23,7 @@ abstract class Sale {
         NUMBERED,
         DEADLINE,
         DOUBTED,
+        DISPUTED,
         INSURED,
         BONUS,
         DECLINED,
@@ -36,6 +37,8 @@ abstract class Sale {
     record Place(List<Option> options) {}
 
     record Forget() {}
+
+    record Review() {}
 
     record Approve(@Sensitive String by) {}
 
@@ -86,7 +89,14 @@ abstract class Sale {
     }
 
     @Await(when = "needsApproval", timeout = "1h")
-    void approval(Approve approval) {}
+    void approval(Approve approval, SaleContext ctx) {
+        if (approval.by().equals("nobody")) {
+            ctx.refuse(new IllegalArgumentException("unsigned"));
+        } else if (approval.by().equals("an impostor")) {
+            ctx.deliverTo(TillRef.of(ctx, "club")).send(new Till.Change(1));
+            throw new StepRefusedException("forged");
+        }
+    }
 
     @Step(when = "isShipped", pointOfNoReturn = true)
     void ship(@Provided Market market, StepId id) {
@@ -105,6 +115,11 @@ abstract class Sale {
     }
 
     @On
+    void review(Review request, SaleContext ctx) {
+        ctx.call(TillRef.of(ctx, "reviewer"), new Till.Change(1));
+    }
+
+    @On
     void forget(Forget request, SaleContext ctx) {
         ctx.deleteState();
     }
@@ -116,6 +131,8 @@ abstract class Sale {
     void changed(Till.Change change, Result<Void> result) {
         if (change.cents() == -100 && options.contains(Option.DOUBTED)) {
             throw new StepRefusedException("it looks like fraud");
+        } else if (change.cents() == 90 && options.contains(Option.DISPUTED)) {
+            throw new StepRefusedException("the seller disputes it");
         }
     }
 

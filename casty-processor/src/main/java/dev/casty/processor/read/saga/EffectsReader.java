@@ -106,7 +106,14 @@ public final class EffectsReader {
         boolean delivers = any(methods, each -> each.deliveries().findAny().isPresent());
         var traits = EnumSet.noneOf(Trait.class);
         add(traits, Trait.CALLS, calls != Count.NEVER);
-        add(traits, Trait.CALLS_SEVERAL, calls.compareTo(Count.ONCE) > 0);
+        add(
+                traits,
+                Trait.CALLS_SEVERAL,
+                calls.compareTo(Count.ONCE) > 0
+                        || calls != Count.NEVER
+                                && any(
+                                        resultHandlers,
+                                        each -> each.calls().findAny().isPresent()));
         add(traits, Trait.DELIVERS, delivers);
         add(
                 traits,

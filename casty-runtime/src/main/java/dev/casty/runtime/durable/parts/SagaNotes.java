@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,7 @@ public record SagaNotes(StateParts parts) {
     private static final String REFUSAL = PREFIX + ":refusal";
     private static final String OUTSIDE_CALL = PREFIX + ":outside:";
     private static final String DOUBTED_CALL = PREFIX + ":doubted:";
+    private static final String RECEIVED = PREFIX + ":received:";
     private static final String HELD = PREFIX + ":held:";
     private static final String REFUSED_CALL = HELD + "call:";
     private static final String EARLY = HELD + "early:";
@@ -29,6 +31,8 @@ public record SagaNotes(StateParts parts) {
 
     /** A deletion shortens the life of an entry that never expires, but not of one that expires in a century. */
     private static final long RUN_MILLIS = TimeUnit.DAYS.toMillis(36_500);
+
+    private static final long LATE_MESSAGE_MILLIS = TimeUnit.DAYS.toMillis(30);
 
     /** A call that an operator can have repeated, with its receiver's encoded address. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -75,6 +79,11 @@ public record SagaNotes(StateParts parts) {
         parts.requests().edit(RUN, entry(RUN, nowMillis + RUN_MILLIS, StoredReply.none(Integer.toString(number))));
     }
 
+    /** Remembers that there has been a run, for as long as its messages may still be repeated. */
+    public void rememberRun(long nowMillis) {
+        parts.requests().edit(RUN, entry(RUN, nowMillis + LATE_MESSAGE_MILLIS, StoredReply.none("1")));
+    }
+
     /** Returns the refusal for which the saga is undone, or null. */
     public @Nullable StoredReply refusal() {
         return get(REFUSAL);
@@ -82,6 +91,28 @@ public record SagaNotes(StateParts parts) {
 
     public void setRefusal(@Nullable StoredReply refusal) {
         set(REFUSAL, refusal);
+    }
+
+    /** Stores a hash of the message that has ended an {@code @Await} step, to recognize its repetition. */
+    public void setReceived(String step, byte[] message) {
+        set(RECEIVED + step, StoredReply.none(hashOf(message)));
+    }
+
+    public boolean isReceived(String step, byte[] message) {
+        var note = get(RECEIVED + step);
+        return note != null && note.reason().equals(hashOf(message));
+    }
+
+    private static String hashOf(byte[] message) {
+        var hash = new CRC32C();
+        hash.update(message);
+        return Long.toHexString(hash.getValue());
+    }
+
+    /** Removes what the saga remembers of messages that it has finished with. */
+    public void erase() {
+        setRefusal(null);
+        clear(RECEIVED);
     }
 
     // ---- calls

@@ -51,8 +51,11 @@ record SagaInbox(
         session.activation.host.persistence().refused();
     }
 
-    /** Has the messages handled that were waiting for the start, before the first step. */
+    /** Has the messages handled that were waiting for the start, unless they may be late ones for an earlier run. */
     void started() {
+        if (session.notes.run() > 0) {
+            return;
+        }
         var activation = session.activation;
         for (var dead : session.deadLetters.find(BEFORE_START)) {
             if (session.deadLetters.isRecent(dead)) {
@@ -73,10 +76,9 @@ record SagaInbox(
         var state = driver.state();
         var stored = driver.progress().early().get(step);
         if (!mayReach(step)) {
-            return reject(
-                    message,
-                    "no longer waits at the step " + step,
-                    driver.status().completed().contains(step));
+            boolean isRepetition =
+                    session.notes.isReceived(step, encode(message).encodedMessage());
+            return reject(message, "no longer waits at the step " + step, isRepetition);
         } else if (stored != null) {
             boolean isRepetition =
                     Arrays.equals(stored.encodedMessage(), encode(message).encodedMessage());
@@ -87,7 +89,7 @@ record SagaInbox(
         }
         var refusal = receive(message);
         if (refusal != null) {
-            refuse(message, refusal);
+            refuseOrKeep(message, refusal);
         }
         return refusal == null;
     }
@@ -101,13 +103,23 @@ record SagaInbox(
     }
 
     private boolean reject(Object message, String problem, boolean isRepetition) {
-        var text = methods.name() + " " + problem;
-        if (isRepetition || sender == Sender.WAITS || sender == Sender.ONCE) {
-            refuse(message, new IllegalStateException(text));
+        var refusal = new IllegalStateException(methods.name() + " " + problem);
+        if (isRepetition) {
+            refuse(message, refusal);
         } else {
-            session.deadLetters.keep(message, text);
+            refuseOrKeep(message, refusal);
         }
         return false;
+    }
+
+    /** Refuses a message of the application. If no sender learns of that, the message is kept. */
+    void refuseOrKeep(Object message, Throwable refusal) {
+        if (sender == Sender.WAITS || sender == Sender.ONCE) {
+            context.refuse(refusal);
+        } else {
+            session.deadLetters.keep(message, "the saga has refused it: " + Descriptions.describe(refusal));
+            session.activation.host.persistence().refused();
+        }
     }
 
     /** The runtime reports the refusal of a delivery, but not that of a plain message. */
@@ -145,7 +157,7 @@ record SagaInbox(
     /** Returns the refusal of the message, unless it has ended the current step. */
     private @Nullable Throwable receive(Object message) throws Exception {
         var step = driver.machine().current();
-        var returned = methods.rolledBackIfThrown(methods.receive(step.action(), step.name(), message));
+        var returned = methods.receive(step.action(), step.name(), message);
         var refusal = returned.refusal();
         if (refusal instanceof StepRefusedException) {
             driver.results.refusedWith(refusal);
@@ -153,6 +165,7 @@ record SagaInbox(
             return refusal;
         }
         forget(step.name());
+        session.notes.setReceived(step.name(), encode(message).encodedMessage());
         driver.interrupt(driver.machine().received(returned.failure()));
         return null;
     }

@@ -78,14 +78,16 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
                 activation.host.persistence().state()::encode);
         if (isStarted()) {
             var origin = driver.progress().origin();
-            return print.differsFrom(new Fingerprint("", origin.signature(), origin.hash()))
-                    ? refuse(message, "has already been started with a different message")
-                    : driver.status();
+            if (!print.differsFrom(new Fingerprint("", origin.signature(), origin.hash()))) {
+                return driver.status();
+            }
+            var text = methods.name() + " has already been started with a different message";
+            inbox.refuseOrKeep(message, new IllegalStateException(text));
+            return null;
         }
-        var refusal =
-                methods.rolledBackIfThrown(methods.receive(action, "", message)).refusal();
+        var refusal = methods.receive(action, "", message).refusal();
         if (refusal != null) {
-            inbox.refuse(message, refusal);
+            inbox.refuseOrKeep(message, refusal);
             return null;
         }
         saga.sagaProgress(new SagaProgress(
@@ -94,10 +96,10 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
                 Map.of(),
                 new SagaProgress.Origin(
                         print.fingerprint().signature(), print.fingerprint().content(), cell.traceHeaders())));
+        inbox.started();
         if (saga.sagaUsesStepIds()) {
             session.notes.setRun(session.notes.run() + 1, activation.wallMillis());
         }
-        inbox.started();
         driver.start();
         return driver.status();
     }
@@ -150,7 +152,11 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
 
     /** A step that only waits for calls from outside has none to withdraw. */
     private void giveUp(Next next) throws Exception {
-        boolean isDone = next == Next.WITHDRAW && session.notes.countStepCalls() == 0;
+        var state = driver.state();
+        boolean isDone = state.stage() == Stage.CALLING
+                && !state.work().isUndo()
+                && context.openCalls() > 0
+                && session.notes.countStepCalls() == 0;
         driver.interrupt(isDone ? driver.machine().callsEnded() : next);
     }
 
@@ -286,8 +292,14 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
     private void delete() {
         if (saga.sagaUsesStepIds() && session.notes.run() == 0) {
             session.notes.setRun(1, session.activation.wallMillis());
+        } else if (session.notes.run() <= 1 && !saga.sagaUsesStepIds() && awaitsMessages()) {
+            session.notes.rememberRun(session.activation.wallMillis());
         }
         context.deleteState();
+    }
+
+    private boolean awaitsMessages() {
+        return driver.plan.steps().stream().anyMatch(each -> each.kind() == SagaStep.Kind.AWAIT);
     }
 
     /** Throws if a handler outside of the steps would drop an undo that is owed, or may soon be. */

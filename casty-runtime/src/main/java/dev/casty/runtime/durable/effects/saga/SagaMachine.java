@@ -187,7 +187,8 @@ final class SagaMachine {
         if (outcome == CallOutcome.DONE || outcome == CallOutcome.UNKNOWN) {
             work = work.with(Effect.COMMITTED);
         }
-        work = work.withCalls(moreCalls, outcome == CallOutcome.UNKNOWN);
+        boolean isRejected = outcome == CallOutcome.DONE && !failure.isEmpty();
+        work = work.withCalls(moreCalls, outcome == CallOutcome.UNKNOWN || isRejected);
         if (!failure.isEmpty()) {
             work = work.failed(work.givenUp().isEmpty() ? failure : work.givenUp());
         }
@@ -280,7 +281,10 @@ final class SagaMachine {
         } else if (!last.isEmpty()) {
             return Optional.of("can no longer be canceled, because its completed step " + last + " has no undo method");
         }
-        return stage == Stage.BLOCKED && !work.isUndo()
+        boolean isUnderway = stage == Stage.CALLING || work.effect() != Effect.NONE;
+        boolean isAtPoint =
+                !givesUpStep && isUnderway && isAtFinalStep() && current().isPointOfNoReturn();
+        return isAtPoint || stage == Stage.BLOCKED && !work.isUndo()
                 ? Optional.of("can't be canceled, because its step " + step + " may have taken effect")
                 : Optional.empty();
     }

@@ -55,9 +55,13 @@ record SagaMethods(SagaActor<?> saga, SagaSession session, SagaRun.Refusals refu
         });
     }
 
-    /** Passes a message to a {@code @Start} or {@code @Await} method. */
+    /**
+     * Passes a message to a {@code @Start} or {@code @Await} method. A {@code StepRefusedException} rolls nothing back,
+     * because the method has no undo method, and may have to return what the message has brought.
+     */
     Returned receive(SagaStep.Action action, String step, Object message) throws Exception {
-        return call(Scope.OUTSIDE, message, () -> action.run(idOf(step), message));
+        var returned = call(Scope.OUTSIDE, message, () -> action.run(idOf(step), message));
+        return returned.refusal() instanceof StepRefusedException ? returned : rolledBackIfThrown(returned);
     }
 
     /** Passes a result to its {@code @OnResult} method. */

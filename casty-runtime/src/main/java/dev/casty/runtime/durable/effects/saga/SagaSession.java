@@ -38,6 +38,9 @@ public final class SagaSession {
     @Nullable
     SagaStep uncommitted;
 
+    /** Whether the current step is undone or final, so that the saga relies on its deliveries. */
+    boolean reliesOnStep;
+
     private Scope scope = Scope.OUTSIDE;
     private boolean isInMethod;
     private int calls;
@@ -99,7 +102,8 @@ public final class SagaSession {
         }
         var retry = RetryPolicy.settingsOf(message, to.actorType());
         return scope != Scope.STEP
-                || retry.maxAttempts().isEmpty()
+                || reliesOnStep
+                        && retry.maxAttempts().isEmpty()
                         && retry.timeLimit().isEmpty()
                         && retry.abortOn().isEmpty();
     }
@@ -115,7 +119,7 @@ public final class SagaSession {
         if (progress != null) {
             progress.early().forEach((step, early) -> notes.setEarly(step, early.encodedMessage()));
         }
-        notes.setRefusal(null);
+        notes.erase();
     }
 
     /** Called within the deleting handler's change. */

@@ -52,7 +52,7 @@ record SagaState(
      * @param isUndo whether its undo method is running, which doesn't change the effect
      * @param hasFailedAttempt whether an attempt is known to have ended without an outcome
      * @param calls the number of its calls, up to {@link #SEVERAL}
-     * @param hasUnknownCall whether the result of a call is unknown, so that repeating it is not safe
+     * @param hasUnknownCall whether a call has failed although it may have taken effect, so that no retry is safe
      * @param failure the first reason why it has failed, or an empty string
      * @param givenUp why its calls were withdrawn, or an empty string
      */

@@ -24,7 +24,7 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
         Returned returned;
         try {
             returned = methods.rolledBackIfThrown(
-                    withoutDeliveries(methods.attempt(Scope.STEP, step.action(), step.name(), trigger)));
+                    withoutDeliveries(methods.attempt(scope(), step.action(), step.name(), trigger)));
         } catch (Exception | Error e) {
             driver.attemptFailed();
             throw e;
@@ -84,8 +84,10 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
 
     private Scope scope() {
         var work = driver.state().work();
-        session.uncommitted =
-                work.effect() == Effect.UNCERTAIN ? driver.machine().current() : null;
+        var step = driver.machine().current();
+        session.uncommitted = work.effect() == Effect.UNCERTAIN ? step : null;
+        session.reliesOnStep =
+                step.undo() == null ? driver.machine().isAtFinalStep() : step.undoReach() != SagaStep.Reach.NONE;
         return work.isUndo() ? Scope.UNDO : Scope.STEP;
     }
 
@@ -158,8 +160,9 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
     /** Later steps may need the results of calls that were made outside of steps, so a step that succeeds awaits them. */
     Next nextIfDone(int openStepCalls) {
         var machine = driver.machine();
-        return openStepCalls <= 0 && (machine.hasFailed() || context.openCalls() == 0)
-                ? machine.callsEnded()
-                : Next.NOTHING;
+        var state = machine.state();
+        boolean isTurningBack =
+                machine.hasFailed() || state.work().isUndo() || !state.reason().isEmpty();
+        return openStepCalls <= 0 && (isTurningBack || context.openCalls() == 0) ? machine.callsEnded() : Next.NOTHING;
     }
 }
