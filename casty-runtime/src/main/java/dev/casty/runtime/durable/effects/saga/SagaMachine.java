@@ -92,14 +92,18 @@ final class SagaMachine {
         if (!reason.isEmpty()) {
             return undoNext();
         }
-        // After a rollback, a step that this release lacks may be one half of a pair.
-        replacements.promised().forEach(plan::indexOf);
-        completed.stream().filter(Completed::owesUndo).forEach(each -> plan.indexOf(each.step()));
+        requireKnownSteps();
         int at = index;
         for (; at < plan.steps().size() && !plan.applies(plan.steps().get(at), state()); at++) {
             replacements = plan.after(plan.steps().get(at), state());
         }
         return moveTo(Phase.RUNNING, plan.nameAt(at), Stage.DECIDING, Work.NONE, Next.DECIDE);
+    }
+
+    /** Throws unless the saga can go forward. After a rollback, a step that the release lacks may be half of a pair. */
+    void requireKnownSteps() {
+        replacements.promised().forEach(plan::indexOf);
+        completed.stream().filter(Completed::owesUndo).forEach(each -> plan.indexOf(each.step()));
     }
 
     /** The condition of the current step has been evaluated, or the saga's result if no step is left. */

@@ -20,6 +20,7 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
     void run(Object trigger) throws Exception {
         var machine = driver.machine();
         var step = machine.current();
+        machine.requireKnownSteps(); // otherwise the attempt would succeed, and be repeated without end
         driver.beginAttempt();
         Returned returned;
         try {
