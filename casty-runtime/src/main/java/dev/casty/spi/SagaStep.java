@@ -22,6 +22,7 @@ public final class SagaStep {
     private boolean isOptional;
     private boolean isPointOfNoReturn;
     private boolean isRetired;
+    private boolean hasRequest;
     private String replacement = "";
     private Reach reach = Reach.EXTERNAL;
     private Reach undoReach = Reach.ACTORS;
@@ -119,6 +120,16 @@ public final class SagaStep {
     public SagaStep undoReach(Reach ways) {
         undoReach = ways;
         return this;
+    }
+
+    /** Marks a step whose use of a service is a request with an effect, rather than a lookup. */
+    public SagaStep requests() {
+        hasRequest = true;
+        return this;
+    }
+
+    public boolean hasRequest() {
+        return hasRequest;
     }
 
     /** Sets the classes of all refs to which the step sends calls or deliveries. */

@@ -12,6 +12,7 @@ import dev.casty.processor.generate.output.GeneratedFile;
 import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.SagaModel;
+import dev.casty.processor.model.StepEffects.Trait;
 import dev.casty.processor.model.declaration.Parameter;
 import java.util.ArrayList;
 import java.util.List;
@@ -326,7 +327,15 @@ public final class SagaWriter {
             all.add(".reach($T.$L)", REACH, step.effects().reach());
         }
         var receivers = step.effects().receivers();
-        if (step.effects().reach() == SagaModel.Reach.BOTH && step.undo() != null && !receivers.isEmpty()) {
+        boolean isMixed = step.effects().reach() == SagaModel.Reach.BOTH;
+        // Unreadable code is usually a pure helper, and a request to a service has an idempotency key.
+        boolean usesService = step.effects().has(Trait.USES_SERVICE);
+        if (isMixed
+                && usesService
+                && (step.isPointOfNoReturn() || step.effects().has(Trait.TAKES_ID))) {
+            all.add(".requests()");
+        }
+        if (isMixed && (usesService || step.effects().has(Trait.ASKS)) && step.undo() != null && !receivers.isEmpty()) {
             all.add(
                     ".receivers($L)",
                     receivers.stream()

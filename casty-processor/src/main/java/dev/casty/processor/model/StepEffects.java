@@ -33,6 +33,7 @@ public record StepEffects(
         /** A single attempt can make more than one ask. */
         ASKS_SEVERAL,
         USES_SERVICE,
+        TAKES_ID,
         LOOPS_OVER_SERVICE,
         /** An attempt can end with a refusal. */
         REFUSES,

@@ -137,7 +137,7 @@ public final class SagaWarnings {
                     "the saga can't know whether a failed ask took effect, so " + undo + " may reverse nothing",
                     "replace the ask with ctx.call, in a step that does no external work");
         } else if (effects.has(Trait.CALLS_SEVERAL)
-                && reversal.has(Trait.CALLS)
+                && reversal.has(Trait.MESSAGES_ACTORS)
                 && !effects.has(Trait.RESULTS_ARE_RECORDED)) {
             return warn(
                     "makes several calls, but no @OnResult method records which of them are done",

@@ -280,7 +280,7 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
         cell.checkOwnThread("deleteState");
         var persistence = cell.persistence();
         if (persistence != null) {
-            CellSagas.checkDeletion(cell);
+            CellSagas.beforeDeletion(cell);
             persistence.deleteAtEnd();
         } else if (cell.type().durable()) {
             cell.requestStop(); // spawned with durable(false), so stopping discards the state

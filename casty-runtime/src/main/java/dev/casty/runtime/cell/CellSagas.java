@@ -38,10 +38,10 @@ final class CellSagas {
                 && interpreter(cell, saga, cell.context(), receiver -> {}).isObsolete(message);
     }
 
-    /** Keeps an ordinary handler from deleting a saga together with what it owes. */
-    static void checkDeletion(Cell cell) {
+    /** Keeps an ordinary handler from deleting a saga together with what it owes, and records the run that ends. */
+    static void beforeDeletion(Cell cell) {
         if (cell.instanceIfAny() instanceof SagaActor<?> saga) {
-            interpreter(cell, saga, cell.context(), receiver -> {}).checkDeletion();
+            interpreter(cell, saga, cell.context(), receiver -> {}).beforeDeletion();
         }
     }
 

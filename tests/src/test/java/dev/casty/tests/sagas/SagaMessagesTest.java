@@ -122,7 +122,7 @@ class SagaMessagesTest {
     void aLateMessageDoesNotCountForTheNextRun() {
         Sales.simulate(sales -> {
             sales.place();
-            sales.sim().advance(Duration.ofHours(25));
+            sales.sale().ask(new Sale.Forget());
             sales.sale().send(APPROVAL);
 
             assertThat(sales.place(Option.APPROVED).step()).isEqualTo("approval");

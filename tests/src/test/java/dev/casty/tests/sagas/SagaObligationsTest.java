@@ -67,13 +67,29 @@ class SagaObligationsTest {
     }
 
     @Test
-    void aCallOutsideAStepDoesNotDelayAnUndo() {
+    void anUndoThatWaitsForACallOutsideTheStepsIsReported() {
         Sales.simulate(sales -> {
             sales.market().failing.add("reviewer");
             sales.place(Option.INSURED, Option.APPROVED);
             sales.sale().ask(new Sale.Review());
+            assertThat(sales.after(Duration.ofHours(2)).phase()).isEqualTo(Phase.UNDOING);
+            assertThat(sales.sim().system().health().toString()).contains("sagas that wait for an operator: 1");
 
-            assertThat(sales.after(Duration.ofHours(2)).phase()).isEqualTo(Phase.UNDONE);
+            sales.market().failing.clear();
+            assertThat(sales.settled().phase()).isEqualTo(Phase.UNDONE);
+            assertThat(sales.gains()).containsOnly(0);
+        });
+    }
+
+    @Test
+    void aRefusedCallOutsideAStepFailsTheStepThatWaitsForIt() {
+        Sales.simulate(sales -> {
+            sales.market().failing.add("register");
+            sales.market().closed.add("register");
+            sales.place(Option.NUMBERED);
+            sales.market().failing.clear();
+
+            assertThat(sales.settled().phase()).isEqualTo(Phase.UNDONE);
             assertThat(sales.gains()).containsOnly(0);
         });
     }

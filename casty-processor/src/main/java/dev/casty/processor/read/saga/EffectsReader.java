@@ -87,6 +87,8 @@ public final class EffectsReader {
                 Trait.HAS_EFFECT,
                 takesContext || takesId(step) || !provided(step).isEmpty());
         add(traits, Trait.MESSAGES_ACTORS, takesContext);
+        add(traits, Trait.USES_SERVICE, !provided(step).isEmpty());
+        add(traits, Trait.TAKES_ID, takesId(step));
         var reach = Reach.of(takesContext, !provided(step).isEmpty() || !injected.isEmpty());
         return new StepEffects(reach, Set.copyOf(traits), List.of(), List.of(), List.of());
     }
@@ -122,6 +124,7 @@ public final class EffectsReader {
         add(traits, Trait.ASKS, any(methods, each -> each.asks().findAny().isPresent()));
         add(traits, Trait.ASKS_SEVERAL, asks.compareTo(Count.ONCE) > 0);
         add(traits, Trait.USES_SERVICE, !services.isEmpty());
+        add(traits, Trait.TAKES_ID, takesId(step));
         add(traits, Trait.LOOPS_OVER_SERVICE, requests == Count.IN_A_LOOP);
         add(traits, Trait.REFUSES, refusals.canRefuse(step, code, services, asks != Count.NEVER));
         add(traits, Trait.RESULTS_ARE_RECORDED, any(resultHandlers, MethodEffects::changesField));

@@ -139,18 +139,6 @@ public record SagaNotes(StateParts parts) {
         set(DOUBTED_CALL + id, null);
     }
 
-    /** Returns the number of open calls that belong to the current step. */
-    public int countStepCalls() {
-        if (!parts.hasOpenCalls()) {
-            return 0;
-        }
-        long outside = withPrefix(OUTSIDE_CALL).stream()
-                .map(each -> parts.calls().get(each.key().substring(OUTSIDE_CALL.length())))
-                .filter(each -> each != null && !each.isOrphan())
-                .count();
-        return parts.calls().countOwn() - (int) outside;
-    }
-
     public void addRefusedCall(CallTable.Call call) {
         var receiver = Base64.getEncoder().encodeToString(call.receiver());
         set(REFUSED_CALL + call.id(), new StoredReply(StoredReply.State.DONE, call.message(), receiver));

@@ -247,7 +247,14 @@ final class SagaDriver<R extends @Nullable Object> {
     private void withdraw() {
         boolean mustBeCertain = state().isPastPoint() || machine().isAtFinalStep();
         session.sender.get().calls().withdrawStepCalls(mustBeCertain);
-        remind(WaitingSagas.INTERVAL, REPORT);
+        reportIfStillCalling();
+    }
+
+    /** Has the saga reported if a call keeps it from turning back. A step's timeout still withdraws its calls first. */
+    void reportIfStillCalling() {
+        if (!state().work().givenUp().isEmpty() || !context.hasReminder(SagaNotes.REMINDER)) {
+            remind(WaitingSagas.INTERVAL, REPORT);
+        }
     }
 
     private void repeatCalls() {

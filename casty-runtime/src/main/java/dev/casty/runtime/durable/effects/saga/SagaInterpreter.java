@@ -145,19 +145,9 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
         if (obstacle.isPresent()) {
             return refuse(message, obstacle.get());
         } else if (driver.state().phase() == Phase.RUNNING) {
-            giveUp(machine.cancel(SagaMethods.abbreviate(reason), givesUpStep));
+            driver.interrupt(machine.cancel(SagaMethods.abbreviate(reason), givesUpStep));
         }
         return driver.status();
-    }
-
-    /** A step that only waits for calls from outside has none to withdraw. */
-    private void giveUp(Next next) throws Exception {
-        var state = driver.state();
-        boolean isDone = state.stage() == Stage.CALLING
-                && !state.work().isUndo()
-                && context.openCalls() > 0
-                && session.notes.countStepCalls() == 0;
-        driver.interrupt(isDone ? driver.machine().callsEnded() : next);
     }
 
     @Override
@@ -279,23 +269,26 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
         if (!isStarted()) {
             return;
         } else if (step.equals(SagaDriver.DELETION)) {
-            delete();
+            context.deleteState();
         } else if (step.equals(SagaDriver.REPORT)) {
             report(driver.state());
         } else if (driver.status().step().equals(step)
                 && (driver.state().stage() != Stage.WAITING || !inbox.receiveStored())) {
-            giveUp(driver.machine().timedOut());
+            driver.interrupt(driver.machine().timedOut());
         }
     }
 
-    /** A run that release 4e69c452 has started has no number yet. */
-    private void delete() {
-        if (saga.sagaUsesStepIds() && session.notes.run() == 0) {
-            session.notes.setRun(1, session.activation.wallMillis());
-        } else if (session.notes.run() <= 1 && !saga.sagaUsesStepIds() && awaitsMessages()) {
-            session.notes.rememberRun(session.activation.wallMillis());
+    /** Called when any method has asked for the saga's deletion. */
+    public void beforeDeletion() {
+        checkDeletion();
+        long now = session.activation.wallMillis();
+        if (!isStarted()) {
+            return;
+        } else if (saga.sagaUsesStepIds() && session.notes.run() == 0) {
+            session.notes.setRun(1, now); // release 4e69c452 has started this run
+        } else if (!saga.sagaUsesStepIds() && session.notes.run() <= 1 && awaitsMessages()) {
+            session.notes.rememberRun(now);
         }
-        context.deleteState();
     }
 
     private boolean awaitsMessages() {
@@ -303,7 +296,7 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
     }
 
     /** Throws if a handler outside of the steps would drop an undo that is owed, or may soon be. */
-    public void checkDeletion() {
+    private void checkDeletion() {
         if (!isStarted() || driver.status().hasEnded() || session.isInMethod()) {
             return;
         }
@@ -323,7 +316,7 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
         } else if (state.stage() == Stage.BLOCKED) {
             driver.report(driver.status().reason());
         } else if (state.stage() == Stage.CALLING) {
-            driver.report(state.step() + " " + state.work().givenUp() + ", but a receiver has yet to answer its call");
+            driver.report(state.step() + " can't end, because a call has no result. Drop the call if it never will");
         }
     }
 

@@ -167,10 +167,11 @@ final class SagaMachine {
         stage = Stage.CALLING;
     }
 
-    /** A step that makes calls often only reads from the services that it uses, unless its declaration says otherwise. */
+    /** Whether a step's external work outlasts the refusal of its calls, and its undo method or an operator has to reverse it. */
     private boolean mindsExternalWork() {
-        return current().isPointOfNoReturn()
-                || current().undo() != null && current().undoReach().isExternal();
+        return current().hasRequest()
+                && (current().isPointOfNoReturn()
+                        || current().undo() != null && current().undoReach().isExternal());
     }
 
     /**
@@ -198,7 +199,11 @@ final class SagaMachine {
         }
     }
 
-    /** Whether the current step has an outcome that doesn't depend on calls that were made outside of it. */
+    /** A call from outside the steps was not done. That fails the step that waits for it, but is not its effect. */
+    void outsideCallFailed(String failure) {
+        work = work.isUndo() ? work : work.withCalls(0, true).failed(failure);
+    }
+
     boolean hasFailed() {
         return !work.failure().isEmpty() || !work.givenUp().isEmpty();
     }

@@ -57,11 +57,12 @@ record SagaMethods(SagaActor<?> saga, SagaSession session, SagaRun.Refusals refu
 
     /**
      * Passes a message to a {@code @Start} or {@code @Await} method. A {@code StepRefusedException} rolls nothing back,
-     * because the method has no undo method, and may have to return what the message has brought.
+     * because the method has no undo method, and may have to return what the message has brought. A start that has sent nothing is rolled back, because it may be repeated.
      */
     Returned receive(SagaStep.Action action, String step, Object message) throws Exception {
         var returned = call(Scope.OUTSIDE, message, () -> action.run(idOf(step), message));
-        return returned.refusal() instanceof StepRefusedException ? returned : rolledBackIfThrown(returned);
+        boolean isKept = !step.isEmpty() || session.hasDelivered() || returned.calls() > 0;
+        return isKept && returned.refusal() instanceof StepRefusedException ? returned : rolledBackIfThrown(returned);
     }
 
     /** Passes a result to its {@code @OnResult} method. */

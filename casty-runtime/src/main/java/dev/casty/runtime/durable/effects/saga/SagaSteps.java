@@ -38,7 +38,7 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
         }
         recordRefusal(returned.refusal());
         machine.attemptEnded(returned.calls(), returned.failure());
-        driver.perform(nextIfDone(session.notes.countStepCalls()), false);
+        endIfDone();
     }
 
     /** An exception in {@code abortOn}, such as a duplicate key, may be the very trace of an earlier attempt. */
@@ -80,7 +80,7 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
                     "the undo method of " + step.name() + " must not refuse", returned.refusal());
         }
         machine.attemptEnded(returned.calls(), "");
-        driver.perform(nextIfDone(session.notes.countStepCalls()), false);
+        endIfDone();
     }
 
     private Scope scope() {
@@ -102,7 +102,12 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
             methods.handleResult(message);
             session.notes.setOutsideCall(message.id(), false);
             if (driver.state().stage() == Stage.CALLING) {
-                driver.perform(nextIfDone(session.notes.countStepCalls() - (isOutside ? 1 : 0)), false);
+                var outcome = outcomeOf(message.result());
+                if (outcome != CallOutcome.DONE) {
+                    recordRefusal(message.refusal());
+                    driver.machine().outsideCallFailed(failureOf(message, outcome));
+                }
+                endIfDone();
             }
             return;
         }
@@ -118,7 +123,7 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
         var failure = returned.refusal() != null ? returned.failure() : failureOf(message, outcome);
         session.notes.clearDoubt(message.id());
         machine.answered(outcome, failure, returned.calls());
-        driver.perform(nextIfDone(session.notes.countStepCalls() - 1), false);
+        endIfDone();
     }
 
     private boolean mayBlock() {
@@ -158,12 +163,13 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
         }
     }
 
-    /** Later steps may need the results of calls that were made outside of steps, so a step that succeeds awaits them. */
-    Next nextIfDone(int openStepCalls) {
+    /** Later steps and undo methods may need the results of calls that were made outside of steps, so those are awaited too. */
+    private void endIfDone() throws Exception {
         var machine = driver.machine();
-        var state = machine.state();
-        boolean isTurningBack =
-                machine.hasFailed() || state.work().isUndo() || !state.reason().isEmpty();
-        return openStepCalls <= 0 && (isTurningBack || context.openCalls() == 0) ? machine.callsEnded() : Next.NOTHING;
+        boolean isDone = context.openCalls() == 0;
+        driver.perform(isDone ? machine.callsEnded() : Next.NOTHING, false);
+        if (!isDone && (machine.hasFailed() || machine.state().work().isUndo())) {
+            driver.reportIfStillCalling();
+        }
     }
 }

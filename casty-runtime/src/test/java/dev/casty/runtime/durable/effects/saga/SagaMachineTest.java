@@ -89,6 +89,25 @@ class SagaMachineTest {
     }
 
     @Test
+    void aStepWhoseCallIsRefusedIsUndoneOnlyIfItHasMadeARequestToo() {
+        for (boolean requests : new boolean[] {false, true}) {
+            var debit = step("debit")
+                    .reach(SagaStep.Reach.BOTH)
+                    .undo("refund", (id, message) -> {})
+                    .undoReach(SagaStep.Reach.BOTH);
+            var machine =
+                    new SagaMachine(new SagaPlan("saga", List.of(requests ? debit.requests() : debit)), SagaState.NEW);
+            machine.start();
+            machine.decided(true);
+            machine.attemptEnded(1, "");
+            machine.answered(SagaMachine.CallOutcome.REFUSED, "was refused", 0);
+            machine.callsEnded();
+
+            assertThat(machine.state().phase()).isEqualTo(requests ? Phase.UNDOING : Phase.UNDONE);
+        }
+    }
+
+    @Test
     void aMovedStepRunsOnceWhicheverReleaseBeginsAndEndsTheSaga() {
         var wait = SagaStep.await("wait", (id, message) -> {});
         var movedBack = List.of(
