@@ -72,13 +72,13 @@ final class SagaWriter {
             @Start
             void place(Order placed, Flow#Context ctx) {
                 order = placed;
-                audit(new Audit(), ctx);
+                ctx.call(AccountRef.of(ctx, order.run()), new Account.Change(order.run(), "%s", 1));
             }
             @On
             void audit(Audit audit, Flow#Context ctx) {
                 ctx.call(AccountRef.of(ctx, order.run()), new Account.Change(order.run(), "%s", 1));
             }
-            """.formatted(Trouble.AUDIT) : """
+            """.formatted(Trouble.OPENING, Trouble.AUDIT) : """
                 @Start
                 void place(Order placed) {
                     order = placed;

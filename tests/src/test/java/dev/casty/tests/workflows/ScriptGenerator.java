@@ -93,6 +93,8 @@ final class ScriptGenerator {
             add(start + dice.millisUpTo(5_000), new Script.Audit(id));
             if (dice.oneIn(2)) {
                 troubles.add(trouble(Trouble.AUDIT, List.of(Kind.FAILS, Kind.REFUSES)));
+            } else if (dice.oneIn(2)) {
+                troubles.add(trouble(Trouble.OPENING, List.of(Kind.FAILS)));
             }
         }
         for (int i = dice.between(0, 3); i > 0; i--) {

@@ -7,8 +7,11 @@ package dev.casty.tests.workflows;
  * @param millis how long a transient fault lasts from its first occurrence. A refusal lasts until an operator ends it
  */
 record Trouble(String target, Kind kind, long millis) {
-    /** The leg of the calls that a saga makes outside its steps. */
+    /** The leg of the calls that an ordinary handler of a saga makes. */
     static final String AUDIT = "audit";
+
+    /** The leg of the call that a saga's start makes. Its refusal would be a reason to undo the saga. */
+    static final String OPENING = "opening";
 
     enum Kind {
         /** Throws before it takes effect. */

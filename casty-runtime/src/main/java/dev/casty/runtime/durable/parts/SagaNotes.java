@@ -122,8 +122,16 @@ public record SagaNotes(StateParts parts) {
         return get(OUTSIDE_CALL + id) != null;
     }
 
-    public void setOutsideCall(String id, boolean isOutside) {
-        set(OUTSIDE_CALL + id, isOutside ? StoredReply.none("") : null);
+    /** A call is decisive if the {@code @Start} or an {@code @Await} method has made it, so that its failure counts. */
+    public void addOutsideCall(String id, boolean isDecisive) {
+        set(OUTSIDE_CALL + id, isDecisive ? StoredReply.refused("") : StoredReply.none(""));
+    }
+
+    /** Forgets a call, and returns whether it was decisive. */
+    public boolean removeOutsideCall(String id) {
+        var note = get(OUTSIDE_CALL + id);
+        set(OUTSIDE_CALL + id, null);
+        return note != null && note.state() == StoredReply.State.REFUSED;
     }
 
     /** Records, between two handlers, that a call may have taken effect before it was refused. */

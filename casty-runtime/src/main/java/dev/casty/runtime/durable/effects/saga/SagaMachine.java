@@ -199,7 +199,7 @@ final class SagaMachine {
         }
     }
 
-    /** A call from outside the steps was not done. That fails the step that waits for it, but is not its effect. */
+    /** A call of the start or of an awaited message was not done. That fails the current step, but is not its effect. */
     void outsideCallFailed(String failure) {
         work = work.isUndo() ? work : work.withCalls(0, true).failed(failure);
     }

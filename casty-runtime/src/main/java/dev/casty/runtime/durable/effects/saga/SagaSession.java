@@ -82,7 +82,9 @@ public final class SagaSession {
                     .deliver(to, message, mustArrive(to, message, kind) ? DeliveryTerms.Kind.COMPENSATION : kind, 0);
         } else {
             sender.get().deliver(to, message, kind, timeoutMillis);
-            notes.setOutsideCall(sender.get().calls().latestId(), scope == Scope.OUTSIDE);
+            if (scope == Scope.OUTSIDE) {
+                notes.addOutsideCall(sender.get().calls().latestId(), isInMethod);
+            }
             calls++;
         }
     }

@@ -100,10 +100,10 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
         boolean isOutside = session.notes.isOutsideCall(message.id());
         if (isOutside || driver.state().stage() != Stage.CALLING) {
             methods.handleResult(message);
-            session.notes.setOutsideCall(message.id(), false);
+            boolean isDecisive = session.notes.removeOutsideCall(message.id());
             if (driver.state().stage() == Stage.CALLING) {
                 var outcome = outcomeOf(message.result());
-                if (outcome != CallOutcome.DONE) {
+                if (isDecisive && outcome != CallOutcome.DONE) {
                     recordRefusal(message.refusal());
                     driver.machine().outsideCallFailed(failureOf(message, outcome));
                 }
