@@ -8,6 +8,7 @@ import dev.casty.annotation.Saga;
 import dev.casty.annotation.Sensitive;
 import dev.casty.annotation.Start;
 import dev.casty.annotation.Step;
+import dev.casty.saga.StepId;
 
 @Saga
 @Keyed("signup")
@@ -33,8 +34,8 @@ abstract class Signup {
     @Step(undo = "close")
     void account() {}
 
-    @Step
-    void mail() {
+    @Step(pointOfNoReturn = true)
+    void mail(StepId id) {
         if (!email.contains("@")) {
             throw new IllegalArgumentException("550 no such mailbox");
         }
