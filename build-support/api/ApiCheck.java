@@ -8,6 +8,7 @@ import japicmp.model.JApiClass;
 import japicmp.model.JApiCompatibility;
 import japicmp.model.JApiCompatibilityChange;
 import japicmp.model.JApiCompatibilityChangeType;
+import japicmp.model.JApiMethod;
 import japicmp.output.OutputFilter;
 import java.io.File;
 import java.io.IOException;
@@ -44,6 +45,7 @@ final class ApiCheck {
             "dev.casty.spi.ActorCell",
             "dev.casty.spi.Addresses",
             "dev.casty.spi.Recorder",
+            "dev.casty.spi.SagaRun",
             "dev.casty.spi.Target",
             "dev.casty.telemetry.ActorInfo",
             "dev.casty.telemetry.MessageInfo");
@@ -135,7 +137,17 @@ final class ApiCheck {
         type.getInterfaces().forEach(each -> check(type, " implements " + each.getFullyQualifiedName(), each));
         type.getFields().forEach(each -> check(type, "." + each.getName(), each));
         type.getConstructors().forEach(each -> check(type, " constructor", each));
-        type.getMethods().forEach(each -> check(type, "." + each.getName() + "()", each));
+        type.getMethods().stream()
+                .filter(each -> !isNewElementWithDefault(each))
+                .forEach(each -> check(type, "." + each.getName() + "()", each));
+    }
+
+    /** japicmp takes a new element of an annotation for an abstract method, even if it has a default. */
+    private static boolean isNewElementWithDefault(JApiMethod method) {
+        return method.getOldMethod().isEmpty()
+                && method.getNewMethod()
+                        .filter(each -> each.getMethodInfo2().getAttribute("AnnotationDefault") != null)
+                        .isPresent();
     }
 
     private void check(JApiClass type, String member, JApiCompatibility element) {
