@@ -51,6 +51,9 @@ final class SampleValues {
                 default -> null;
             };
         }
+        if (type instanceof Class<?> other && other.isEnum()) {
+            return other.getEnumConstants()[0];
+        }
         if (type instanceof Class<?> other && other.isRecord()) {
             return make(
                     other,
