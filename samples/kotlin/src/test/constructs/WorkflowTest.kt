@@ -102,7 +102,7 @@ abstract class Shipment(private val id: String) {
 
     @Sleep fun drive(): Duration = Duration.ofMillis(1)
 
-    @Step
+    @Step(pointOfNoReturn = true)
     fun deliver() {
         if (city == "Atlantis") throw StepRefusedException("no such city")
     }
