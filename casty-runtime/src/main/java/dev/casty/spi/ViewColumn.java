@@ -61,6 +61,11 @@ public final class ViewColumn {
         return isIndexed;
     }
 
+    /** Returns the stable names of the constants, or an empty list if the component is not an enum. */
+    public List<String> constantNames() {
+        return constantNames;
+    }
+
     /**
      * Returns the stored form of a component's value.
      *

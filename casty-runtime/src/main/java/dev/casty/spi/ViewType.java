@@ -13,12 +13,14 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class ViewType<A, T> {
     private final String name;
+    private final int version;
     private final List<ViewColumn> columns;
     private final int fingerprint;
 
     /** Constructor for generated subclasses. */
     protected ViewType(String name, int version, ViewColumn... columns) {
         this.name = name;
+        this.version = version;
         this.columns = List.of(columns);
         fingerprint = (version + " " + this.columns).hashCode();
     }
@@ -33,9 +35,36 @@ public abstract class ViewType<A, T> {
         return columns;
     }
 
-    /** Returns a hash of the declared version and the columns. Rows with another fingerprint are rewritten. */
+    /** Returns a hash of the declared version and the columns. */
     public final int fingerprint() {
         return fingerprint;
+    }
+
+    /**
+     * Returns a hash of everything that determines the rows of a class with this state version. Rows with another
+     * fingerprint are rewritten.
+     */
+    public final int fingerprint(int stateVersion) {
+        int relevant = lastAffecting(stateVersion);
+        return relevant == 1 ? fingerprint : (version + " " + columns + relevant).hashCode();
+    }
+
+    /** Returns a text that is equal in two releases if they list the same actors and compute common columns alike. */
+    public final String meaning(int stateVersion) {
+        return version + "." + lastAffecting(stateVersion);
+    }
+
+    private int lastAffecting(int stateVersion) {
+        int relevant = stateVersion;
+        while (relevant > 1 && isUnaffectedBy(relevant)) {
+            relevant--;
+        }
+        return relevant;
+    }
+
+    /** Returns whether the migration to a state version is declared to leave all rows unchanged. */
+    protected boolean isUnaffectedBy(int stateVersion) {
+        return false;
     }
 
     /** Calls the {@code @View} method, and returns null if the actor is not listed. */
