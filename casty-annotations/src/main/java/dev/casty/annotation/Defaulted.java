@@ -9,8 +9,9 @@ import java.lang.annotation.Target;
 /**
  * Declares that the constructor of a record or behavior accepts null or zero for components that older data lacks. If
  * the module has a {@code casty.schema} file, adding a component to a type with an explicit constructor is a compile
- * error without this annotation, because a constructor that throws would keep the actor from starting. The annotation
- * has no effect at run time.
+ * error without this annotation, because a constructor that throws would keep the actor from starting. On the record
+ * that a {@link Migrate} method takes, it confirms that the method handles a state without those fields, which
+ * {@code checkMigration} otherwise reports.
  *
  * <pre>{@code
  * @Defaulted("tags")

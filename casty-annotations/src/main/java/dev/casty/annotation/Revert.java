@@ -20,8 +20,9 @@ import java.lang.annotation.Target;
  * }</pre>
  *
  * <p>Its parameter and result are those of the migration, swapped. A handler fails if its change would not survive being
- * reverted and migrated again, so nothing is lost. Each change of a field writes the whole state. A state that is already
- * stored in the newer version stays in it.
+ * reverted and migrated again, or would overwrite a stored value that doesn't survive being migrated and reverted, so
+ * nothing is lost. Each change of a field writes the whole state. A state that is already stored in the newer version
+ * stays in it.
  *
  * @since 0.1.0
  */
@@ -31,4 +32,10 @@ import java.lang.annotation.Target;
 public @interface Revert {
     /** The version that the method returns, which is the {@code from} of its migration. */
     int to();
+
+    /**
+     * Whether the migration discards information on purpose, for example by rounding or by merging fields. Any change then
+     * overwrites the stored values with this method's result, and a rollback doesn't bring them back.
+     */
+    boolean lossy() default false;
 }

@@ -111,9 +111,10 @@ public interface Operations {
 
     /**
      * Counts the stored states of a class by version, and tries the migration of each outdated one without changing anything.
-     * Canceling the future ends the work.
+     * A state fails if its migration throws, or if a {@code @Revert} method doesn't restore it. A field that a migration takes, but
+     * that a state lacks, is listed as a problem unless it is {@code @Defaulted}. Canceling the future ends the work.
      *
-     * @param actorType the class's name without its package, or its stable name
+     * @param actorType the actor's or saga's class name without its package, or its stable name
      * @param progress receives the totals after each batch
      * @throws IllegalArgumentException if this program has no such durable class
      */

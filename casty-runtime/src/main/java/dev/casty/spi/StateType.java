@@ -107,6 +107,16 @@ public abstract class StateType<A> {
         throw new IllegalArgumentException(name() + " can't be reverted to version " + to);
     }
 
+    /**
+     * Decodes and encodes the fields that the migration from a version takes, so that they can be compared with the result of
+     * {@link #revert}.
+     *
+     * @return false if the {@code @Revert} method doesn't have to restore those fields
+     */
+    public boolean reencode(int version, StoredFields fields) {
+        return false;
+    }
+
     /** Checks that a field has survived being reverted and migrated again. */
     protected static void requireRestored(String field, @Nullable Object value, @Nullable Object restored) {
         if (!Objects.deepEquals(value, restored)) {

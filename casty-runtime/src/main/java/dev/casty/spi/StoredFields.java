@@ -13,6 +13,9 @@ public interface StoredFields {
     /** Returns whether the state contains a field. */
     boolean has(String field);
 
+    /** Notes that a migration gets null or zero for a field that the state lacks, without having declared a default. */
+    default void reportMissing(String field) {}
+
     /**
      * Removes a field from the state, and returns a reader for its value.
      *

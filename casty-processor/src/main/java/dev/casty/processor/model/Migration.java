@@ -6,6 +6,7 @@ import dev.casty.processor.model.type.TypeShape.Component;
 import dev.casty.processor.model.type.TypeShape.Product;
 import dev.casty.processor.model.type.TypeTable;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A {@code @Migrate} method. Its inputs and outputs are only meaningful if the method has a valid signature.
@@ -13,8 +14,10 @@ import java.util.List;
  * @param from the version that it reads
  * @param method the method
  * @param isOfSavedState whether it converts the value of a {@code @SaveState} method rather than fields
+ * @param defaulted the inputs that the method expects to be missing from some states
+ * @param isLossy whether it is a {@code @Revert} method that doesn't have to restore the stored values
  */
-public record Migration(int from, Method method, boolean isOfSavedState) {
+public record Migration(int from, Method method, boolean isOfSavedState, Set<String> defaulted, boolean isLossy) {
     /** The name under which the value of a {@code @SaveState} method is stored, as in {@code StateType.CUSTOM}. */
     public static final String SAVED_STATE = "@state";
 

@@ -18,11 +18,15 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.util.ElementFilter;
 
@@ -30,6 +34,7 @@ import javax.lang.model.util.ElementFilter;
 public final class MigrationReader {
     private static final ClassName MIGRATE = KnownTypes.annotation("Migrate");
     private static final ClassName REVERT = KnownTypes.annotation("Revert");
+    private static final ClassName DEFAULTED = KnownTypes.annotation("Defaulted");
 
     private final TypeReader types;
     private final MethodReader methods;
@@ -58,18 +63,37 @@ public final class MigrationReader {
             Annotations.find(method, marker)
                     .ifPresent(annotation -> number(annotation, element)
                             .ifPresentOrElse(
-                                    from -> migrations.add(read(method, from, isOfSavedState)), types::markUnresolved));
+                                    from -> migrations.add(read(method, annotation, from, isOfSavedState)),
+                                    types::markUnresolved));
         }
         migrations.sort(Comparator.comparingInt(Migration::from));
         return migrations;
     }
 
-    private Migration read(ExecutableElement method, int from, boolean isOfSavedState) {
+    private Migration read(ExecutableElement method, AnnotationMirror annotation, int from, boolean isOfSavedState) {
         method.getParameters().forEach(each -> table.add(each.asType(), method));
         if (method.getReturnType().getKind() != TypeKind.VOID) {
             table.add(method.getReturnType(), method);
         }
-        return new Migration(from, methods.read(method, (type, erased) -> Role.ARGUMENT), isOfSavedState);
+        return new Migration(
+                from,
+                methods.read(method, (type, erased) -> Role.ARGUMENT),
+                isOfSavedState,
+                defaulted(method),
+                Annotations.value(annotation, "lossy")
+                        .filter(each -> Boolean.TRUE.equals(each.getValue()))
+                        .isPresent());
+    }
+
+    /** Returns the names in the {@code @Defaulted} annotation of the method's parameter type. */
+    private static Set<String> defaulted(ExecutableElement method) {
+        return method.getParameters().stream()
+                .flatMap(each -> each.asType() instanceof DeclaredType type
+                        ? Annotations.find(type.asElement(), DEFAULTED).stream()
+                        : Stream.empty())
+                .flatMap(each -> Annotations.values(each, "value").stream())
+                .flatMap(each -> Annotations.text(each.getValue()).stream())
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /** Returns an annotation's {@code int} element, unless it is absent or erroneous. */

@@ -88,6 +88,7 @@ final class StateWriter {
 
     /** Like {@link #writeSnapshot}, and also removes the old values from the parts and the SQL rows. */
     void erase(StateTracker<Object> state, @Nullable Object instance, Rewrite erasure) {
+        state.forgetOriginals();
         rewrite(state, instance, () -> {
             erasure.apply();
             if (instance != null && !state.isDeleted()) {

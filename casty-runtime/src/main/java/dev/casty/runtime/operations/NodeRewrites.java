@@ -28,9 +28,16 @@ record NodeRewrites(ActorAccess actors) {
     /**
      * A stored state of the class that is being migrated.
      *
-     * @param problem why it can't be migrated, or an empty string
+     * @param problem why it can't be migrated, a note on the fields that it {@linkplain #lacksFields lacks}, or an empty string
      */
     record Version(String path, int version, String problem) {
+        private static final String LACKS = "the migration gets null or zero for ";
+
+        /** Whether the state can be migrated, but has never stored a field that a migration takes. */
+        boolean lacksFields() {
+            return problem.startsWith(LACKS);
+        }
+
         static void write(Packer out, Version state) {
             out.packString(state.path);
             out.packInt(state.version);
@@ -68,7 +75,8 @@ record NodeRewrites(ActorAccess actors) {
             if (state.version() < current.version()) {
                 var tracker = new StateTracker<>(current, actors.environment().surroundings(path));
                 entries.forEach(each -> tracker.load(each.payload()));
-                tracker.migratedFields();
+                var lacking = tracker.checkMigration();
+                problem = lacking.isEmpty() ? "" : Version.LACKS + String.join(", ", lacking);
             }
         } catch (StateException e) {
             problem = Descriptions.abbreviate(String.valueOf(e.getMessage()), MAX_PROBLEM_LENGTH);

@@ -70,6 +70,46 @@ final class MigrationWriter {
                     .endControlFlow()
                     .build());
         }
+        var checked = durable.reverts().stream()
+                .filter(each -> !each.isLossy())
+                .map(each -> durable.migration(each.from()).orElseThrow())
+                .toList();
+        if (!checked.isEmpty()) {
+            state.addMethod(reencode(checked));
+        }
+    }
+
+    // @Override
+    // public boolean reencode(int version, StoredFields fields) {
+    //     if (version == 1) {
+    //         if (fields.has("total")) {
+    //             var in = fields.take("total", "D");
+    //             double value = in.unpackDouble();
+    //             fields.put("total", "D", out -> out.packDouble(value));
+    //         }
+    //         return true;
+    //     }
+    //     return false;
+    private MethodSpec reencode(List<Migration> migrations) {
+        var method = SourceFile.overriding("reencode", TypeName.BOOLEAN)
+                .addParameter(TypeName.INT, "version")
+                .addParameter(STORED_FIELDS, "fields");
+        ValueCode.suppressCasts(
+                method,
+                migrations.stream()
+                        .flatMap(each -> each.inputs(actor.types()).stream())
+                        .map(Component::type));
+        for (var migration : migrations) {
+            method.beginControlFlow("if (version == $L)", migration.from());
+            for (var each : migration.inputs(actor.types())) {
+                take(each, method);
+                method.addStatement("$T value = $L", each.type().withoutAnnotations(), values.read(each.type()));
+                put(each, CodeBlock.of("value"), method);
+                method.endControlFlow();
+            }
+            method.addStatement("return true").endControlFlow();
+        }
+        return method.addStatement("return false").build();
     }
 
     // @Override
@@ -118,6 +158,14 @@ final class MigrationWriter {
             var absent = inputs.stream().map(each -> CodeBlock.of("!fields.has($S)", each.stableName()));
             returnIf(absent.collect(CodeBlock.joining(" && ")), method);
         }
+        if (undone == null && inputs.size() > 1) {
+            inputs.stream()
+                    .filter(each -> !migration.defaulted().contains(each.stableName()))
+                    .filter(each -> !signature(each).startsWith("?"))
+                    .forEach(each -> method.beginControlFlow("if (!fields.has($S))", each.stableName())
+                            .addStatement("fields.reportMissing($S)", each.stableName())
+                            .endControlFlow());
+        }
         inputs.forEach(each -> read(each, names.newName(CodecNames.variable(each.name()), each), method));
         var arguments =
                 inputs.stream().map(each -> CodeBlock.of("$L", names.get(each))).collect(CodeBlock.joining(", "));
@@ -145,13 +193,17 @@ final class MigrationWriter {
             var value = migration.isOfSavedState()
                     ? CodeBlock.of("migrated")
                     : CodeBlock.of("migrated.$L", accessor(migration, each));
-            method.addStatement(
-                    "fields.put($S, $S, out -> $L)",
-                    each.stableName(),
-                    signature(each),
-                    values.write(each.type(), value));
+            put(each, value, method);
         }
         return method.build();
+    }
+
+    private void put(Component field, CodeBlock value, MethodSpec.Builder method) {
+        method.addStatement(
+                "fields.put($S, $S, out -> $L)",
+                field.stableName(),
+                signature(field),
+                values.write(field.type(), value));
     }
 
     private String accessor(Migration migration, Component output) {
@@ -179,11 +231,16 @@ final class MigrationWriter {
     // }
     private void read(Component field, String variable, MethodSpec.Builder method) {
         var type = field.type();
-        method.addStatement("$T $L = $L", type.withoutAnnotations(), variable, values.missing(type))
-                .beginControlFlow("if (fields.has($S))", field.stableName())
-                .addStatement("var in = fields.take($S, $S$L)", field.stableName(), signature(field), replay(type))
-                .addStatement("$L = $L", variable, values.read(type))
-                .endControlFlow();
+        method.addStatement("$T $L = $L", type.withoutAnnotations(), variable, values.missing(type));
+        take(field, method);
+        method.addStatement("$L = $L", variable, values.read(type)).endControlFlow();
+    }
+
+    /** Opens a block in which {@code in} reads the field. */
+    private void take(Component field, MethodSpec.Builder method) {
+        method.beginControlFlow("if (fields.has($S))", field.stableName())
+                .addStatement(
+                        "var in = fields.take($S, $S$L)", field.stableName(), signature(field), replay(field.type()));
     }
 
     private CodeBlock replay(TypeName type) {

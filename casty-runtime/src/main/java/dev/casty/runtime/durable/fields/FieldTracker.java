@@ -57,6 +57,19 @@ abstract class FieldTracker<A> {
         return storedSignature != null;
     }
 
+    /** Whether the field has the null, zero or empty {@code Optional} that a migration gets for a missing field. */
+    final boolean isZero(A actor) {
+        if (type.detection(field) == Detection.BITS) {
+            return type.bits(actor, field) == 0;
+        }
+        try {
+            var in = encoder.reader(encode(actor));
+            return in.tryNil() || (signature().startsWith("?") && in.unpackArrayHeader() == 0);
+        } catch (CodecException e) {
+            return true; // the next change reports it, and reads keep working until then
+        }
+    }
+
     final String signature() {
         return type.signature(field);
     }

@@ -12,11 +12,16 @@ import dev.casty.spi.Recorder;
 import dev.casty.spi.StateType;
 import dev.casty.spi.StoredFields;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the stored fields of a versioned actor, including fields that its class no longer has, and runs the class's
@@ -30,6 +35,9 @@ final class StateMigration implements StoredFields {
     private int storedVersion = 1;
 
     private boolean needsSnapshot;
+
+    /** The fields that migrations have asked for but not found, and for which they declare no default. */
+    private final SortedSet<String> lacking = new TreeSet<>();
 
     /** A field's last complete value, the edits that followed it, and the signature of its type. */
     static final class StoredField {
@@ -98,11 +106,7 @@ final class StateMigration implements StoredFields {
         if (fields.isEmpty()) {
             return;
         }
-        var copy = new StateMigration(type, encoder, new HashMap<>(fields));
-        for (int from = storedVersion; from < type.version(); from++) {
-            copy.migrate(from);
-        }
-        copy.fields.forEach((name, field) -> {
+        migratedTo(type.version()).fields.forEach((name, field) -> {
             int number = type.numberOf(name);
             if (number >= 0) {
                 load(field, trackers.get(number));
@@ -112,9 +116,45 @@ final class StateMigration implements StoredFields {
         needsSnapshot = isOutdated(versionToWrite);
     }
 
-    Map<String, byte[]> migratedValues() {
+    StateMigration copy() {
         var copy = new StateMigration(type, encoder, new HashMap<>(fields));
-        IntStream.range(storedVersion, type.version()).forEach(copy::migrate);
+        copy.storedVersion = storedVersion;
+        return copy;
+    }
+
+    StateMigration migratedTo(int version) {
+        var copy = copy();
+        IntStream.range(storedVersion, version).forEach(copy::migrate);
+        return copy;
+    }
+
+    SortedSet<String> lacking() {
+        return lacking;
+    }
+
+    /** Returns the names of the fields that only one state has, or whose values have different meanings. */
+    List<String> differences(StateMigration other) {
+        return Stream.concat(fields.keySet().stream(), other.fields.keySet().stream())
+                .distinct()
+                .sorted()
+                .filter(name -> !isSame(fields.get(name), other.fields.get(name)))
+                .toList();
+    }
+
+    boolean isSame(@Nullable StoredField first, @Nullable StoredField second) {
+        if (first == null || second == null) {
+            return first == null && second == null;
+        }
+        return first.edits.equals(second.edits)
+                && (Arrays.equals(first.value, second.value) || digest(first).equals(digest(second)));
+    }
+
+    private String digest(StoredField field) {
+        return new ValueDigest(encoder.reader(field.value)).read(Signatures.parse(field.signature));
+    }
+
+    Map<String, byte[]> migratedValues() {
+        var copy = migratedTo(type.version());
         var values = new HashMap<String, byte[]>();
         copy.fields.forEach(
                 (name, field) -> values.put(name, field.edits.stream().reduce(field.value, RawEdits::apply)));
@@ -151,6 +191,11 @@ final class StateMigration implements StoredFields {
     @Override
     public boolean has(String field) {
         return fields.containsKey(field);
+    }
+
+    @Override
+    public void reportMissing(String field) {
+        lacking.add(field);
     }
 
     @Override

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * Converts an actor's fields back to the version that the previous release can read. Edits can't be converted, so every change
  * of a field is written as a snapshot. Confined to the actor's thread.
  *
+ * <p>A faulty migration must not destroy what the previous release has stored. A value that doesn't survive the round trip
+ * is therefore written back as it was, and a change that would overwrite it fails.
+ *
  * @param <A> the actor's class
  */
 final class StateReversion<A> {
@@ -32,7 +35,13 @@ final class StateReversion<A> {
 
     private boolean isUnwritten;
 
-    StateReversion(StateType<A> type, int version, StateEncoder encoder) {
+    /** The fields as they were loaded, until the first change has determined their {@link #losses}. */
+    private @Nullable StateMigration loaded;
+
+    private List<RevertLoss> losses = List.of();
+
+    StateReversion(StateType<A> type, int version, StateEncoder encoder, StateMigration loaded) {
+        this.loaded = loaded;
         this.type = type;
         this.version = version;
         this.encoder = encoder;
@@ -50,7 +59,7 @@ final class StateReversion<A> {
         }
         for (int to = type.version() - 1; to >= version; to--) {
             try {
-                type.revert(to, converted);
+                converted = revert(to, converted);
             } catch (Exception e) {
                 throw new IllegalStateException(
                         "the state of " + type.name() + " can't be stored in version " + to + ": "
@@ -60,6 +69,46 @@ final class StateReversion<A> {
         }
         reverted = new TreeMap<>(converted.fields());
         isUnwritten = true;
+    }
+
+    private StateMigration revert(int to, StateMigration state) throws Exception {
+        if (loaded != null) {
+            losses = RevertLoss.find(type, loaded, version);
+            loaded = null;
+        }
+        var earlier = state.copy();
+        type.revert(to, earlier);
+        var kept = losses.stream().filter(each -> each.version() == to).toList();
+        if (kept.isEmpty()) {
+            return earlier;
+        }
+        var withOriginals = earlier.copy();
+        kept.forEach(each -> each.undoIn(withOriginals));
+        if (migrated(to, withOriginals).differences(migrated(to, earlier)).isEmpty()) {
+            return withOriginals;
+        }
+        // The migration combines an original with a field that has changed.
+        for (var each : kept) {
+            if (each.original() != null) {
+                throw new IllegalStateException(each.describe());
+            }
+        }
+        return earlier;
+    }
+
+    private static StateMigration migrated(int from, StateMigration state) {
+        var copy = state.copy();
+        copy.migrate(from);
+        return copy;
+    }
+
+    /** Lets the next snapshot overwrite the values that only the previous release can see. */
+    void forgetOriginals() {
+        if (!losses.isEmpty()) {
+            reverted = null;
+        }
+        loaded = null;
+        losses = List.of();
     }
 
     boolean isUnwritten() {

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * encodes what each handler changes. Confined to the actor's thread.
  *
  * <p>{@link EntryWriter} describes the entry format. A field that was added to the class is written with the next
- * change to any part of the state.
+ * change to any part of the state, or at once if its initial value is not the null or zero that a migration would get.
  *
  * @param <A> the actor's class
  */
@@ -72,6 +72,9 @@ public final class StateTracker<A> {
     private boolean isRowUnwritten;
 
     private boolean erasesRow;
+
+    /** Whether a field that was added to the class has an initial value that the journal must get. */
+    private boolean hasUnstoredValue;
 
     /** Present while the state is written in an earlier version. */
     private @Nullable StateReversion<A> reversion;
@@ -248,6 +251,9 @@ public final class StateTracker<A> {
         // Undo the side effects of the behaviors' constructors, which were persisted when they first ran.
         reverts.forEach(Runnable::run);
         recorder.reset();
+        hasUnstoredValue = !isDeleted()
+                && fields.stream().anyMatch(FieldTracker::isStored)
+                && fields.stream().anyMatch(each -> !each.isStored() && !each.isZero(actor));
         return stack;
     }
 
@@ -257,7 +263,7 @@ public final class StateTracker<A> {
             return;
         }
         int version = pending.versionToWrite(isDeleted());
-        reversion = version < type.version() ? new StateReversion<>(type, version, encoder) : null;
+        reversion = version < type.version() ? new StateReversion<>(type, version, encoder, pending.copy()) : null;
         pending.migrateInto(fields, isDeleted(), version);
         if (!pending.needsSnapshot()) {
             isTypeStored &=
@@ -269,6 +275,26 @@ public final class StateTracker<A> {
     /** Returns the loaded fields in the class's version, by name. Only for a state that has been loaded but not restored. */
     public Map<String, byte[]> migratedFields() {
         return Objects.requireNonNull(migration, "migration").migratedValues();
+    }
+
+    /**
+     * Tries the migrations of a state that has been loaded but not restored, and the inverses that would write it.
+     *
+     * @return the fields that a migration takes, but that the state lacks
+     * @throws StateException if a migration fails, or a stored value doesn't survive being migrated and reverted
+     */
+    public List<String> checkMigration() {
+        var stored = Objects.requireNonNull(migration, "migration");
+        var lacking = List.copyOf(stored.migratedTo(type.version()).lacking());
+        RevertLoss.requireNone(type, stored);
+        return lacking;
+    }
+
+    /** Prepares for an erasure, which also covers the stored values that a revertible migration has not taken over. */
+    public void forgetOriginals() {
+        if (reversion != null) {
+            reversion.forgetOriginals();
+        }
     }
 
     /** Whether the next entry with fields must be a snapshot, because the journal has an older version of them. */
@@ -327,6 +353,7 @@ public final class StateTracker<A> {
         var newBehaviors = encodeIfChanged(stack);
         var partChanges = parts == null ? null : parts.changes(encoder, ignoresReceipts);
         if (!isMigrated()
+                && !hasUnstoredValue
                 && changed == null
                 && newBehaviors == null
                 && (partChanges == null || !partChanges.needsEntry())) {
@@ -353,6 +380,7 @@ public final class StateTracker<A> {
         }
         isTypeStored = true;
         namesClass = true;
+        hasUnstoredValue = false;
         if (newBehaviors != null) {
             behaviors = newBehaviors;
             behaviorSignature = type.behaviorSignature();

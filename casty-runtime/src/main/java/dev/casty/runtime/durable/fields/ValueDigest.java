@@ -1,0 +1,89 @@
+package dev.casty.runtime.durable.fields;
+
+import dev.casty.codec.Unpacker;
+import dev.casty.runtime.durable.signature.TypeShape;
+import dev.casty.runtime.durable.signature.ValueWalker;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.function.Supplier;
+
+/**
+ * Renders an encoded value as a string that is the same for values with the same meaning. It ignores the order of
+ * elements, which a set doesn't keep, the scale of a {@code BigDecimal}, and the rounding errors of floating-point
+ * arithmetic, so that 0.1 + 0.2 euros survive a conversion to cents.
+ */
+final class ValueDigest extends ValueWalker<String> {
+    private static final MathContext DOUBLE_DIGITS = new MathContext(12);
+    private static final MathContext FLOAT_DIGITS = new MathContext(6);
+
+    ValueDigest(Unpacker in) {
+        super(in, Integer.MAX_VALUE);
+    }
+
+    @Override
+    protected String literal(String text) {
+        return text;
+    }
+
+    @Override
+    protected String string(String value) {
+        return value.length() + "'" + value;
+    }
+
+    @Override
+    protected String binary(byte[] value) {
+        return "x" + HexFormat.of().formatHex(value);
+    }
+
+    @Override
+    protected String extension(int bytes) {
+        return "extension" + bytes;
+    }
+
+    @Override
+    protected String floatingPoint(Number value) {
+        if (!Double.isFinite(value.doubleValue())) {
+            return value.toString();
+        }
+        var digits = value instanceof Float ? FLOAT_DIGITS : DOUBLE_DIGITS;
+        // Decimal places are limited too, because a difference such as 0.1 + 0.2 - 0.3 consists of its error.
+        return jdkValue(new BigDecimal(value.doubleValue())
+                .round(digits)
+                .setScale(digits.getPrecision() * 3 / 4, RoundingMode.HALF_EVEN));
+    }
+
+    @Override
+    protected String jdkValue(Object value) {
+        return string((value instanceof BigDecimal number ? number.stripTrailingZeros() : value).toString());
+    }
+
+    @Override
+    protected String array(TypeShape.Elements form, Cursor cursor) {
+        return sorted(cursor, () -> read(form.element()));
+    }
+
+    @Override
+    protected String map(TypeShape.Entries form, Cursor cursor) {
+        return sorted(cursor, () -> read(form.key()) + "=" + read(form.value()));
+    }
+
+    @Override
+    protected String parts(TypeShape.Composite form, Cursor cursor) {
+        return sorted(cursor, () -> {
+            var name = in.unpackString();
+            return name + "=" + read(form.byName().getOrDefault(name, TypeShape.UNKNOWN));
+        });
+    }
+
+    private String sorted(Cursor cursor, Supplier<String> element) {
+        var elements = new ArrayList<String>();
+        while (cursor.next()) {
+            elements.add(element.get());
+        }
+        elements.sort(null);
+        return elements.toString();
+    }
+}
