@@ -35,7 +35,8 @@ public final class ReadModelTables {
                 .toList()) {
             var view = type.state() == null ? null : type.state().view();
             if (view != null) {
-                add(Objects.requireNonNull(type.key(), "key"), new ViewTable(view, tables));
+                int version = Objects.requireNonNull(type.state(), "state").version();
+                add(Objects.requireNonNull(type.key(), "key"), new ViewTable(view, version, tables));
             }
             if (type.events() != null && type.events().logRetention() != null) {
                 emitters.add(type);

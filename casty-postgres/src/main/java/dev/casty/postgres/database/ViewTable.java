@@ -50,6 +50,7 @@ public final class ViewTable {
             "uuid");
 
     private final ViewType<?, ?> view;
+    private final int stateVersion;
     private final String name;
     private final List<Column> columns;
 
@@ -66,8 +67,9 @@ public final class ViewTable {
         }
     }
 
-    public ViewTable(ViewType<?, ?> view, Tables tables) {
+    public ViewTable(ViewType<?, ?> view, int stateVersion, Tables tables) {
         this.view = view;
+        this.stateVersion = stateVersion;
         name = identifier(view.name(), MAX_NAME_LENGTH - tables.prefix().length() - ROWS.length());
         columns = view.columns().stream().map(ViewTable::column).toList();
     }
@@ -94,6 +96,11 @@ public final class ViewTable {
 
     public ViewType<?, ?> view() {
         return view;
+    }
+
+    /** Returns the state version of the view's class. */
+    public int stateVersion() {
+        return stateVersion;
     }
 
     public List<Column> columns() {
@@ -165,7 +172,7 @@ public final class ViewTable {
     /** Returns the beginning of an insert, and the values of a row {@code s} with the columns of {@link #arrays}. */
     public String insert(String changedAt) {
         return "INSERT INTO " + placeholder() + " (key, changed_at, version, listed" + each(Column::name)
-                + ") SELECT s.key, " + changedAt + ", " + view.fingerprint() + ", s.listed"
+                + ") SELECT s.key, " + changedAt + ", " + view.fingerprint(stateVersion) + ", s.listed"
                 + each(column -> column.from("s." + column.name()));
     }
 
@@ -173,6 +180,14 @@ public final class ViewTable {
     public String arrays() {
         return "unnest(?::text[]) AS key, unnest(?::boolean[]) AS listed"
                 + each(column -> "unnest(?::text[]) AS " + column.name());
+    }
+
+    /** Returns a stored value as the text that {@link Column#from} converts. */
+    public static String text(Object value) {
+        if (value.equals(LocalDate.MAX) || value.equals(Instant.MAX)) {
+            return "infinity";
+        }
+        return value.equals(LocalDate.MIN) || value.equals(Instant.MIN) ? "-infinity" : value.toString();
     }
 
     /** Converts rows to one array per column. A null row is that of an actor that is not listed. */
@@ -183,7 +198,8 @@ public final class ViewTable {
             var row = rows.get(at);
             listed[at] = row != null;
             for (int column = 0; row != null && column < values.length; column++) {
-                values[column][at] = Objects.toString(row.get(column), null);
+                var value = row.get(column);
+                values[column][at] = value == null ? null : text(value);
             }
         }
         var parameters = new ArrayList<Object>(List.of(keys.toArray(String[]::new), listed));
