@@ -12,6 +12,7 @@ import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.outbox.EnqueuingTarget;
 import dev.casty.postgres.outbox.OutboxCensus.Count;
 import dev.casty.postgres.outbox.OutboxPoller;
+import dev.casty.postgres.outbox.OutboxSequence;
 import dev.casty.postgres.outbox.ReceiverIndex;
 import dev.casty.spi.GeneratedRef;
 import java.sql.Connection;
@@ -68,7 +69,9 @@ public final class PostgresOutbox implements AutoCloseable {
 
     private static PostgresOutbox open(PostgresJournal journal, ActorSystem system, Purpose purpose) {
         var messages = new KeyedMessages(system);
-        var connector = Objects.requireNonNull(journal, "journal").connector(purpose);
+        var sequence = new OutboxSequence();
+        var connector =
+                Objects.requireNonNull(journal, "journal").connector(purpose).andThen(sequence::reconcile);
         var database = new DatabaseCheck(connector);
         try {
             var connection = connector.connect(first -> {
@@ -78,8 +81,9 @@ public final class PostgresOutbox implements AutoCloseable {
             });
             var poller = new OutboxPoller(
                     system,
-                    journal.connector(OutboxPoller.PURPOSE),
+                    journal.connector(OutboxPoller.PURPOSE).andThen(sequence::reconcile),
                     connection,
+                    sequence,
                     journal.database().timeout());
             return new PostgresOutbox(connection.tables().name("outbox"), messages, database, poller);
         } catch (SQLException e) {

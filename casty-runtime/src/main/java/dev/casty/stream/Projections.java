@@ -19,6 +19,9 @@ public interface Projections {
      * Starts a projection in this process, where it holds one connection per partition. A new projection begins with the oldest
      * event. Start it in every process: they take turns, so that each event is committed once.
      *
+     * <p>A projection that has run before but has no position, because it was removed or renamed, is {@linkplain #rebuild
+     * rebuilt} first. If that is refused, it stays suspended, and {@link #status} has the reason.
+     *
      * @param projection an instance of the class that is generated for a projection
      * @return a handle that stops the projection in this process, as closing the system does
      * @throws IllegalStateException if this system already runs a projection with that name
@@ -32,7 +35,8 @@ public interface Projections {
      * Waits until a projection has processed every event that was committed before this call, in any process. After an
      * {@code ask}, its tables then include that change.
      *
-     * @return false if the timeout has passed first, or the thread was interrupted
+     * @return false if the timeout has passed first, as it does while the projection is suspended, or if the thread
+     *     was interrupted
      * @throws IllegalArgumentException if no projection with this name was ever started
      */
     boolean await(String name, Duration timeout);
@@ -42,8 +46,8 @@ public interface Projections {
      * transaction. It then catches up in the background; see {@link #status}.
      *
      * @throws IllegalArgumentException if this system doesn't run the projection
-     * @throws IllegalStateException if it has no such method, if that method fails, or if the retention has removed some of
-     *     its events
+     * @throws IllegalStateException if it has no such method, if that method fails, if the retention has removed some of
+     *     its events, or if its class still has a position under another name
      */
     void rebuild(String name);
 
@@ -52,7 +56,7 @@ public interface Projections {
 
     /**
      * Forgets a projection that has been removed from the application, so that it no longer holds back the retention. If it is
-     * ever started again, it begins with the oldest event.
+     * ever started again, it has to be rebuilt, as {@link #start(Projector)} describes.
      *
      * @throws IllegalArgumentException if there is no such projection
      * @throws IllegalStateException if this system runs it

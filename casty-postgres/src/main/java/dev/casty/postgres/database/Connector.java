@@ -75,6 +75,14 @@ public final class Connector {
         return derived;
     }
 
+    /** Returns a connector that also runs this step on each new connection, after all checks. */
+    public Connector andThen(Step step) {
+        return derive(purpose, connection -> {
+            extraCheck.run(connection);
+            step.run(connection);
+        });
+    }
+
     /** Opens a connection. Blocks, but not indefinitely. */
     public DatabaseConnection connect() throws SQLException {
         return connect(Step.NONE);

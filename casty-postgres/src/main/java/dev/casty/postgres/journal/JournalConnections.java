@@ -18,6 +18,7 @@ import dev.casty.postgres.journal.lease.Generations;
 import dev.casty.postgres.journal.lease.WriterLease;
 import dev.casty.postgres.journal.lease.WriterSession;
 import dev.casty.postgres.journal.query.Query;
+import dev.casty.postgres.readmodel.LogReconciliation;
 import dev.casty.postgres.readmodel.PostgresReadModels;
 import dev.casty.postgres.readmodel.ViewRegistry;
 import dev.casty.runtime.durable.spec.TypeIndex;
@@ -127,6 +128,7 @@ final class JournalConnections {
     }
 
     private WriterSession acquire(DatabaseConnection connection) throws SQLException {
+        reconcileLog(connection);
         // Before the lease, because other nodes take an unknown holder for a release without these views.
         for (var each : views()) {
             registry.register(connection, each);
@@ -169,7 +171,16 @@ final class JournalConnections {
 
     /** Opens a connection for the writer. */
     WriterSession renew(WriterLease lease) throws SQLException {
-        return withNewConnection(lease::renew);
+        return withNewConnection(connection -> {
+            reconcileLog(connection);
+            return lease.renew(connection);
+        });
+    }
+
+    private void reconcileLog(DatabaseConnection connection) throws SQLException {
+        if (!readModels.emitters().isEmpty()) {
+            LogReconciliation.require(connection);
+        }
     }
 
     private <T> T withNewConnection(Committer.Work<T> setup) throws SQLException {

@@ -15,6 +15,7 @@ import java.util.UUID;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The thread that runs one process's transfers, and counts the table in between. Thread-safe. */
@@ -31,6 +32,7 @@ public final class OutboxPoller implements AutoCloseable {
     private final BlockingQueue<Boolean> wakeUps = new ArrayBlockingQueue<>(1);
     private final OutboxCensus census = new OutboxCensus(System::nanoTime);
     private final OutboxMonitor monitor;
+    private final OutboxSequence sequence;
     private Cancellable healthCheck = () -> {};
     private volatile boolean isClosed;
 
@@ -41,7 +43,13 @@ public final class OutboxPoller implements AutoCloseable {
     private @Nullable SqlOutboxTable table;
 
     /** Takes ownership of the connection {@code first}, and blocks while it counts the first rows. */
-    public OutboxPoller(ActorSystem system, Connector connector, DatabaseConnection first, Duration timeout) {
+    public OutboxPoller(
+            ActorSystem system,
+            Connector connector,
+            DatabaseConnection first,
+            OutboxSequence sequence,
+            Duration timeout) {
+        this.sequence = sequence;
         this.system = system;
         this.timeout = timeout;
         monitor = new OutboxMonitor(first.tables().name("outbox"), census, System::nanoTime);
@@ -55,7 +63,9 @@ public final class OutboxPoller implements AutoCloseable {
     public synchronized void start() {
         if (!isClosed && thread.getState() == Thread.State.NEW) {
             if (system instanceof HealthChecks checks) {
-                healthCheck = checks.addHealthCheck(monitor::health);
+                healthCheck =
+                        checks.addHealthCheck(() -> Stream.concat(monitor.health().stream(), sequence.health().stream())
+                                .toList());
             }
             thread.start();
         }
@@ -103,6 +113,7 @@ public final class OutboxPoller implements AutoCloseable {
         if (table == null) {
             table = new SqlOutboxTable(connection);
         }
+        sequence.recheck(connection);
         long start = System.nanoTime();
         var outcome = transfer.step(table, UUID.randomUUID());
         connections.succeeded();

@@ -3,10 +3,9 @@ package dev.casty.postgres.readmodel;
 import dev.casty.postgres.database.ConnectionPool;
 import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.DatabaseCheck;
-import dev.casty.postgres.database.DatabaseConnection;
+import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.runtime.storage.readmodel.LogRecord;
 import dev.casty.runtime.storage.readmodel.LogStore;
-import dev.casty.runtime.storage.readmodel.ProjectionChecks;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Projector;
 import dev.casty.stream.ProjectionTransactions;
@@ -20,27 +19,30 @@ import org.jspecify.annotations.Nullable;
 /** The event log in PostgreSQL. */
 record PostgresEventLog(List<ActorType<?, ?>> emitters, ConnectionPool pool, Connector source, DatabaseCheck database)
         implements LogStore {
-    /** Takes a condition and a direction, and the limit as its last parameter. It ends with the row that exceeds the size. */
+    /** Takes a condition, a direction and the leading sort keys, and the limit as its last parameter. It ends with the row that exceeds the size. */
     @SuppressWarnings("InlineFormatString") // too long to inline
     private static final String READ = """
         SELECT id, emitter_type, emitter, position, (extract(epoch FROM emitted_at) * 1000)::bigint, type, signature, payload
         FROM (
             SELECT *, sum(length(payload)) OVER (ORDER BY id %2$s) - length(payload) AS before
-            FROM (SELECT * FROM {event} WHERE %1$s ORDER BY id %2$s LIMIT ?) page
+            FROM (SELECT * FROM {event} WHERE %1$s ORDER BY %4$s id %2$s LIMIT ?) page
         ) sized
         WHERE before < %3$d ORDER BY id %2$s
         """;
 
+    /**
+     * The plan is generic. With {@code emitter = ?}, the primary key would have the right order too, and if a few emitters fill
+     * the log, the planner would walk it for all others as well. Only the emitter's index has the order of these ranges.
+     */
+    private static final String OLDEST_FIRST =
+            READ.formatted("(emitter, id) > (?, ?) AND emitter <= ?", "", MAX_READ_BYTES, "emitter,");
+
+    private static final String NEWEST_FIRST =
+            READ.formatted("(emitter, id) < (?, ?) AND emitter >= ?", "DESC", MAX_READ_BYTES, "emitter DESC,");
+
     private static final String REWRITE = """
         UPDATE {event} e SET signature = g.signature, payload = g.payload
         FROM unnest(?::bigint[], ?::text[], ?::bytea[]) AS g (id, signature, payload) WHERE e.id = g.id
-        """;
-
-    private static final String PROGRESS = """
-        SELECT p.*, (SELECT coalesce(max(id), 0) FROM {event}),
-            (SELECT (extract(epoch FROM emitted_at) * 1000)::bigint FROM {event} WHERE id > p.position ORDER BY id LIMIT 1)
-        FROM (SELECT name, min(position) AS position, max(target), coalesce(min(error), '') FROM {projection} GROUP BY name) p
-        ORDER BY name
         """;
 
     /** Locks the classes' rows, so that events are not purged while a projection is moved to the beginning. */
@@ -62,7 +64,7 @@ record PostgresEventLog(List<ActorType<?, ?>> emitters, ConnectionPool pool, Con
         """;
 
     static String read(String condition, boolean isReversed) {
-        return READ.formatted(condition, isReversed ? "DESC" : "", MAX_READ_BYTES);
+        return READ.formatted(condition, isReversed ? "DESC" : "", MAX_READ_BYTES, "");
     }
 
     static LogRecord record(ResultSet row) throws SQLException {
@@ -79,7 +81,7 @@ record PostgresEventLog(List<ActorType<?, ?>> emitters, ConnectionPool pool, Con
 
     @Override
     public List<LogRecord> history(String emitter, long afterId, boolean isReversed, int limit) {
-        var sql = read("emitter = ? AND id " + (isReversed ? "<" : ">") + " ?", isReversed);
+        var sql = isReversed ? NEWEST_FIRST : OLDEST_FIRST;
         return pool.run(
                 "reading the event log",
                 connection -> connection.query(
@@ -87,6 +89,7 @@ record PostgresEventLog(List<ActorType<?, ?>> emitters, ConnectionPool pool, Con
                         PostgresEventLog::record,
                         emitter,
                         isReversed && afterId == 0 ? Long.MAX_VALUE : afterId,
+                        emitter,
                         limit));
     }
 
@@ -114,63 +117,44 @@ record PostgresEventLog(List<ActorType<?, ?>> emitters, ConnectionPool pool, Con
                 }));
     }
 
+    /** A position beyond the end is normal once the newest events are purged, but also the sign of a sequence that is behind. */
     @Override
     public List<Progress> progress() {
-        return pool.run(
-                "reading the positions of the projections",
-                connection -> connection.query(
-                        PROGRESS,
-                        row -> new Progress(
-                                row.getString(1),
-                                row.getLong(2),
-                                row.getLong(5),
-                                row.getLong(3),
-                                row.getLong(6),
-                                row.getString(4))));
+        return pool.run("reading the positions of the projections", connection -> {
+            var registry = new ProjectionRegistry(connection);
+            var progress = registry.progress();
+            if (progress.stream().noneMatch(each -> each.end() > 0 && each.position() > each.end())) {
+                return progress;
+            }
+            var problem = new LogReconciliation(connection).checkSequence(false);
+            if (problem.isPresent()) {
+                throw SqlErrorKind.otherDatabase(problem.get());
+            }
+            return registry.progress();
+        });
+    }
+
+    @Override
+    public Optional<String> reconcile() {
+        return pool.run("checking the event log", connection -> new LogReconciliation(connection).run(false));
     }
 
     @Override
     public boolean remove(String projection) {
         return pool.run(
                 "removing a projection",
-                connection -> connection.update("DELETE FROM {projection} WHERE name = ?", projection) > 0);
+                connection -> connection.inTransaction(() -> new ProjectionRegistry(connection).remove(projection)));
     }
 
     @Override
     public Cursor open(Projector projection, @Nullable ProjectionTransactions transactions, Consumer<String> warnings) {
         var tables = pool.run("starting the projection " + projection.name(), connection -> {
             database.identify(connection);
-            connection.inTransaction(() -> register(connection, projection, warnings));
+            connection.inTransaction(() -> new ProjectionRegistry(connection).register(projection, warnings));
             return connection.tables();
         });
         return new ProjectionCursor(
                 projection, transactions == null ? new OwnTransactions(source) : transactions, pool, tables, database);
-    }
-
-    private static int register(DatabaseConnection connection, Projector projection, Consumer<String> warnings)
-            throws SQLException {
-        var emitters = projection.emitters().toArray(String[]::new);
-        var purged = connection.query(LOCK_RETENTION, PostgresEventLog::purgedType, (Object) emitters).stream()
-                .flatMap(Optional::stream)
-                .toList();
-        var stored = connection.query(
-                "SELECT emitters FROM {projection} WHERE name = ? AND partition = 0",
-                row -> List.of((String[]) row.getArray(1).getArray()),
-                projection.name());
-        ProjectionChecks.warnOfMissed(projection, stored.isEmpty() ? null : stored.getFirst(), purged, warnings);
-        return stored.isEmpty()
-                ? connection.update(
-                        ProjectionCursor.CREATE + " DO NOTHING",
-                        projection.name(),
-                        projection.partitions(),
-                        emitters,
-                        projection.partitions())
-                : connection.update(
-                        "UPDATE {projection} SET emitters = ARRAY (SELECT DISTINCT unnest(emitters || ?::text[]))"
-                                + " WHERE name = ? AND NOT emitters @> ?::text[]",
-                        emitters,
-                        projection.name(),
-                        emitters);
     }
 
     /** Returns the class in a row of {@link #LOCK_RETENTION}, if any of its events have been purged. */

@@ -64,6 +64,35 @@ class EventLogTest {
         });
     }
 
+    /** With a few busy emitters, a generic plan expects to find any emitter's events soon by walking the whole log. */
+    @Test
+    void aHistoryReadsOnlyItsOwnRowsHoweverSkewedTheLogIs() {
+        var schema = TestSchema.create();
+        try (var system = schema.start()) {
+            TillRef.of(system, 1).ask(new Till.Sell(3));
+        }
+        schema.execute(
+                "ALTER TABLE casty_event SET (autovacuum_enabled = false); INSERT INTO casty_event (emitted_at, hash,"
+                    + " emitter, emitter_type, position, type, signature, payload) SELECT emitted_at, hash, 'rm.till-'"
+                    + " || 2 * (n % 2), emitter_type, position, type, signature, payload FROM casty_event,"
+                    + " generate_series(1, 10000) n WHERE id = 1; ANALYZE casty_event");
+        try (var system = schema.start()) {
+            for (int i = 0; i < 10; i++) {
+                for (int till = 0; till < 3; till++) {
+                    var history = TillRef.of(system, till).history();
+                    assertThat(history.page(3).items()).hasSize(3);
+                    assertThat(history.newestFirst().page(3).items()).hasSize(3);
+                }
+            }
+        }
+        var statistics = " FROM pg_stat_user_tables WHERE relid = 'casty_event'::regclass";
+        await().until(() ->
+                Long.parseLong(schema.strings("SELECT idx_scan" + statistics).getFirst()) >= 60);
+        assertThat(Long.parseLong(schema.strings("SELECT seq_tup_read + idx_tup_fetch" + statistics)
+                        .getFirst()))
+                .isLessThan(9_000);
+    }
+
     @Test
     void aLoggedEventHasItsEmitterPositionAndTime() {
         onEachJournal(system -> {

@@ -10,12 +10,15 @@ import dev.casty.telemetry.Measure;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Applies the retention of the event log, and measures the lag of its projections. One thread calls {@link #step}. */
+/** Reconciles the event log, applies its retention, and measures its projections. One thread calls {@link #step}. */
 final class LogUpkeep {
     private static final Logger LOG = LoggerFactory.getLogger(LogUpkeep.class);
     private static final Measure LAG = Measure.level(
@@ -33,13 +36,17 @@ final class LogUpkeep {
 
     private final LogStore log;
     private final Platform platform;
+    private final Predicate<String> runsHere;
     private final Map<String, Duration> retentions = new ConcurrentSkipListMap<>();
 
     private volatile List<ProjectionStatus> last = List.of();
+    private volatile List<Health.Reason> suspensions = List.of();
+    private volatile Health.@Nullable Reason mismatch;
     private volatile boolean isKnown = true;
     private long nextPurgeNanos;
 
-    LogUpkeep(LogStore log, Platform platform) {
+    LogUpkeep(LogStore log, Platform platform, Predicate<String> runsHere) {
+        this.runsHere = runsHere;
         this.log = log;
         this.platform = platform;
         nextPurgeNanos = platform.clock().nanoTime();
@@ -56,6 +63,7 @@ final class LogUpkeep {
 
     long step() {
         try {
+            reconcile();
             status();
             if (platform.clock().nanoTime() - nextPurgeNanos >= 0) {
                 purge();
@@ -67,6 +75,19 @@ final class LogUpkeep {
             isKnown = false;
         }
         return (platform.isProduction() ? INTERVAL : SIMULATED_INTERVAL).toNanos();
+    }
+
+    /** The health reason leaves out the details, because health reports are often public. */
+    private void reconcile() {
+        var problem = log.reconcile();
+        if (problem.isEmpty()) {
+            mismatch = null;
+        } else if (mismatch == null) {
+            LOG.error("The event log doesn't match its database: {}", problem.get());
+            mismatch = Health.Reason.warning(
+                    "the event log doesn't match its database; the log has the cause",
+                    platform.clock().instant());
+        }
     }
 
     private void purge() {
@@ -84,7 +105,12 @@ final class LogUpkeep {
 
     /** Reads the current status. Any thread. */
     List<ProjectionStatus> status() {
-        var status = log.progress().stream().map(this::statusOf).toList();
+        var progress = log.progress();
+        var status = progress.stream().map(this::statusOf).toList();
+        suspensions = progress.stream()
+                .flatMap(each -> suspensionOf(each).stream())
+                .map(this::warning)
+                .toList();
         last = status;
         isKnown = true;
         return status;
@@ -100,7 +126,18 @@ final class LogUpkeep {
                 progress.position() >= Math.min(progress.target(), progress.end())
                         ? 1
                         : (double) progress.position() / progress.target(),
-                progress.error());
+                suspensionOf(progress).orElse(progress.error()));
+    }
+
+    private static Optional<String> suspensionOf(LogStore.Progress progress) {
+        return Optional.ofNullable(progress.suspension()).map(each -> each.describe(progress.name()));
+    }
+
+    private Health.Reason warning(String text) {
+        return suspensions.stream()
+                .filter(each -> each.text().equals(text))
+                .findFirst()
+                .orElseGet(() -> Health.Reason.warning(text, platform.clock().instant()));
     }
 
     List<Figure> figures() {
@@ -112,15 +149,24 @@ final class LogUpkeep {
     }
 
     List<Health.Reason> health() {
-        return last.stream()
+        var suspended = suspensions;
+        var lagging = last.stream()
                 .filter(each -> each.lag().compareTo(LAGGING_AFTER) >= 0)
+                .filter(each ->
+                        suspended.stream().noneMatch(reason -> reason.text().equals(each.error())))
                 .map(each -> Health.Reason.warning(
-                        "the projection " + each.name()
-                                + (each.progress() < 1
-                                        ? " is being built"
-                                        : " is more than five minutes behind; if no release runs it any more, remove"
-                                                + " it"),
-                        platform.clock().instant().minus(each.lag())))
+                        describeLag(each), platform.clock().instant().minus(each.lag())));
+        return Stream.of(Stream.ofNullable(mismatch), suspended.stream(), lagging)
+                .flatMap(each -> each)
                 .toList();
+    }
+
+    /** A removal discards the position, so it is no advice for a projection that is merely slow or failing. */
+    private String describeLag(ProjectionStatus status) {
+        var lag = "the projection " + status.name()
+                + (status.progress() < 1 ? " is being built" : " is more than five minutes behind");
+        return runsHere.test(status.name()) || !status.error().isEmpty()
+                ? lag
+                : lag + ", and this process doesn't run it. Remove it only if its class was deleted for good";
     }
 }

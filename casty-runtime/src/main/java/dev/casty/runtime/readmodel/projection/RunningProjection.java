@@ -8,13 +8,13 @@ import dev.casty.runtime.durable.effects.context.SystemEffects;
 import dev.casty.runtime.readmodel.query.EventDecoding;
 import dev.casty.runtime.storage.readmodel.LogRecord;
 import dev.casty.runtime.storage.readmodel.LogStore;
+import dev.casty.runtime.storage.readmodel.ProjectionChecks;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Projector;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -53,9 +53,15 @@ final class RunningProjection {
     }
 
     private void handle(LogRecord record, Supplier<Connection> connection) throws Exception {
-        projection.handle(
-                decoding.decode(Objects.requireNonNull(emitters.get(record.emitterType()), "emitter"), record),
-                connection);
+        var emitter = emitters.get(record.emitterType());
+        if (emitter == null) {
+            throw ProjectionChecks.unknownEmitter(projection, record.emitterType());
+        }
+        projection.handle(decoding.decode(emitter, record), connection);
+    }
+
+    Projector projector() {
+        return projection;
     }
 
     void start() {

@@ -2,11 +2,14 @@ package dev.casty.runtime.readmodel.projection;
 
 import dev.casty.Cancellable;
 import dev.casty.Health;
+import dev.casty.journal.JournalException;
 import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.durable.effects.context.SystemEffects;
 import dev.casty.runtime.durable.spec.TypeIndex;
 import dev.casty.runtime.readmodel.query.EventDecoding;
 import dev.casty.runtime.storage.readmodel.LogStore;
+import dev.casty.runtime.storage.readmodel.ProjectionChecks;
+import dev.casty.runtime.storage.readmodel.Suspension;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Projector;
 import dev.casty.stream.ProjectionStatus;
@@ -22,6 +25,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** The projections of one system, and the upkeep of its event log. Thread-safe. */
 public final class SystemProjections implements Projections {
@@ -50,7 +54,7 @@ public final class SystemProjections implements Projections {
         this.effects = effects;
         this.decoding = decoding;
         this.types = types;
-        upkeep = log == null ? null : new LogUpkeep(log, platform);
+        upkeep = log == null ? null : new LogUpkeep(log, platform, running::containsKey);
     }
 
     /** Includes a class in the upkeep of the log, which starts with the first class that logs its events. */
@@ -100,12 +104,31 @@ public final class SystemProjections implements Projections {
                     + " can't be started, because this system is closed or already runs one with that name");
         }
         emitters.values().forEach(this::maintain);
+        clearEarlierOutput(started);
         effects.wakeControl().whenOpen(started::start);
         return () -> {
             if (running.remove(name, started)) {
                 started.stop();
             }
         };
+    }
+
+    /**
+     * A rebuild is the only safe way back to the oldest event. If it isn't possible, the projection stays suspended instead of
+     * failing the start, because the application has to run for an operator to rebuild it.
+     */
+    private void clearEarlierOutput(RunningProjection started) {
+        var name = started.projector().name();
+        var logger = LoggerFactory.getLogger(started.projector().projectionClass());
+        try {
+            if (log(name).progress().stream()
+                    .anyMatch(each -> each.name().equals(name) && each.suspension() == Suspension.EARLIER_OUTPUT)) {
+                rebuild(started, false);
+                logger.warn("The projection {} is being rebuilt, because it has run before but had no position", name);
+            }
+        } catch (IllegalStateException | JournalException e) {
+            logger.warn("The projection {} could not be checked or rebuilt at its start: {}", name, e.getMessage());
+        }
     }
 
     private synchronized boolean add(String name, RunningProjection started) {
@@ -119,7 +142,7 @@ public final class SystemProjections implements Projections {
         var progress = progressOf(name);
         long end = progress.end();
         for (long pause = FIRST_AWAIT_NANOS;
-                progress.position() < Math.min(end, progress.end());
+                progress.suspension() != null || progress.position() < Math.min(end, progress.end());
                 pause = Math.min(2 * pause, MAX_AWAIT_NANOS)) {
             long remaining = deadline - platform.clock().nanoTime();
             if (remaining <= 0 || Thread.currentThread().isInterrupted()) {
@@ -148,12 +171,18 @@ public final class SystemProjections implements Projections {
 
     @Override
     public void rebuild(String name) {
-        local(name).rebuild(false);
+        rebuild(local(name), false);
     }
 
     @Override
     public void rebuildFromRetained(String name) {
-        local(name).rebuild(true);
+        rebuild(local(name), true);
+    }
+
+    private void rebuild(RunningProjection local, boolean acceptsPurged) {
+        ProjectionChecks.requireOnlyName(
+                local.projector(), log(local.projector().name()).progress());
+        local.rebuild(acceptsPurged);
     }
 
     private RunningProjection local(String name) {

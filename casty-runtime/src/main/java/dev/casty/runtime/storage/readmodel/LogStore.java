@@ -6,6 +6,7 @@ import dev.casty.spi.Projector;
 import dev.casty.stream.ProjectionTransactions;
 import java.sql.Connection;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -40,11 +41,16 @@ public interface LogStore {
     /** Returns the progress of all projections, ordered by name. */
     List<Progress> progress();
 
-    /** Forgets a projection, and returns false if there is none with this name. */
+    /** Compares the log with the rest of its storage, repairs what it can, and returns the problem that remains. */
+    default Optional<String> reconcile() {
+        return Optional.empty();
+    }
+
+    /** Deletes a projection's position, but remembers that it has run. Returns false if there is none with this name. */
     boolean remove(String projection);
 
     /**
-     * Adds a projection or its new emitters if necessary.
+     * Adds a projection or its new emitters if necessary. One that has run before and lacks a position is suspended.
      *
      * @param transactions null to use the journal's own connections
      * @param warnings is told which events the projection can no longer get
@@ -57,8 +63,18 @@ public interface LogStore {
      * @param end the id of the newest record
      * @param target the id of the newest record when the projection was added or last rebuilt
      * @param oldestMillis the time of the first record after the position, or 0 if there is none
+     * @param className the binary name of the class that last started it, or empty if that is unknown
+     * @param suspension why it must be rebuilt, or null
      */
-    record Progress(String name, long position, long end, long target, long oldestMillis, String error) {}
+    record Progress(
+            String name,
+            long position,
+            long end,
+            long target,
+            long oldestMillis,
+            String error,
+            String className,
+            @Nullable Suspension suspension) {}
 
     /** Work within a projection's transaction. */
     interface Handler {

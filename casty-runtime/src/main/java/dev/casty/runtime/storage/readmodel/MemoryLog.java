@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class MemoryLog implements LogStore {
     private final NavigableMap<Long, LogRecord> records = new TreeMap<>();
     private final Map<String, Positions> projections = new TreeMap<>();
+    private final Map<String, String> classes = new TreeMap<>();
     private final Set<String> purged = new TreeSet<>();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private long lastId;
@@ -67,6 +68,8 @@ public final class MemoryLog implements LogStore {
         records.putAll(source.records);
         purged.clear();
         purged.addAll(source.purged);
+        classes.clear();
+        classes.putAll(source.classes);
         projections.clear();
         source.projections.forEach(
                 (name, each) -> projections.put(name, new Positions(each.emitters, each.ids.clone(), each.target)));
@@ -122,7 +125,9 @@ public final class MemoryLog implements LogStore {
                     end(),
                     each.target,
                     next == null ? 0 : next.getValue().timeMillis(),
-                    each.error));
+                    each.error,
+                    classes.getOrDefault(name, ""),
+                    Suspension.among(each.emitters).orElse(null)));
         });
         return all;
     }
@@ -139,10 +144,15 @@ public final class MemoryLog implements LogStore {
         ProjectionChecks.warnOfMissed(
                 projection, known == null ? null : known.emitters, purgedOf(projection), warnings);
         if (known == null) {
-            restart(projection);
+            boolean mayHaveOutput = ProjectionChecks.mayHaveOutput(projection, classes, progress(), lastId > 0);
+            var added = restart(projection);
+            if (mayHaveOutput) {
+                added.emitters.add(Suspension.EARLIER_OUTPUT.marker());
+            }
         } else {
             known.emitters.addAll(projection.emitters());
         }
+        classes.put(projection.name(), projection.projectionClass().getName());
         return new MemoryCursor(projection);
     }
 
@@ -150,9 +160,10 @@ public final class MemoryLog implements LogStore {
         return projection.emitters().stream().filter(purged::contains).toList();
     }
 
-    private void restart(Projector projection) {
-        projections.put(
-                projection.name(), new Positions(projection.emitters(), new long[projection.partitions()], end()));
+    private Positions restart(Projector projection) {
+        var positions = new Positions(projection.emitters(), new long[projection.partitions()], end());
+        projections.put(projection.name(), positions);
+        return positions;
     }
 
     private static Connection noConnection() {

@@ -2,20 +2,61 @@ package dev.casty.runtime.storage.readmodel;
 
 import dev.casty.spi.Projector;
 import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The rules for a projection's emitters that every {@link LogStore} applies. */
+/** The rules for a projection's identity and emitters that every {@link LogStore} applies. */
 public final class ProjectionChecks {
     private ProjectionChecks() {}
 
-    /** A release that lacks one of the stored emitters would skip its events. */
+    /** Fails if a projection's stored emitters show that it is suspended. */
     public static void requireEmitters(Projector projection, Collection<String> stored) {
-        if (!projection.emitters().containsAll(stored)) {
+        Suspension.among(stored).ifPresent(each -> {
+            throw new IllegalStateException(each.describe(projection.name()));
+        });
+    }
+
+    /** Returns the failure for an event of a stored emitter that this release lacks. Passing the event would lose it. */
+    public static IllegalStateException unknownEmitter(Projector projection, String emitterType) {
+        return new IllegalStateException("the projection " + projection.name() + " has been running with the emitter "
+                + emitterType + ", but has only " + projection.emitters()
+                + " in this release. Run a release that has it,"
+                + " rebuild the projection, or remove the emitter from the column emitters of its position");
+    }
+
+    /**
+     * Returns whether a projection without a position would apply events to its own earlier output.
+     *
+     * @param classes the class names of all projections that were ever started, by their names
+     * @param current the projections that have not been removed
+     * @param hasHistory whether the log has or had any events
+     */
+    public static boolean mayHaveOutput(
+            Projector projection, Map<String, String> classes, List<LogStore.Progress> current, boolean hasHistory) {
+        boolean hasRun = classes.containsKey(projection.name())
+                || classes.containsValue(projection.projectionClass().getName());
+        return hasRun && (hasHistory || otherName(projection, current).isPresent());
+    }
+
+    /** Refuses a rebuild while the projection's class may write the same tables under another name. */
+    public static void requireOnlyName(Projector projection, List<LogStore.Progress> current) {
+        otherName(projection, current).ifPresent(other -> {
             throw new IllegalStateException("the projection " + projection.name()
-                    + " has been running with the emitters " + stored + ", but has only " + projection.emitters()
-                    + " in this release. Run the release with all of them, or rebuild it");
-        }
+                    + " was not rebuilt, because its class also has a position under the name " + other
+                    + ", so each event would be applied twice. Go back to that name, or remove " + other + " first");
+        });
+    }
+
+    private static Optional<String> otherName(Projector projection, List<LogStore.Progress> current) {
+        return current.stream()
+                .filter(each ->
+                        each.className().equals(projection.projectionClass().getName()))
+                .filter(each -> !each.name().equals(projection.name()) && each.suspension() == null)
+                .map(LogStore.Progress::name)
+                .findFirst();
     }
 
     /** Refuses a rebuild that would lose the events of these emitters. */

@@ -1,0 +1,162 @@
+package dev.casty.postgres.readmodel;
+
+import dev.casty.postgres.database.DatabaseConnection;
+import dev.casty.runtime.storage.readmodel.LogStore.Progress;
+import dev.casty.runtime.storage.readmodel.ProjectionChecks;
+import dev.casty.runtime.storage.readmodel.Suspension;
+import dev.casty.spi.Projector;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Adds, lists and removes projections.
+ *
+ * <p>Each projection that was ever started has a row {@code (projection) NAME CLASS} in the retention table, which outlives its
+ * position. {@code is_purged} means that it was removed on purpose. Earlier releases ignore these rows, and unlike a new
+ * table they need no DDL privileges.
+ */
+record ProjectionRegistry(DatabaseConnection connection) {
+    private static final String STARTED = """
+        SELECT split_part(emitter_type, ' ', 2) COLLATE "C" AS name, split_part(emitter_type, ' ', 3) AS class,
+            is_purged AS is_removed
+        FROM {retention} WHERE starts_with(emitter_type, '(projection) ')
+        """;
+
+    private static final String OF_NAME = "starts_with(emitter_type, '(projection) ' || ? || ' ')";
+
+    /** A projection that lacks some or all of its positions is listed too. */
+    private static final String PROGRESS = """
+        WITH started AS (%s)
+        SELECT n.name, p.position, (SELECT coalesce(max(id), 0) FROM {event}), p.target,
+            (SELECT (extract(epoch FROM emitted_at) * 1000)::bigint FROM {event} WHERE id > p.position ORDER BY id LIMIT 1),
+            p.error, (SELECT coalesce(min(class), '') FROM started s WHERE s.name = n.name), p.is_complete,
+            ARRAY (SELECT DISTINCT unnest(emitters) FROM {projection} WHERE name = n.name)
+        FROM (SELECT name FROM {projection} UNION SELECT name FROM started WHERE NOT is_removed) n, LATERAL (
+            SELECT coalesce(min(position), 0) AS position, max(target) AS target, coalesce(min(error), '') AS error,
+                count(*) = max(partitions) AS is_complete
+            FROM {projection} WHERE name = n.name
+        ) p
+        ORDER BY n.name
+        """.formatted(STARTED);
+
+    private static final String ADD_EMITTERS = """
+        UPDATE {projection} SET emitters = ARRAY (SELECT DISTINCT unnest(emitters || ?::text[]))
+        WHERE name = ? AND NOT emitters @> ?::text[]
+        """;
+
+    /** A projection whose name and class have both changed can't be told from a new one, except by its emitters. */
+    private static final String LOOKALIKES =
+            "SELECT DISTINCT name FROM {projection} WHERE emitters @> ?::text[] AND position > 0 ORDER BY 1";
+
+    private record Position(List<String> emitters, int partitions) {}
+
+    List<Progress> progress() throws SQLException {
+        return connection.query(
+                PROGRESS,
+                row -> new Progress(
+                        row.getString(1),
+                        row.getLong(2),
+                        row.getLong(3),
+                        row.getLong(4),
+                        row.getLong(5),
+                        row.getString(6),
+                        row.getString(7),
+                        row.getBoolean(8)
+                                ? Suspension.among(strings(row, 9)).orElse(null)
+                                : Suspension.EARLIER_OUTPUT));
+    }
+
+    private static List<String> strings(ResultSet row, int column) throws SQLException {
+        return List.of((String[]) row.getArray(column).getArray());
+    }
+
+    /** Adds a projection or its new emitters, and returns whether it had no position. Must run in a transaction. */
+    boolean register(Projector projection, Consumer<String> warnings) throws SQLException {
+        var name = projection.name();
+        var emitters = projection.emitters().toArray(String[]::new);
+        var purged =
+                connection
+                        .query(PostgresEventLog.LOCK_RETENTION, PostgresEventLog::purgedType, (Object) emitters)
+                        .stream()
+                        .flatMap(Optional::stream)
+                        .toList();
+        var stored = connection.query(
+                "SELECT emitters, partitions FROM {projection} WHERE name = ? ORDER BY partition",
+                row -> new Position(strings(row, 1), row.getInt(2)),
+                name);
+        ProjectionChecks.warnOfMissed(
+                projection, stored.isEmpty() ? null : stored.getFirst().emitters(), purged, warnings);
+        if (stored.isEmpty()) {
+            add(projection, !purged.isEmpty(), warnings);
+        } else {
+            addEmitters(name, emitters);
+            if (stored.size() < stored.getFirst().partitions()) {
+                suspend(name, Suspension.EARLIER_OUTPUT);
+            }
+        }
+        recordStart(projection);
+        return stored.isEmpty();
+    }
+
+    private void add(Projector projection, boolean isPurged, Consumer<String> warnings) throws SQLException {
+        var classes = new HashMap<String, String>();
+        connection
+                .query(STARTED, row -> Map.entry(row.getString(1), row.getString(2)))
+                .forEach(each -> classes.put(each.getKey(), each.getValue()));
+        boolean hasHistory = isPurged || connection.queryLong("SELECT coalesce(max(id), 0) FROM {event}") > 0;
+        boolean mayHaveOutput = ProjectionChecks.mayHaveOutput(projection, classes, progress(), hasHistory);
+        var emitters = projection.emitters().toArray(String[]::new);
+        var lookalikes = connection.query(LOOKALIKES, row -> row.getString(1), (Object) emitters);
+        connection.update(
+                ProjectionCursor.CREATE + " DO NOTHING",
+                projection.name(),
+                projection.partitions(),
+                emitters,
+                projection.partitions());
+        if (mayHaveOutput) {
+            suspend(projection.name(), Suspension.EARLIER_OUTPUT);
+        } else if (!lookalikes.isEmpty()) {
+            warnings.accept(
+                    "The new projection " + projection.name() + " starts with the oldest event. If it takes over the"
+                            + " tables of one of " + lookalikes + ", remove that projection and rebuild the new one");
+        }
+    }
+
+    /** Stops a projection in all processes until it is rebuilt. */
+    void suspend(String name, Suspension reason) throws SQLException {
+        addEmitters(name, reason.marker());
+    }
+
+    private void addEmitters(String name, String... emitters) throws SQLException {
+        connection.update(ADD_EMITTERS, emitters, name, emitters);
+    }
+
+    private void recordStart(Projector projection) throws SQLException {
+        var key = "(projection) " + projection.name() + " "
+                + projection.projectionClass().getName();
+        connection.update(
+                "DELETE FROM {retention} WHERE " + OF_NAME + " AND (emitter_type <> ? OR is_purged)",
+                projection.name(),
+                key);
+        connection.update("INSERT INTO {retention} (emitter_type) VALUES (?) ON CONFLICT DO NOTHING", key);
+    }
+
+    /** Returns false if there is no such projection. Must run in a transaction. */
+    boolean remove(String name) throws SQLException {
+        boolean hadPosition = connection.update("DELETE FROM {projection} WHERE name = ?", name) > 0;
+        boolean wasKnown =
+                connection.update("UPDATE {retention} SET is_purged = true WHERE NOT is_purged AND " + OF_NAME, name)
+                        > 0;
+        if (hadPosition && !wasKnown) { // only an earlier release has run it, so its class is unknown
+            connection.update(
+                    "INSERT INTO {retention} (emitter_type, is_purged) VALUES (?, true) ON CONFLICT DO NOTHING",
+                    "(projection) " + name + " ");
+        }
+        return hadPosition || wasKnown;
+    }
+}
