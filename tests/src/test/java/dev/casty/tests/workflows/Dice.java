@@ -4,29 +4,29 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /** The random choices of a generator. */
-final class Dice {
+public final class Dice {
     private final SplittableRandom random;
 
-    Dice(long seed) {
+    public Dice(long seed) {
         random = new SplittableRandom(seed).split();
     }
 
     /** Returns true once in the given number of calls, on average. */
-    boolean oneIn(int calls) {
+    public boolean oneIn(int calls) {
         return random.nextInt(calls) == 0;
     }
 
     /** Both bounds are inclusive. */
-    int between(int least, int most) {
+    public int between(int least, int most) {
         return random.nextInt(least, most + 1);
     }
 
-    <T> T oneOf(List<T> choices) {
+    public <T> T oneOf(List<T> choices) {
         return choices.get(random.nextInt(choices.size()));
     }
 
     /** Returns a delay whose order of magnitude is uniform, so that it hits commits as well as timeouts. */
-    long millisUpTo(long most) {
+    public long millisUpTo(long most) {
         return (long) Math.pow(most, random.nextDouble());
     }
 }
