@@ -5,6 +5,7 @@ import dev.casty.journal.OpenJournal;
 import dev.casty.journal.OpenSharedJournal;
 import dev.casty.journal.QueryableStates;
 import dev.casty.journal.SharedJournal;
+import dev.casty.postgres.catalog.CatalogScript;
 import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.DataSources;
 import dev.casty.postgres.database.Database;
@@ -134,7 +135,7 @@ public final class PostgresJournal implements SharedJournal {
 
     /**
      * Sets whether the journal creates and upgrades its tables, which it does by default. Otherwise it fails to open if
-     * they are missing or too old, and you apply {@link #script()} or the files in {@code db/casty-postgres} yourself.
+     * they are missing or too old, and you apply {@link #script()} or the file in {@code db/casty-tables} yourself.
      */
     public PostgresJournal migrate(boolean automatically) {
         return new PostgresJournal(database, lease, automatically, readers);
@@ -174,7 +175,7 @@ public final class PostgresJournal implements SharedJournal {
     }
 
     /**
-     * Returns the DDL that creates the tables, or adds those that an earlier version lacks. Run it in one transaction.
+     * Returns the DDL that creates the tables, or adds those that an earlier version lacks. It is idempotent.
      * It never includes the {@link #upgradeScript} for existing tables.
      *
      * @param version 0 if there are no tables, 1 if {@code casty_version} doesn't list version 2, and otherwise its
@@ -204,7 +205,7 @@ public final class PostgresJournal implements SharedJournal {
     }
 
     /**
-     * Returns the DDL of {@link #upgradeTables}, for a migration tool or an administrator. Run it in one transaction.
+     * Returns the DDL of {@link #upgradeTables}, for a migration tool or an administrator. It is idempotent.
      * It fails if a process of an earlier release has used the tables within the last minute and has not shut down.
      */
     public String upgradeScript() {
@@ -226,11 +227,17 @@ public final class PostgresJournal implements SharedJournal {
     /**
      * Returns the idempotent DDL for this program's {@linkplain dev.casty.annotation.View views} and its event log, which is
      * empty if it has neither. The journal applies it when it opens, unless {@link #migrate} is off. In that case run it after
-     * {@link #script()}, and again before you deploy a changed view. Its {@code CREATE INDEX} blocks writers, so add
-     * {@code CONCURRENTLY} for a large table.
+     * {@link #script()}, and again before you deploy a changed view.
+     *
+     * <p>The script is one atomic statement, and locks only what it has to change. If a report or a backup has that lock, it
+     * fails after 250 ms and can be repeated. It keeps the grants on the SQL views and the objects that depend on them.
+     * Instead of building an index on a table of more than 64 MiB, which would block writers, it raises a warning with the
+     * statements that build it concurrently.
      */
     public String readModelScript() {
-        return new ReadModelTables(TypeIndex.load().all().values(), database.tables()).script(database.tables());
+        var tables = database.tables();
+        return CatalogScript.readModels(
+                new ReadModelTables(TypeIndex.load().all().values(), tables), tables);
     }
 
     Database database() {

@@ -4,10 +4,10 @@ import dev.casty.ActorRef;
 import dev.casty.ActorSystem;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.KeyedMessages;
+import dev.casty.postgres.catalog.CatalogScript;
 import dev.casty.postgres.database.DatabaseCheck;
 import dev.casty.postgres.database.Migrator;
 import dev.casty.postgres.database.Purpose;
-import dev.casty.postgres.database.Schema;
 import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.outbox.EnqueuingTarget;
 import dev.casty.postgres.outbox.OutboxCensus.Count;
@@ -93,7 +93,7 @@ public final class PostgresOutbox implements AutoCloseable {
 
     /** Returns the idempotent DDL of the outbox table, for the journal's schema and prefix. */
     public static String script(PostgresJournal journal) {
-        return new Schema(journal.database().tables()).outbox();
+        return CatalogScript.outbox(journal.database().tables());
     }
 
     /** Starts relaying after {@link #open}. Does not block; further calls do nothing. */

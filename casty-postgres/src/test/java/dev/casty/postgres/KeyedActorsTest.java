@@ -122,7 +122,7 @@ class KeyedActorsTest {
 
     @Test
     void aProgramRunsWithoutTheKeyColumnAndARefreshFillsIt() {
-        sql.run(sql.journal().script());
+        sql.createTables(2);
         try (var system = ActorSystem.builder()
                 .journal(sql.journal().migrate(false))
                 .askTimeout(TIMEOUT)

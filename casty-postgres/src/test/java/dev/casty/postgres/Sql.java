@@ -1,6 +1,8 @@
 package dev.casty.postgres;
 
+import dev.casty.postgres.database.Schema;
 import dev.casty.postgres.database.TableFormat;
+import dev.casty.postgres.database.Tables;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -20,9 +22,9 @@ record Sql(String url, String schema) {
 
     /** Creates the tables as earlier releases do, in version 1 or 2. */
     void createTables(int version) {
-        var all = journal().script();
-        var later = journal().script(version) + journal().upgradeScript();
-        run(all.substring(0, all.length() - later.length()));
+        var files = new Schema(new Tables(schema, "casty_"));
+        run("CREATE SCHEMA IF NOT EXISTS $;" + files.read("db/casty-postgres/V0.1__casty_actors.sql")
+                + files.steps(Schema.ACTORS, version));
     }
 
     /** Returns the journal, whose tables will have the given format. */

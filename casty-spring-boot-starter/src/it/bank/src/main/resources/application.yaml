@@ -19,7 +19,7 @@ spring:
   main:
     banner-mode: off
   flyway:
-    locations: classpath:db/casty-postgres,classpath:db/casty-outbox,classpath:db/migration
+    locations: classpath:db/casty-tables,classpath:db/casty-outbox,classpath:db/migration
   jpa:
     open-in-view: false
     hibernate:

@@ -9,9 +9,13 @@ import dev.casty.ActorSystem;
 import dev.casty.depth.Slow;
 import dev.casty.postgres.PostgresJournal;
 import dev.casty.testkit.postgres.PostgresServer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -103,8 +107,16 @@ class PostgresTest {
 
     /** Creates the tables as Flyway does from {@code db/casty-postgres}. */
     private static void createOldTables(String schema) throws SQLException {
-        var journal = PostgresJournal.at(server.url()).schema(schema);
-        execute(journal.script().replace(journal.upgradeScript(), ""));
+        execute("CREATE SCHEMA " + schema + "; SET search_path = " + schema + ";" + shipped("V0.1__casty_actors.sql")
+                + shipped("V0.2__casty_states.sql"));
+    }
+
+    private static String shipped(String file) {
+        try (var script = PostgresJournal.class.getResourceAsStream("/db/casty-postgres/" + file)) {
+            return new String(Objects.requireNonNull(script).readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static boolean areUpgraded(String schema) throws SQLException {

@@ -4,9 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.ActorSystem;
 import dev.casty.depth.Slow;
+import dev.casty.postgres.PostgresJournal;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,10 +28,18 @@ class UpgradeTablesTest {
     }
 
     private static void createOldTables(String url) throws SQLException {
-        var journal = TestServer.journal(url);
+        var script = shipped("V0.1__casty_actors.sql") + shipped("V0.2__casty_states.sql");
         try (var connection = DriverManager.getConnection(url);
                 var statement = connection.createStatement()) {
-            statement.execute(journal.script().replace(journal.upgradeScript(), ""));
+            statement.execute(script.replace("casty_", url.substring(url.lastIndexOf('=') + 1)));
+        }
+    }
+
+    private static String shipped(String file) {
+        try (var script = PostgresJournal.class.getResourceAsStream("/db/casty-postgres/" + file)) {
+            return new String(Objects.requireNonNull(script).readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -68,7 +68,7 @@ public final class Migrator {
             throw new JournalException(manualMigration(version, needed, "Automatic migration is turned off"));
         }
         try {
-            withRetries(() -> migrate(needed));
+            withRetries(MAX_WAIT, () -> migrate(needed));
             LOG.info(
                     "The tables {} in the database {} {} version {}",
                     tables.describe(),
@@ -100,7 +100,8 @@ public final class Migrator {
      */
     public boolean upgrade() throws SQLException {
         try {
-            return withRetries(this::applyUpgrade);
+            var blockers = new LongTransactions();
+            return withRetries(MAX_WAIT, () -> applyUpgrade(blockers));
         } catch (SQLException e) {
             var failure = "the tables " + tables.describe() + " were not upgraded, because ";
             if (SqlErrorKind.isPermissionDenied(e)) {
@@ -111,17 +112,20 @@ public final class Migrator {
             } else if (SqlErrorKind.isLockConflict(e)) {
                 throw new JournalException(
                         failure + "another session, such as a backup or a long query, has held a lock on them for "
-                                + MAX_WAIT.toSeconds() + " s. Try again when it has finished",
+                                + MAX_WAIT.toSeconds() + " s (" + SqlErrorKind.describe(e)
+                                + "). Try again when it has finished",
                         e);
             }
             throw e;
         }
     }
 
-    private boolean applyUpgrade() throws SQLException {
+    private boolean applyUpgrade(LongTransactions blockers) throws SQLException {
         if (TableFormat.read(connection) == TableFormat.TAILS) {
             return false;
         }
+        blockers.requireNone(connection, tables.name("actor"));
+        blockers.requireNone(connection, tables.name("entry"));
         connection.execute(tables.expand("LOCK TABLE {actor}, {entry} IN SHARE UPDATE EXCLUSIVE MODE"));
         connection.execute(new Schema(tables).upgrade());
         return true;
@@ -155,7 +159,7 @@ public final class Migrator {
         if (exists("outbox")) {
             return false;
         }
-        connection.execute(new Schema(tables).outbox());
+        connection.execute(new Schema(tables).read(Schema.OUTBOX));
         return true;
     }
 
@@ -178,18 +182,19 @@ public final class Migrator {
         return "the tables " + tables.describe() + (version == 0 ? " don't exist" : " have version " + version)
                 + ", and this program needs " + (version == 0 ? "version " : "") + needed + ". " + reason
                 + ": run the statements of PostgresJournal.script(" + (version == 0 ? "" : version)
-                + ") or the files in db/casty-postgres, and grant the user USAGE on the schema and all privileges on"
+                + ") or " + (version == 0 ? "the file " + Schema.BASELINE : "the files in db/casty-postgres")
+                + ", and grant the user USAGE on the schema and all privileges on"
                 + " the new tables"
                 + (version == 0 ? ". If the tables are in another schema, set schema(...)" : "");
     }
 
     /** Runs a migration in a transaction that excludes other migrations, and retries it after a lock conflict. */
-    <T> T withRetries(DatabaseConnection.Work<T> migration) throws SQLException {
-        long deadline = System.nanoTime() + MAX_WAIT.toNanos();
+    public <T> T withRetries(Duration maxWait, DatabaseConnection.Work<T> migration) throws SQLException {
+        long deadline = System.nanoTime() + maxWait.toNanos();
         while (true) {
             try {
                 return connection.inTransaction(() -> {
-                    long leftMillis = Math.max(1, (deadline - System.nanoTime()) / 1_000_000);
+                    long leftMillis = Math.max(RETRY_MILLIS, (deadline - System.nanoTime()) / 1_000_000);
                     connection.execute("SET LOCAL lock_timeout = " + leftMillis);
                     lockSchema();
                     return migration.run();

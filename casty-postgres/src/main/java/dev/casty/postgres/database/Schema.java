@@ -29,8 +29,14 @@ public final class Schema {
     private static final String FOLDER = "db/casty-postgres/";
     private static final List<String> FILES = List.of("V0.1__casty_actors.sql", "V0.2__casty_states.sql");
 
+    /**
+     * Creates all tables in the newest format. It is not in {@link #FOLDER}, because applications with that location have
+     * added {@link #UPGRADE} to their own migrations, and it would fail on a new database.
+     */
+    static final String BASELINE = "db/casty-tables/B0.3__casty_tables.sql";
+
     /** In its own folder, so that it reaches only the migration histories of applications that use the outbox. */
-    static final String OUTBOX = "db/casty-outbox/R__casty_outbox.sql";
+    public static final String OUTBOX = "db/casty-outbox/R__casty_outbox.sql";
 
     /** In its own folder, because a migration tool must not apply it just because a new release is deployed. */
     static final String UPGRADE = "db/casty-upgrade/casty_version_3.sql";
@@ -50,32 +56,46 @@ public final class Schema {
         return "CREATE SCHEMA IF NOT EXISTS " + Tables.quote(tables.schema()) + ";\n";
     }
 
-    /** Returns the statements that create the tables, or that add what any program may need to existing ones. */
+    /** Returns repeatable statements that create the tables, or that add what any program may need to existing ones. */
     public String script(int version) {
         if (version < 0 || version > LATEST) {
             throw new IllegalArgumentException("version must be from 0 to " + LATEST + ", but was " + version);
         }
-        return steps(version, STATES);
+        return (version == 0 ? read(BASELINE) : "")
+                + (version < STATES ? unlessApplied(STATES, steps(ACTORS, STATES)) : "");
     }
 
-    /** Returns the statements that apply {@link #TAILS} to existing tables. */
+    /** Returns a repeatable statement that applies {@link #TAILS} to existing tables. */
     public String upgrade() {
-        return read(UPGRADE);
+        return unlessApplied(TAILS, read(UPGRADE));
     }
 
-    /** Returns the statements that create the outbox table, which is independent of the table version. */
-    public String outbox() {
-        return read(OUTBOX);
+    /** The files themselves can't be made repeatable, because migration tools have stored their checksums. */
+    private String unlessApplied(int version, String statements) {
+        return block("BEGIN\nIF NOT EXISTS (SELECT FROM " + tables.name("version") + " WHERE version = " + version
+                + ") THEN\n" + statements.indent(4) + "END IF;\nEND\n");
     }
 
-    String steps(int from, int to) {
+    /** Returns a statement that runs PL/pgSQL. Spring and Liquibase would split a dollar-quoted body at its semicolons. */
+    public static String block(String body) {
+        return "DO " + literal("\n" + body) + ";\n";
+    }
+
+    /** Returns an SQL string literal. */
+    public static String literal(String text) {
+        return "'" + text.replace("'", "''") + "'";
+    }
+
+    /** Returns the statements that lead from one version to a later one. New tables also get {@link #TAILS}. */
+    public String steps(int from, int to) {
         var steps = IntStream.range(from, to)
                 .mapToObj(step -> read(FOLDER + FILES.get(step)))
                 .collect(Collectors.joining());
-        return from == 0 ? steps + upgrade() : steps;
+        return from == 0 ? steps + read(UPGRADE) : steps;
     }
 
-    String read(String file) {
+    /** Returns a file from the jar, with the configured names. */
+    public String read(String file) {
         try (var script = Schema.class.getResourceAsStream("/" + file)) {
             if (script == null) {
                 throw new IllegalStateException("the jar of casty-postgres lacks " + file);

@@ -55,7 +55,7 @@ public record Tables(String schema, String prefix) {
         return (schema.isEmpty() ? "" : quote(schema) + ".") + quote(prefix + table);
     }
 
-    static String quote(String identifier) {
+    public static String quote(String identifier) {
         return '"' + identifier.replace("\"", "\"\"") + '"';
     }
 }

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table with the rows of one view, and its DDL. Immutable.
+ * The table with the rows of one view. Thread-safe.
  *
  * <p>All versions of a view share the table, so that a query works on every node during a rolling deployment. Columns are
  * only added, and their names end with their type. An actor that is deleted or not listed keeps a row without values, which
@@ -53,6 +53,7 @@ public final class ViewTable {
     private final int stateVersion;
     private final String name;
     private final List<Column> columns;
+    private volatile boolean lacksColumns;
 
     /**
      * A column of the table.
@@ -122,20 +123,23 @@ public final class ViewTable {
         return columns.stream().map(column -> ", " + text.apply(column)).collect(Collectors.joining());
     }
 
-    /** Returns the statements that create the table, and add the columns that it lacks. */
-    String create() {
-        return """
-            CREATE TABLE IF NOT EXISTS %s (
-                key text COLLATE "C" PRIMARY KEY REFERENCES {actor} ON DELETE CASCADE,
-                changed_at timestamptz NOT NULL,
-                version integer NOT NULL,
-                listed boolean NOT NULL
-            ) WITH (fillfactor = 80, autovacuum_vacuum_scale_factor = 0.05);
-            """.formatted(placeholder())
-                + columns.stream()
-                        .map(each -> "ALTER TABLE " + placeholder() + " ADD COLUMN IF NOT EXISTS " + each.name() + " "
-                                + each.type() + (each.type().equals("text") ? " COLLATE \"C\";\n" : ";\n"))
-                        .collect(Collectors.joining());
+    /** Returns the name of the SQL view, without the prefix. */
+    public String sqlView() {
+        return "view_" + name;
+    }
+
+    /** Returns the value of the column {@code version} in the complete rows that this release writes. */
+    public int rowVersion() {
+        return view.fingerprint(stateVersion);
+    }
+
+    /** Returns whether a column was missing at the last check, in which case the view can't be queried or backfilled. */
+    public boolean lacksColumns() {
+        return lacksColumns;
+    }
+
+    public void lacksColumns(boolean lacks) {
+        lacksColumns = lacks;
     }
 
     public List<Column> indexed() {
@@ -154,26 +158,25 @@ public final class ViewTable {
                 + ", key) WHERE listed;\n";
     }
 
-    String createIndexes(Tables tables) {
-        return indexed().stream().map(each -> createIndex(each, tables, false)).collect(Collectors.joining());
-    }
-
-    /** Returns the statement that defines the SQL view. It fails if that would remove or change a column. */
-    String replaceSqlView() {
-        return "CREATE OR REPLACE VIEW {view_" + name + "} AS SELECT substr(key, strpos(key, '/') + 1) AS actor_name"
-                + each(column -> column.name() + " AS " + Tables.quote(column.label())) + " FROM " + placeholder()
-                + " WHERE listed;\n";
-    }
-
-    String dropSqlView() {
-        return "DROP VIEW IF EXISTS {view_" + name + "};\n";
-    }
-
     /** Returns the beginning of an insert, and the values of a row {@code s} with the columns of {@link #arrays}. */
     public String insert(String changedAt) {
         return "INSERT INTO " + placeholder() + " (key, changed_at, version, listed" + each(Column::name)
-                + ") SELECT s.key, " + changedAt + ", " + view.fingerprint(stateVersion) + ", s.listed"
+                + ") SELECT s.key, " + changedAt + ", " + rowVersion() + ", s.listed"
                 + each(column -> column.from("s." + column.name()));
+    }
+
+    /**
+     * Returns an insert of rows {@code s} that fills whichever columns exist when it runs, so it is correct both before and
+     * after they are added. An incomplete row gets another version, which makes the backfill rewrite it.
+     */
+    public String insertExistingColumns(String source) {
+        var empty = "jsonb_populate_record(NULL::" + placeholder() + ", jsonb_build_object())";
+        var version = "CASE WHEN jsonb_exists_all(to_jsonb(" + empty + "), ARRAY ['key'"
+                + each(column -> "'" + column.name() + "'") + "]) THEN " + rowVersion() + " ELSE " + ~rowVersion()
+                + " END";
+        return "INSERT INTO " + placeholder() + " SELECT r.* FROM " + source + ", jsonb_populate_record(NULL::"
+                + placeholder() + ", to_jsonb(s) || jsonb_build_object('changed_at', now(), 'version', " + version
+                + ")) r";
     }
 
     /** Returns a select list that takes the {@link #parameters}. */

@@ -2,6 +2,7 @@ package dev.casty.postgres.journal;
 
 import dev.casty.journal.JournalException;
 import dev.casty.journal.QueryableStates;
+import dev.casty.postgres.catalog.Catalog;
 import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.Database;
 import dev.casty.postgres.database.DatabaseConnection;
@@ -28,12 +29,13 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Creates the connections of an open journal, at startup and after failures. Thread-safe. */
-final class JournalConnections {
+final class JournalConnections implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(JournalConnections.class);
 
     /** The minimum timeout while the lease is acquired, when a statement may have to wait for another process. */
@@ -46,6 +48,8 @@ final class JournalConnections {
     private final ReadModelTables readModels;
     private final UUID holder = WriterLease.newHolder();
     private final ViewRegistry registry;
+    private final Catalog catalog;
+    private final CompletableFuture<WriterLease> acquired = new CompletableFuture<>();
 
     /** Stays at 0 for a single process, whose batch counter detects every loss that concerns it. */
     private final Generations generations = new Generations();
@@ -60,6 +64,7 @@ final class JournalConnections {
         readModels = new ReadModelTables(
                 options.isTool() ? List.of() : TypeIndex.load().all().values(), database.tables());
         registry = new ViewRegistry(holder, isShared, options.lease());
+        catalog = new Catalog(readModels, options.migrates(), () -> connect(acquired.join()));
         connector = new Connector(database, readModels.addTo(Purposes.journal(options.version(), isShared)));
     }
 
@@ -108,12 +113,16 @@ final class JournalConnections {
                     generations.bind(each, session.generation());
                 }
             }
+            acquired.complete(session.lease());
+            checkCatalog(writer);
             return journal.apply(session, rest);
         } catch (SQLException e) {
+            close();
             opened.forEach(DatabaseConnection::close);
             throw new JournalException(
                     "the journal " + database.describe() + " can't be opened: " + SqlErrorKind.describe(e), e);
         } catch (RuntimeException | Error e) {
+            close();
             opened.forEach(DatabaseConnection::close);
             throw e;
         }
@@ -124,7 +133,13 @@ final class JournalConnections {
         if (options.version() >= Schema.STATES) {
             KeyColumn.addIfWanted(connection, states, options.migrates());
         }
-        readModels.require(connection, options.migrates());
+        catalog.prepare(connection);
+    }
+
+    private void checkCatalog(DatabaseConnection connection) throws SQLException {
+        if (!options.isTool()) {
+            catalog.check(connection);
+        }
     }
 
     private WriterSession acquire(DatabaseConnection connection) throws SQLException {
@@ -172,6 +187,7 @@ final class JournalConnections {
     /** Opens a connection for the writer. */
     WriterSession renew(WriterLease lease) throws SQLException {
         return withNewConnection(connection -> {
+            checkCatalog(connection);
             reconcileLog(connection);
             return lease.renew(connection);
         });
@@ -191,5 +207,11 @@ final class JournalConnections {
             connection.abandon();
             throw e;
         }
+    }
+
+    /** Stops the repairs of the catalog. The connections that were handed out stay open. */
+    @Override
+    public void close() {
+        catalog.close();
     }
 }

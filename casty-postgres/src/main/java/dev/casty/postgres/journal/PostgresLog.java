@@ -223,6 +223,7 @@ public final class PostgresLog implements OpenJournal, ReadModels {
 
     @Override
     public void close() {
+        connections.close();
         readModels.close();
         maintenance.close();
         writer.close();

@@ -19,6 +19,7 @@ public final class CastyRuntimeHints implements RuntimeHintsRegistrar {
         hints.resources()
                 .registerPattern("META-INF/casty/*/*")
                 .registerPattern("db/casty-postgres/*")
+                .registerPattern("db/casty-tables/*")
                 .registerPattern("db/casty-upgrade/*")
                 .registerPattern("db/casty-outbox/*")
                 .registerPattern("db/casty-events/*")

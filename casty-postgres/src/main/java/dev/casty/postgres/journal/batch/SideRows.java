@@ -46,12 +46,13 @@ public final class SideRows {
         var keys = new ArrayList<String>();
         var rows = new ArrayList<@Nullable List<@Nullable Object>>();
         var cleared = new ArrayList<String>();
+        boolean lacksColumns = table.lacksColumns();
         for (var run : runs) {
             var row = run.attachments().row();
             if (row != null && row.view().name().equals(table.view().name())) {
                 keys.add(run.key());
                 rows.add(row.values());
-                if (row.values() == null || run.attachments().erases()) {
+                if (lacksColumns || row.values() == null || run.attachments().erases()) {
                     cleared.add(run.key());
                 }
             }
@@ -62,12 +63,16 @@ public final class SideRows {
             parameters.add(cleared.toArray(String[]::new));
         }
         if (!keys.isEmpty()) {
-            sql += ", new_" + table.table() + " AS (" + table.insert("now()") + " FROM (SELECT " + table.arrays()
-                    + " FROM batch) s"
-                    + (cleared.isEmpty() ? "" : " WHERE (SELECT count(*) FROM old_" + table.table() + ") >= 0")
-                    + " ON CONFLICT (key) DO UPDATE SET changed_at = excluded.changed_at, version = excluded.version,"
-                    + " listed = excluded.listed"
-                    + table.each(column -> column.name() + " = excluded." + column.name()) + ")";
+            var source = "(SELECT " + table.arrays() + " FROM batch) s";
+            var afterDeletion = cleared.isEmpty() ? "" : " WHERE (SELECT count(*) FROM old_" + table.table() + ") >= 0";
+            var upsert = " ON CONFLICT (key) DO UPDATE SET changed_at = excluded.changed_at, listed = excluded.listed,"
+                    + " version = ";
+            sql += ", new_" + table.table() + " AS ("
+                    + (lacksColumns
+                            ? table.insertExistingColumns(source) + afterDeletion + upsert + ~table.rowVersion()
+                            : table.insert("now()") + " FROM " + source + afterDeletion + upsert + "excluded.version"
+                                    + table.each(column -> column.name() + " = excluded." + column.name()))
+                    + ")";
             parameters.addAll(table.parameters(keys, rows));
         }
     }
