@@ -230,13 +230,12 @@ final class RoundProcessor {
         if (ProjectionReader.isProjection(type)) {
             var projection = ProjectionReader.read(compilation, type);
             var violations = projection.resolved() ? projectionValidator.validate(projection) : List.<Violation>of();
+            var isValid = projection.resolved() && violations.isEmpty();
             return new Result(
                     projection.declaration(),
                     projection.resolved(),
-                    violations,
-                    projection.resolved() && violations.isEmpty()
-                            ? List.of(ProjectorWriter.write(projection))
-                            : List.of());
+                    isValid ? schemaGate.check(projection, compilation) : violations,
+                    isValid ? List.of(ProjectorWriter.write(projection)) : List.of());
         }
         var union = UnionReader.read(compilation, type);
         diagramUnions.put(union.declaration().name().canonicalName(), union);

@@ -3,8 +3,11 @@ package dev.casty.processor;
 import dev.casty.processor.evolution.Evolution;
 import dev.casty.processor.evolution.Findings;
 import dev.casty.processor.evolution.NullMarks;
+import dev.casty.processor.evolution.ProjectionRule;
 import dev.casty.processor.evolution.SchemaRules;
 import dev.casty.processor.model.ActorModel;
+import dev.casty.processor.model.ProjectionModel;
+import dev.casty.processor.model.declaration.Declaration;
 import dev.casty.processor.read.ModuleFolder;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.report.Code;
@@ -12,6 +15,7 @@ import dev.casty.processor.report.DiagnosticFormatter;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.schema.ActorFacts;
 import dev.casty.processor.schema.Baseline;
+import dev.casty.processor.schema.ProjectionFacts;
 import dev.casty.processor.schema.SchemaException;
 import dev.casty.processor.schema.SchemaFile;
 import java.nio.file.Path;
@@ -27,7 +31,7 @@ import javax.annotation.processing.ProcessingEnvironment;
 import javax.tools.Diagnostic.Kind;
 
 /**
- * Checks the actors of a compilation against a schema file: the one that an option names, or else {@code casty.schema}
+ * Checks the actors and projections of a compilation against a schema file: the one that an option names, or else {@code casty.schema}
  * in the module's folder, if it exists. The file is not read through the {@code Filer}, because Gradle would then
  * recompile everything each time.
  */
@@ -54,6 +58,11 @@ final class SchemaGate {
 
     private record Remark(Kind kind, String text) {}
 
+    /** The check of one class against the file that covers it. */
+    private interface Comparison {
+        List<Violation> with(SchemaFile file, Baseline baseline);
+    }
+
     SchemaGate(ProcessingEnvironment environment) {
         this.environment = environment;
         var options = environment.getOptions();
@@ -75,23 +84,35 @@ final class SchemaGate {
 
     /** Returns the actor's incompatibilities with earlier versions, or else what the file is missing. */
     List<Violation> check(ActorModel actor, Compilation compilation) {
-        var external = fileOfExternalSource(actor, compilation);
+        return check(actor.declaration(), compilation, (file, baseline) -> check(actor, compilation, file, baseline));
+    }
+
+    /** Returns the changes to a projection's identity, or else what the file is missing. */
+    List<Violation> check(ProjectionModel projection, Compilation compilation) {
+        return check(
+                projection.declaration(),
+                compilation,
+                (file, baseline) -> check(projection, compilation, file, baseline));
+    }
+
+    private List<Violation> check(Declaration declaration, Compilation compilation, Comparison comparison) {
+        var external = fileOfExternalSource(declaration, compilation);
         if (external.isPresent()) {
             // Only warnings, because the sources may belong to another module, which this one merely compiles too.
             var note = "the source is outside the module; pass -A" + FILE + "="
                     + external.get().path() + " to make this an error";
-            check(actor, compilation, external.get())
+            compare(declaration, external.get(), comparison)
                     .forEach(each -> addRemark(Kind.WARNING, DiagnosticFormatter.of(each.because(note))));
             return List.of();
         }
-        return file(actor, compilation)
-                .map(each -> check(actor, compilation, new SchemaFile(each)))
+        return file(declaration, compilation)
+                .map(each -> compare(declaration, new SchemaFile(each), comparison))
                 .orElse(List.of());
     }
 
     /** Returns the file above the class output, for a source outside that module that no other file covers. */
-    private Optional<SchemaFile> fileOfExternalSource(ActorModel actor, Compilation compilation) {
-        var type = actor.declaration().origin().element();
+    private Optional<SchemaFile> fileOfExternalSource(Declaration declaration, Compilation compilation) {
+        var type = declaration.origin().element();
         var filer = environment.getFiler();
         if (named.isPresent()
                 || ModuleFolder.of(compilation, type, filer)
@@ -108,11 +129,11 @@ final class SchemaGate {
         return Optional.of(new SchemaFile(module.path().resolve(FILE))).filter(SchemaFile::exists);
     }
 
-    private Optional<Path> file(ActorModel actor, Compilation compilation) {
+    private Optional<Path> file(Declaration declaration, Compilation compilation) {
         if (named.isPresent()) {
             return named;
         }
-        var module = ModuleFolder.of(compilation, actor.declaration().origin().element(), environment.getFiler());
+        var module = ModuleFolder.of(compilation, declaration.origin().element(), environment.getFiler());
         var file = module.map(each -> each.path().resolve(FILE));
         boolean isTest = module.filter(ModuleFolder::isTest).isPresent();
         boolean exists = file.filter(each -> new SchemaFile(each).exists()).isPresent();
@@ -130,21 +151,47 @@ final class SchemaGate {
         return exists && !isTest ? file : Optional.empty();
     }
 
-    private List<Violation> check(ActorModel actor, Compilation compilation, SchemaFile file) {
+    private List<Violation> compare(Declaration declaration, SchemaFile file, Comparison comparison) {
         if (!baselines.containsKey(file.path())) {
             try {
                 baselines.put(file.path(), Optional.of(file.read(isUpdating)));
             } catch (SchemaException e) {
                 baselines.put(file.path(), Optional.empty());
-                return List.of(
-                        Violation.of(Code.UNUSABLE_SCHEMA, actor.declaration().origin(), e.summary())
-                                .help(e.help().toArray(String[]::new)));
+                return List.of(Violation.of(Code.UNUSABLE_SCHEMA, declaration.origin(), e.summary())
+                        .help(e.help().toArray(String[]::new)));
             }
         }
         return baselines
                 .get(file.path())
-                .map(each -> check(actor, compilation, file, each))
+                .map(each -> comparison.with(file, each))
                 .orElse(List.of());
+    }
+
+    private List<Violation> check(
+            ProjectionModel projection, Compilation compilation, SchemaFile file, Baseline baseline) {
+        var rule = new ProjectionRule(
+                projection,
+                baseline.schema(),
+                new SourceDeclarationLookup(compilation),
+                file.name(),
+                named.isPresent());
+        var incompatibilities = rule.incompatibilities();
+        if (!incompatibilities.isEmpty()) {
+            return incompatibilities;
+        }
+        if (isUpdating) {
+            updates.add(file, ProjectionFacts.subject(projection), 1, ProjectionFacts.of(projection));
+            return List.of();
+        }
+        if (!rule.isRecorded()) {
+            addRemark(
+                    Kind.NOTE,
+                    file.name()
+                            + " does not list all projections, so renaming them would go unnoticed. Compile once with"
+                            + " -A"
+                            + UPDATE + "=true");
+        }
+        return rule.omissions();
     }
 
     private List<Violation> check(ActorModel actor, Compilation compilation, SchemaFile file, Baseline baseline) {

@@ -58,6 +58,11 @@ final class SourceDeclarationLookup implements DeclarationLookup {
     }
 
     @Override
+    public boolean hasProjection(String name, Collection<String> related) {
+        return declarations.hasProjection(name, related);
+    }
+
+    @Override
     public boolean mayShareNames(String actor) {
         return declarations.mayShareNames(actor);
     }

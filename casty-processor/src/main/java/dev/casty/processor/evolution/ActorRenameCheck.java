@@ -49,7 +49,7 @@ final class ActorRenameCheck {
                 || stateOf(evolution.recorded(), other).equals(fields);
     }
 
-    private static String packageOf(String type) {
+    static String packageOf(String type) {
         return type.substring(0, Math.max(0, type.lastIndexOf('.')));
     }
 

@@ -31,6 +31,9 @@ public interface DeclarationLookup {
     /** Returns the classes of the actors with a stable name, among the sources and around the related types. */
     List<String> actorsNamed(String subject, Collection<String> related);
 
+    /** Returns whether a projection has this name, among the sources and around the related types. */
+    boolean hasProjection(String name, Collection<String> related);
+
     /** Returns whether an actor class suppresses the error about a shared stable name. */
     boolean mayShareNames(String actor);
 }

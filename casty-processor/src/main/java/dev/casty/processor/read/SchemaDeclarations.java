@@ -87,16 +87,28 @@ public final class SchemaDeclarations {
      *     whole packages instead would make javac compile unrelated files on the source path
      */
     public List<String> actorsNamed(String stableName, Collection<String> related) {
-        var elements = compilation.elements();
-        var sources = compilation.sources().stream().flatMap(each -> Stream.ofNullable(elements.getTypeElement(each)));
-        var classPath = related.stream().flatMap(each -> members.type(each.replaceFirst("\\$.*", "")).stream());
-        return Stream.concat(sources, classPath)
-                .flatMap(SchemaDeclarations::withNested)
+        return candidates(related)
                 .filter(each -> Annotations.has(each, KnownTypes.ACTOR)
                         && StableNames.of(each, binaryName(each)).equals(stableName))
                 .map(SchemaDeclarations::binaryName)
                 .distinct()
                 .toList();
+    }
+
+    /** Returns whether a projection has this name. It searches the same classes as {@link #actorsNamed}. */
+    public boolean hasProjection(String name, Collection<String> related) {
+        return candidates(related)
+                .flatMap(each -> Annotations.find(each, KnownTypes.annotation("Projection")).stream())
+                .flatMap(each -> Annotations.values(each, "value").stream())
+                .flatMap(each -> Annotations.text(each.getValue()).stream())
+                .anyMatch(name::equals);
+    }
+
+    private Stream<TypeElement> candidates(Collection<String> related) {
+        var elements = compilation.elements();
+        var sources = compilation.sources().stream().flatMap(each -> Stream.ofNullable(elements.getTypeElement(each)));
+        var classPath = related.stream().flatMap(each -> members.type(each.replaceFirst("\\$.*", "")).stream());
+        return Stream.concat(sources, classPath).flatMap(SchemaDeclarations::withNested);
     }
 
     /** Returns whether an actor declares that another class may have its names. */

@@ -121,6 +121,7 @@ public enum Code {
     INVALID_COLUMN("0762", "A component cannot be a column of a view"),
     INVALID_PROJECTION("0763", "A projection or one of its methods is invalid"),
     UNPROJECTED_EVENT("0764", "An event doesn't have exactly one handler in a projection"),
+    CHANGED_PROJECTION("0765", "A projection was renamed or has lost an emitter"),
 
     INVALID_SAGA("0771", "A class cannot be a saga"),
     INVALID_STEP("0772", "A method of a saga is invalid"),

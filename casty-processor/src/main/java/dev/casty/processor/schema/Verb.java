@@ -22,7 +22,10 @@ public enum Verb {
     BECOMES,
     /** An actor accepts a message. */
     TAKES,
-    /** An actor takes {@code Emitted} for several event types, and this is one of them. */
+    /**
+     * An actor takes {@code Emitted} for several event types, and this is one of them. For a projection, see
+     * {@link ProjectionFacts}.
+     */
     FOLLOWS,
     /** An actor replies to a message with a type. */
     ANSWERS,
