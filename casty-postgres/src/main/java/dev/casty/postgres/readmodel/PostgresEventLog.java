@@ -51,11 +51,16 @@ record PostgresEventLog(List<ActorType<?, ?>> emitters, ConnectionPool pool, Con
         ON CONFLICT (emitter_type) DO UPDATE SET checked_to = r.checked_to RETURNING emitter_type, is_purged, checked_to
         """;
 
-    /** The log is roughly in the order of time, so the first event that hasn't expired ends the search. */
+    /**
+     * The log is roughly in the order of time, so the first event that hasn't expired ends the search. The result is the id of an
+     * expired event, because a gap after that may be an event that is still in flight.
+     */
     private static final String PURGEABLE = """
-        SELECT least(coalesce(max(id), 0), min(id) FILTER (WHERE emitted_at >= timestamptz 'epoch' + ? * interval '1 ms') - 1,
-            (SELECT min(position) FROM {projection} WHERE ? = ANY (emitters)))
-        FROM (SELECT id, emitted_at FROM {event} WHERE id > ? ORDER BY id LIMIT 5000) page
+        SELECT least(coalesce(max(id) FILTER (WHERE is_expired), 0), (SELECT min(position) FROM {projection} WHERE ? = ANY (emitters)))
+        FROM (
+            SELECT id, bool_and(emitted_at < timestamptz 'epoch' + ? * interval '1 ms') OVER (ORDER BY id) AS is_expired
+            FROM (SELECT id, emitted_at FROM {event} WHERE id > ? ORDER BY id LIMIT 5000) page
+        ) checked
         """;
 
     private static final String PURGE = """
@@ -112,7 +117,7 @@ record PostgresEventLog(List<ActorType<?, ?>> emitters, ConnectionPool pool, Con
                     long from = connection
                             .query(LOCK_RETENTION, row -> row.getLong(3), (Object) new String[] {emitterType})
                             .getFirst();
-                    long to = connection.queryLong(PURGEABLE, Math.max(0, beforeMillis), emitterType, from);
+                    long to = connection.queryLong(PURGEABLE, emitterType, Math.max(0, beforeMillis), from);
                     return to > from && connection.update(PURGE, from, to, emitterType, to, emitterType) > 0;
                 }));
     }
@@ -150,7 +155,10 @@ record PostgresEventLog(List<ActorType<?, ?>> emitters, ConnectionPool pool, Con
     public Cursor open(Projector projection, @Nullable ProjectionTransactions transactions, Consumer<String> warnings) {
         var tables = pool.run("starting the projection " + projection.name(), connection -> {
             database.identify(connection);
-            connection.inTransaction(() -> new ProjectionRegistry(connection).register(projection, warnings));
+            connection.inTransaction(() -> {
+                new ProjectionRegistry(connection).register(projection, warnings);
+                return true;
+            });
             return connection.tables();
         });
         return new ProjectionCursor(

@@ -75,8 +75,8 @@ record ProjectionRegistry(DatabaseConnection connection) {
         return List.of((String[]) row.getArray(column).getArray());
     }
 
-    /** Adds a projection or its new emitters, and returns whether it had no position. Must run in a transaction. */
-    boolean register(Projector projection, Consumer<String> warnings) throws SQLException {
+    /** Adds a projection or its new emitters. Must run in a transaction. */
+    void register(Projector projection, Consumer<String> warnings) throws SQLException {
         var name = projection.name();
         var emitters = projection.emitters().toArray(String[]::new);
         var purged =
@@ -100,7 +100,6 @@ record ProjectionRegistry(DatabaseConnection connection) {
             }
         }
         recordStart(projection);
-        return stored.isEmpty();
     }
 
     private void add(Projector projection, boolean isPurged, Consumer<String> warnings) throws SQLException {

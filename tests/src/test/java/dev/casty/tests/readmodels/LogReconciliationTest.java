@@ -161,6 +161,22 @@ class LogReconciliationTest {
         }
     }
 
+    @Test
+    void theRetentionDoesNotPassAnIdThatMayStillBeCommitted() {
+        try (var system = schema.start()) {
+            SensorRef.of(system, "a").ask(new Sensor.Reading(1));
+            schema.execute("SELECT nextval('casty_event_id_seq')");
+            SensorRef.of(system, "a").ask(new Sensor.Reading(3));
+        }
+        schema.execute("UPDATE casty_event SET emitted_at = now() - interval '2 days' WHERE id = 1");
+        try (var system = schema.start()) {
+            await().until(() ->
+                    SensorRef.of(system, "a").history().page(9).items().size() == 1);
+            assertThat(schema.strings("SELECT checked_to FROM casty_retention WHERE is_purged"))
+                    .containsExactly("1");
+        }
+    }
+
     private void enqueue(PostgresOutbox outbox, ActorSystem system, int times) throws SQLException {
         try (var connection = schema.connect()) {
             connection.setAutoCommit(false);
@@ -189,6 +205,23 @@ class LogReconciliationTest {
             enqueue(outbox, system, 2);
             assertThat(schema.strings("SELECT position FROM casty_outbox ORDER BY enqueued_at"))
                     .containsExactly("2", "3", "4", "5");
+        }
+    }
+
+    @Test
+    void theOutboxAdvancesItsSequenceAfterAReconnect() {
+        var journal = PostgresJournal.at(schema.url() + "&ApplicationName=" + schema.name())
+                .schema(schema.name());
+        try (var system = ActorSystem.builder().journal(journal).build();
+                var outbox = PostgresOutbox.start(journal, system)) {
+            schema.execute(
+                    "INSERT INTO casty_outbox (position, receiver, receiver_type, message_type, signature, payload,"
+                            + " retry_at) VALUES (50, 'a', 'b', 'c', '', '', 'infinity')");
+            schema.execute("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = '"
+                    + schema.name() + "'");
+            outbox.wake();
+            await().untilAsserted(() -> assertThat(schema.strings("SELECT last_value FROM casty_outbox_position_seq"))
+                    .containsExactly("50"));
         }
     }
 
