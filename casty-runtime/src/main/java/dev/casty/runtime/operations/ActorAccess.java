@@ -37,6 +37,7 @@ record ActorAccess(
         AsyncSteps steps) {
     private static final long TURN_MILLIS = 250;
     static final long JOURNAL_MILLIS = 2_000;
+    private static final long SCAN_MILLIS = 30_000;
 
     /** An actor's effects, and whether they may change without a notice to {@link ChangedActors}. */
     record Listed(List<EffectReport> effects, boolean isVolatile) {}
@@ -56,6 +57,11 @@ record ActorAccess(
         return steps.within(JOURNAL_MILLIS, "the journal", states.read(path));
     }
 
+    /** Limits a scan's wait for the journal. The limit is generous, because a failure wastes all of the work so far. */
+    <T> CompletableFuture<T> inScan(CompletableFuture<T> operation) {
+        return steps.within(SCAN_MILLIS, "the journal", operation);
+    }
+
     /** Reads a state as one of many. */
     CompletableFuture<Stored> read(String path, ReadWindow window) {
         return read(path).thenApply(stored -> {
@@ -67,7 +73,7 @@ record ActorAccess(
     CompletableFuture<Listed> list(String path, boolean includesScheduled, WindowedReads reads) {
         var cell = cell(path);
         Supplier<CompletableFuture<Listed>> fromStorage = () -> reads.run(window -> read(path, window)
-                .thenApply(stored -> new Listed(listStored(path, stored, includesScheduled), cell != null)));
+                .thenApply(stored -> new Listed(listStored(path, stored.entries(), includesScheduled), cell != null)));
         if (cell == null) {
             return fromStorage.get();
         }
@@ -85,10 +91,10 @@ record ActorAccess(
         return new Listed(effects, effects.stream().anyMatch(each -> each.status() != EffectReport.Status.DEAD_LETTER));
     }
 
-    List<EffectReport> listStored(String path, Stored stored, boolean includesScheduled) {
+    List<EffectReport> listStored(String path, List<Entry> entries, boolean includesScheduled) {
         return new EffectListing(path, node, classes, includesScheduled)
                 .ofStored(
-                        stored.entries(),
+                        entries,
                         changes().whyStranded(path),
                         environment.clock().wallMillis());
     }

@@ -94,26 +94,29 @@ final class AsyncSteps {
     }
 
     /**
-     * Runs a background task, and then waits for as long as it took. A series of such tasks leaves the journal and the
-     * processors free half of the time, and slows down when the application keeps them busy.
+     * Runs one step of a background job, which returns whether another follows, and if so waits for as long as it took. A
+     * series of such steps leaves the journal and the processors free half of the time, and slows down when the
+     * application keeps them busy.
      */
-    <T> CompletableFuture<T> paced(Supplier<CompletableFuture<T>> task) {
+    CompletableFuture<Boolean> paced(Supplier<CompletableFuture<Boolean>> step) {
         long startNanos = nanoTime();
-        return task.get().thenCompose(result -> {
-            var pause = this.<T>newFuture();
-            schedule(Math.min(millisSince(startNanos), MAX_PAUSE_MILLIS), () -> pause.complete(result));
+        return step.get().thenCompose(continues -> {
+            if (!continues) {
+                return CompletableFuture.completedFuture(false);
+            }
+            var pause = this.<Boolean>newFuture();
+            schedule(Math.min(millisSince(startNanos), MAX_PAUSE_MILLIS), () -> pause.complete(true));
             return detach(pause, CompletableFuture::completedFuture);
         });
     }
 
-    /** Processes a list in batches, one after the other. All but the last are {@linkplain #paced paced}. */
+    /** Processes a list in {@linkplain #paced paced} batches, one after the other. */
     <T> CompletableFuture<Boolean> inBatches(List<T> items, int size, Function<List<T>, CompletableFuture<?>> action) {
         var position = new AtomicInteger();
         return repeat(0, () -> {
             int from = position.getAndAdd(size);
-            return from + size < items.size()
-                    ? paced(() -> action.apply(items.subList(from, from + size)).thenApply(any -> true))
-                    : action.apply(items.subList(from, items.size())).thenApply(any -> false);
+            int to = Math.min(from + size, items.size());
+            return paced(() -> action.apply(items.subList(from, to)).thenApply(any -> to < items.size()));
         });
     }
 

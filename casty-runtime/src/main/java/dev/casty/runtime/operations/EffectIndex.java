@@ -2,9 +2,10 @@ package dev.casty.runtime.operations;
 
 import dev.casty.codec.CodecException;
 import dev.casty.inspect.EffectReport;
+import dev.casty.journal.Entry;
+import dev.casty.journal.KeyPage;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.cell.CellRepairs;
-import dev.casty.runtime.durable.inspection.ReadWindow;
 import dev.casty.runtime.operations.NodeStates.Ownership;
 import java.util.Collection;
 import java.util.List;
@@ -26,8 +27,6 @@ import java.util.stream.Stream;
  */
 final class EffectIndex {
     private static final int BATCH_SIZE = 256;
-
-    private static final long SCAN_TIMEOUT_MILLIS = 30_000;
 
     private final ActorAccess actors;
     private final AsyncSteps steps;
@@ -105,49 +104,35 @@ final class EffectIndex {
         }
         isScanned = false;
         effects.paths().filter(acquired::includes).forEach(actors.changes()::add);
-        var cursor = new AtomicReference<>("");
-        var reads = new WindowedReads(steps);
-        return steps.repeat(0, () -> scanPage(cursor, acquired, reads)).whenComplete((any, failure) -> {
-            if (failure == null) {
-                scanned = owned.tokens();
-            }
-        });
-    }
-
-    private CompletableFuture<Boolean> scanPage(
-            AtomicReference<String> cursor, Ownership acquired, WindowedReads reads) {
-        var from = Objects.requireNonNull(cursor.get());
-        return steps.paced(() -> steps.within(
-                        SCAN_TIMEOUT_MILLIS, "the journal", actors.states().paths(from)))
-                .thenCompose(page -> {
-                    cursor.set(page.next());
-                    var paths = page.keys().stream().filter(acquired::includes).toList();
-                    return steps.inBatches(paths, BATCH_SIZE, batch -> scanBatch(batch, reads))
-                            .thenCompose(any -> updates.request())
-                            .thenApply(any -> !page.isLast());
-                });
-    }
-
-    private CompletableFuture<?> scanBatch(List<String> paths, WindowedReads reads) {
-        return AsyncSteps.forAll(paths, path -> reads.run(window -> scanState(path, window)));
-    }
-
-    private CompletableFuture<Boolean> scanState(String path, ReadWindow window) {
-        return steps.within(SCAN_TIMEOUT_MILLIS, "the journal", actors.states().read(path))
-                .handle((stored, failure) -> {
-                    window.record(failure == null ? stored.entries() : List.of());
-                    if (failure != null || mayHaveEffects(path, stored)) {
-                        actors.changes().add(path);
-                    }
+        return new PacedScan(steps, cursor -> page(cursor, acquired), this::read, this::visit)
+                .run(updates::request)
+                .thenApply(any -> {
+                    scanned = owned.tokens();
                     return true;
                 });
     }
 
-    private boolean mayHaveEffects(String path, Stored stored) {
+    private CompletableFuture<KeyPage> page(String cursor, Ownership acquired) {
+        return actors.inScan(actors.states().paths(cursor))
+                .thenApply(page -> new KeyPage(
+                        page.keys().stream().filter(acquired::includes).toList(), page.next()));
+    }
+
+    /** The update reports a state that can't be read or decoded. */
+    private CompletableFuture<Stored> read(String path) {
+        return actors.inScan(actors.states().read(path)).exceptionally(failure -> {
+            actors.changes().add(path);
+            return new Stored(0, List.of());
+        });
+    }
+
+    private void visit(String path, List<Entry> entries) {
         try {
-            return !actors.listStored(path, stored, false).isEmpty();
+            if (!actors.listStored(path, entries, false).isEmpty()) {
+                actors.changes().add(path);
+            }
         } catch (CodecException e) {
-            return true; // the update reports it
+            actors.changes().add(path);
         }
     }
 

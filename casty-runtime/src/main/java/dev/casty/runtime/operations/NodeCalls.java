@@ -41,6 +41,11 @@ record NodeCalls(
     }
 
     CompletableFuture<Answers> send(Collection<String> nodes, Call call, Consumer<Packer> arguments) {
+        return send(nodes, call, arguments, TIMEOUT_MILLIS);
+    }
+
+    CompletableFuture<Answers> send(
+            Collection<String> nodes, Call call, Consumer<Packer> arguments, long timeoutMillis) {
         var request = AdminWire.encode(out -> {
             out.packString(call.name());
             arguments.accept(out);
@@ -48,7 +53,7 @@ record NodeCalls(
         var answers = new Answers(new ConcurrentSkipListMap<>(), new ConcurrentSkipListMap<>());
         return AsyncSteps.forAll(
                         nodes,
-                        node -> send(node, request).handle((body, failure) -> {
+                        node -> send(node, request, timeoutMillis).handle((body, failure) -> {
                             if (failure == null) {
                                 answers.bodies().put(node, AdminWire.reader(body));
                             } else {
@@ -59,9 +64,9 @@ record NodeCalls(
                 .thenApply(any -> answers);
     }
 
-    private CompletableFuture<byte[]> send(String node, byte[] request) {
+    private CompletableFuture<byte[]> send(String node, byte[] request, long timeoutMillis) {
         return steps.within(
-                TIMEOUT_MILLIS,
+                timeoutMillis,
                 "the node",
                 host == null || node.equals(self)
                         ? local.answer(request)

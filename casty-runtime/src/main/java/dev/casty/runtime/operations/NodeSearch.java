@@ -87,12 +87,7 @@ record NodeSearch(ActorAccess actors) {
     }
 
     private CompletableFuture<List<Match>> read(List<String> paths) {
-        var reads = new WindowedReads(actors.steps());
-        return AsyncSteps.forAll(
-                        paths,
-                        path -> reads.run(
-                                window -> actors.read(path, window).thenApply(stored -> match(path, stored.entries()))))
-                .thenApply(all -> all.stream().flatMap(Optional::stream).toList());
+        return PacedScan.summarize(actors.steps(), paths, actors::read, this::match);
     }
 
     /** A clustered actor that was only read has an entry that names no class. */

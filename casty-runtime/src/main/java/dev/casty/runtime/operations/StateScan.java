@@ -19,6 +19,9 @@ import java.util.function.Predicate;
 final class StateScan {
     private static final int KEYS_PER_PAGE = 1_000;
 
+    /** The timeouts of a page's tries. Requests to a node fail as soon as it is declared dead. */
+    private static final List<Long> PAGE_MILLIS = List.of(40_000L, 120_000L, 600_000L);
+
     private final NodeCalls calls;
     private final boolean isShared;
     private final Consumer<String> gaps;
@@ -44,7 +47,7 @@ final class StateScan {
                         0,
                         () -> steps.paced(() -> nodes.isEmpty()
                                 ? CompletableFuture.completedFuture(false)
-                                : nextPage(call, argument, reader).thenCompose(visit))));
+                                : nextPage(call, argument, reader, 0).thenCompose(visit))));
     }
 
     private CompletableFuture<Boolean> findNodes() {
@@ -57,24 +60,29 @@ final class StateScan {
     }
 
     private <T> CompletableFuture<List<T>> nextPage(
-            AdminWire.Call call, String argument, Function<Unpacker, T> reader) {
-        return calls.send(List.of(nodes.getFirst()), call, out -> {
-                    out.packString(argument);
-                    out.packString(cursor);
-                })
-                .thenApply(answers -> {
-                    answers.gaps().forEach(gaps);
-                    var page = new ArrayList<T>();
-                    cursor = "";
-                    for (var in : answers.bodies().values()) {
-                        page.addAll(AdminWire.readList(in, reader));
-                        cursor = in.unpackString();
-                    }
-                    if (cursor.isEmpty()) {
-                        nodes.removeFirst();
-                    }
-                    return page;
-                });
+            AdminWire.Call call, String argument, Function<Unpacker, T> reader, int tries) {
+        Consumer<Packer> request = out -> {
+            out.packString(argument);
+            out.packString(cursor);
+        };
+        return calls.send(List.of(nodes.getFirst()), call, request, PAGE_MILLIS.get(tries))
+                .thenCompose(answers -> answers.bodies().isEmpty() && tries + 1 < PAGE_MILLIS.size()
+                        ? nextPage(call, argument, reader, tries + 1)
+                        : CompletableFuture.completedFuture(readPage(answers, reader)));
+    }
+
+    private <T> List<T> readPage(NodeCalls.Answers answers, Function<Unpacker, T> reader) {
+        answers.gaps().forEach(gaps);
+        var page = new ArrayList<T>();
+        cursor = "";
+        for (var in : answers.bodies().values()) {
+            page.addAll(AdminWire.readList(in, reader));
+            cursor = in.unpackString();
+        }
+        if (cursor.isEmpty()) {
+            nodes.removeFirst();
+        }
+        return page;
     }
 
     /** Answers with the summaries of one page of this node's states, and the cursor of the next page. */
@@ -85,21 +93,15 @@ final class StateScan {
             BiFunction<String, List<Entry>, Optional<T>> summarize,
             BiConsumer<Packer, T> writer) {
         var states = actors.states();
-        var reads = new WindowedReads(actors.steps());
         return states.ownership()
                 .thenCompose(owned -> states.paths(cursor, KEYS_PER_PAGE).thenCompose(page -> {
                     var paths = page.keys().stream()
                             .filter(path -> (states.isShared() || owned.includes(path)) && filter.test(path))
                             .toList();
-                    return AsyncSteps.forAll(
-                                    paths,
-                                    path -> reads.run(window -> actors.read(path, window)
-                                            .thenApply(stored -> summarize.apply(path, stored.entries()))))
+                    return PacedScan.summarize(
+                                    actors.steps(), paths, path -> actors.inScan(states.read(path)), summarize)
                             .thenApply(found -> AdminWire.encode(out -> {
-                                AdminWire.writeList(
-                                        out,
-                                        found.stream().flatMap(Optional::stream).toList(),
-                                        writer);
+                                AdminWire.writeList(out, found, writer);
                                 out.packString(page.next());
                             }));
                 }));

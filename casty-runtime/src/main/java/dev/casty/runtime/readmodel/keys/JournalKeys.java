@@ -1,16 +1,16 @@
 package dev.casty.runtime.readmodel.keys;
 
 import dev.casty.journal.Entry;
+import dev.casty.journal.KeyPage;
 import dev.casty.journal.OpenJournal;
-import dev.casty.runtime.durable.inspection.ReadWindow;
 import dev.casty.runtime.durable.inspection.ReservedFields;
+import dev.casty.runtime.durable.inspection.StateCursor;
 import dev.casty.runtime.durable.inspection.StoredState;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.KeyType;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -42,73 +42,46 @@ public record JournalKeys(
 
     @Override
     public boolean hasState(String name) {
-        return !withState(List.of(name), new ReadWindow(1)).isEmpty();
-    }
-
-    private List<String> withState(List<String> names, ReadWindow window) {
-        var found = new ArrayList<String>();
-        read(names, window, (name, entries) -> {
-            if (isState.test(entries)) {
-                found.add(name);
-            }
-        });
-        return found;
-    }
-
-    private void read(List<String> names, ReadWindow window, BiConsumer<String, List<Entry>> reader) {
-        var states = names.stream().map(name -> journal.readAsync(scope + name)).toList();
-        for (int at = 0; at < names.size(); at++) {
-            var entries = reads.await(states.get(at)).entries();
-            window.record(entries);
-            reader.accept(names.get(at), entries);
-        }
+        return isState.test(reads.await(journal.readAsync(scope + name)).entries());
     }
 
     /** Passes every name of the class to a reader, with whatever entries the journal has under it. Blocks. */
     public void forEachState(BiConsumer<String, List<Entry>> reader) {
-        var listing = new Listing();
-        Function<List<String>, Boolean> readAll = names -> {
-            read(names, listing.window, reader);
-            return true;
-        };
-        while (listing.next(readAll) != null) {
-            // Each call reads one batch.
+        for (var cursor = start(); !cursor.isAtEnd(); ) {
+            var step = reads.await(cursor.next());
+            step.states().forEach(reader);
+            cursor = step.rest();
         }
     }
 
     @Override
     public Supplier<@Nullable List<String>> pages() {
-        return new Listing()::next;
-    }
+        return new Supplier<>() {
+            private StateCursor cursor = start();
 
-    private final class Listing {
-        private final ReadWindow window = new ReadWindow(MAX_CONCURRENT_READS);
-        private List<String> unread = List.of();
-        private @Nullable String cursor = "";
-
-        @Nullable
-        List<String> next() {
-            return next(names -> withState(names, window));
-        }
-
-        /** Returns null at the end. If the reader throws, the next call gives it the same names. */
-        <T> @Nullable T next(Function<List<String>, T> reader) {
-            if (unread.isEmpty()) {
-                if (cursor == null) {
+            @Override
+            public @Nullable List<String> get() {
+                if (cursor.isAtEnd()) {
                     return null;
                 }
-                var page = reads.await(journal.listKeys(scope + key.prefix(), cursor, KEYS_PER_PAGE));
-                cursor = page.isLast() ? null : page.next();
-                unread = page.keys().stream()
-                        .map(each -> each.substring(scope.length()))
-                        .filter(name -> key.parse(name) != null)
-                        .toList();
+                var step = reads.await(cursor.next());
+                step.states().values().removeIf(isState.negate());
+                cursor = step.rest();
+                return List.copyOf(step.states().keySet());
             }
-            var batch = unread.subList(0, Math.min(window.size(), unread.size()));
+        };
+    }
 
-            var result = reader.apply(batch);
-            unread = unread.subList(batch.size(), unread.size());
-            return result;
-        }
+    private StateCursor start() {
+        return StateCursor.start(this::names, name -> journal.readAsync(scope + name), MAX_CONCURRENT_READS);
+    }
+
+    /** Waits for the page itself, so that its keys are not parsed on the journal's thread. */
+    private CompletableFuture<KeyPage> names(String cursor) {
+        var page = reads.await(journal.listKeys(scope + key.prefix(), cursor, KEYS_PER_PAGE));
+        var names = page.keys().stream()
+                .map(each -> each.substring(scope.length()))
+                .filter(name -> key.parse(name) != null);
+        return CompletableFuture.completedFuture(new KeyPage(names.toList(), page.next()));
     }
 }
