@@ -9,6 +9,9 @@ import java.util.stream.Stream;
  * The logged events of one actor, including those of its deleted incarnations. Reading doesn't activate the actor. The
  * methods block, and throw a {@link dev.casty.journal.JournalException} if the log can't be read. Immutable.
  *
+ * <p>Events of a class that this release doesn't have, as after a rollback, are omitted, and a warning is logged. A page
+ * may therefore be short or empty although more pages follow.
+ *
  * @param <E> the type in the emitter's {@link dev.casty.annotation.Emits} annotation
  * @since 0.1.0
  */

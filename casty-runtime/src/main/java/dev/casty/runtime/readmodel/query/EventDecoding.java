@@ -5,18 +5,37 @@ import dev.casty.codec.Surroundings;
 import dev.casty.runtime.durable.parts.StoredMessage;
 import dev.casty.runtime.storage.readmodel.LogRecord;
 import dev.casty.spi.ActorType;
+import dev.casty.spi.MessageCodecs;
 import dev.casty.stream.EventPosition;
 import dev.casty.stream.Logged;
 import java.time.Instant;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import org.slf4j.LoggerFactory;
 
 /** Decodes logged events. Thread-safe. */
 public final class EventDecoding {
     private final Function<String, Surroundings> surroundings;
+    private final Set<String> unknownTypes = ConcurrentHashMap.newKeySet();
 
     /** {@code surroundings} returns the means to decode the refs in the events of the emitter with a name. */
     public EventDecoding(Function<String, Surroundings> surroundings) {
         this.surroundings = surroundings;
+    }
+
+    /** Returns whether this release has an event's class. Otherwise it logs, once for each class, that histories omit it. */
+    boolean isKnown(ActorType<?, ?> emitter, LogRecord record) {
+        boolean isKnown = MessageCodecs.numberOfStoredEvent(emitter, record.type()) >= 0;
+        if (!isKnown && unknownTypes.add(record.type())) {
+            LoggerFactory.getLogger(emitter.actorClass())
+                    .warn(
+                            "The event log has {} events, which {} does not emit in this release. Its history omits"
+                                    + " them",
+                            record.type(),
+                            emitter.name());
+        }
+        return isKnown;
     }
 
     /**

@@ -27,7 +27,7 @@ record LogHistory(LogStore log, EventDecoding decoding, ActorType<?, ?> type, St
                 && found.stream().mapToLong(LogRecord::bytes).sum() < LogStore.MAX_READ_BYTES;
         return new Page<>(
                 records.stream()
-                        .filter(each -> each.emitterType().equals(type.stableName()))
+                        .filter(each -> each.emitterType().equals(type.stableName()) && decoding.isKnown(type, each))
                         .map(each -> decoding.decode(type, each))
                         .toList(),
                 isLast
