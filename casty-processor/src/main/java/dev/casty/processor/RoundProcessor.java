@@ -231,6 +231,9 @@ final class RoundProcessor {
             var projection = ProjectionReader.read(compilation, type);
             var violations = projection.resolved() ? projectionValidator.validate(projection) : List.<Violation>of();
             var isValid = projection.resolved() && violations.isEmpty();
+            if (isValid) {
+                reporter.warn(ProjectionValidator.warnings(projection));
+            }
             return new Result(
                     projection.declaration(),
                     projection.resolved(),

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * An effect that a durable actor has committed and that is not finished. The message's contents are left out.
  *
- * @param actor the path of the actor whose state holds the effect: the sender, or the owner of a reminder
+ * @param actor the path of the actor whose state holds the effect: the sender, or the owner of a reminder. For a
+ *     projection, it is {@code /projection:} and its name
  * @param actorType that actor's class name, such as {@code "Cart"}
  * @param node the address of the node that owns the actor, or the system's name outside a cluster
  * @param id identifies the effect within its actor. For a delivery it is the delivery id, and for a reminder it is
@@ -38,7 +39,7 @@ public record EffectReport(
     public enum Kind {
         /** A message that was sent with {@code deliverTo}. */
         DELIVERY,
-        /** An event on its way to a follower. */
+        /** An event on its way to a follower, or one that holds up a projection. */
         EVENT,
         /** A call without a result, or the withdrawal of a call whose deadline has passed. */
         CALL,

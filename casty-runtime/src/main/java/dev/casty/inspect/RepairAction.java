@@ -16,6 +16,7 @@ public enum RepairAction {
     /**
      * Ends an effect other than a reminder, and reports it as a {@link dev.casty.SystemEvent.DeadLetter}. An attempt
      * that was already sent may still be handled. A dropped call gets the result {@link dev.casty.Result.Unknown}.
+     * A projection skips the event on which it fails.
      */
     DROP,
     /** Makes a reminder due now. A repeating reminder continues at its interval from then on. */

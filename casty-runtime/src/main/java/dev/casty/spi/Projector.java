@@ -37,6 +37,21 @@ public abstract class Projector {
         return emitters;
     }
 
+    /** Returns the declared partition key, or an empty string. */
+    public String partitionBy() {
+        return "";
+    }
+
+    /** Returns the largest number of events that may share a transaction. */
+    public int batchSize() {
+        return 1_000;
+    }
+
+    /** Returns the component of an event that {@link #partitionBy} names as text, or an empty string if it has none. */
+    public String partitionKey(Object event) {
+        return "";
+    }
+
     /** Returns the annotated class. */
     public abstract Class<?> projectionClass();
 

@@ -38,6 +38,8 @@ public interface Projections {
      * @return false if the timeout has passed first, as it does while the projection is suspended, or if the thread
      *     was interrupted
      * @throws IllegalArgumentException if no projection with this name was ever started
+     * @throws IllegalStateException if the callers of this method hold all connections of the pool that the projection needs,
+     *     because they wait within transactions
      */
     boolean await(String name, Duration timeout);
 

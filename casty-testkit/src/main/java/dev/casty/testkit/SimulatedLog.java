@@ -1,6 +1,7 @@
 package dev.casty.testkit;
 
 import dev.casty.Cancellable;
+import dev.casty.runtime.storage.readmodel.LockedPartitions;
 import dev.casty.runtime.storage.readmodel.LogRecord;
 import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.spi.Projector;
@@ -55,9 +56,15 @@ record SimulatedLog(LogStore log, Runnable connectionCheck) implements LogStore 
         var cursor = reached().open(projection, transactions, warnings);
         return new Cursor() {
             @Override
-            public boolean advance(int worker, int limit, Handler handler) throws Exception {
+            public Advance advance(int worker, int limit, Handler handler) throws Exception {
                 connectionCheck.run();
                 return cursor.advance(worker, limit, handler);
+            }
+
+            @Override
+            public Skip skip(LockedPartitions partitions, long id) {
+                connectionCheck.run();
+                return cursor.skip(partitions, id);
             }
 
             @Override

@@ -15,7 +15,7 @@ export const link = (view, params = {}) => {
 };
 
 export const actorLink = (path, node) =>
-  h("a", { class: "path mono", href: link("actor", { path, node }) }, path);
+  h("a", { class: "path mono", href: path.startsWith("/projection:") ? link("data", {}) : link("actor", { path, node }) }, path);
 
 export const card = (title, content, ...beside) =>
   h("section", { class: "card" }, title || beside.length ? h("header", null, h("h2", null, title), h("span", { class: "grow" }), beside) : null, content);

@@ -14,7 +14,6 @@ import java.util.SequencedMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import org.postgresql.PGConnection;
 import org.postgresql.PGStatement;
 
 /**
@@ -26,8 +25,6 @@ import org.postgresql.PGStatement;
  * it. In SQL text, {@code {actor}} stands for the qualified name of that table.
  */
 public final class DatabaseConnection implements ConnectionHolder {
-    private static final int DRIVER_PREPARE_THRESHOLD = 5;
-
     /** Applications choose the filters and page sizes of view queries, so there can be any number of statements. */
     private static final int MAX_CACHED_STATEMENTS = 256;
 
@@ -82,19 +79,16 @@ public final class DatabaseConnection implements ConnectionHolder {
         }
     }
 
-    /**
-     * A pooler gives its client a process id of its own invention. Most poolers mix up the named statements of
-     * different clients, so these are used only if the application has configured a {@code prepareThreshold}.
-     */
+    /** Also decides whether named statements are safe. */
     private Backend identify() throws SQLException {
         connection.setAutoCommit(true);
         try (var statement = connection.createStatement();
                 var row = statement.executeQuery(
                         "SELECT pid, backend_start::text FROM pg_stat_get_activity(pg_backend_pid())")) {
             row.next();
-            var driver = connection.isWrapperFor(PGConnection.class) ? connection.unwrap(PGConnection.class) : null;
-            if (driver != null && driver.getBackendPID() != row.getInt(1)) {
-                cachesPlans = driver.getPrepareThreshold() != DRIVER_PREPARE_THRESHOLD;
+            var driver = Poolers.driverOf(connection);
+            if (driver != null && Poolers.isPooled(driver, row.getInt(1))) {
+                cachesPlans = Poolers.allowsNamedStatements(driver);
                 return backend;
             }
             // The start time is hidden from a session that has switched to another role.

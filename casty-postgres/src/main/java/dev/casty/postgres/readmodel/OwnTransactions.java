@@ -1,6 +1,7 @@
 package dev.casty.postgres.readmodel;
 
 import dev.casty.postgres.database.Connector;
+import dev.casty.postgres.database.Poolers;
 import dev.casty.stream.ProjectionTransactions;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -26,16 +27,13 @@ final class OwnTransactions implements ProjectionTransactions, AutoCloseable {
         var reused = idle.pollFirst();
         var connection = reused == null ? source.borrow() : reused;
         try {
-            connection.setNetworkTimeout(Runnable::run, NETWORK_TIMEOUT_MILLIS);
-            connection.setAutoCommit(false);
+            if (reused == null) {
+                prepare(connection);
+            }
             work.run(connection);
             connection.commit();
         } catch (Exception | Error e) {
-            try (connection) {
-                connection.rollback();
-            } catch (SQLException broken) {
-                e.addSuppressed(broken);
-            }
+            release(connection);
             throw e;
         }
         idle.addFirst(connection);
@@ -44,15 +42,45 @@ final class OwnTransactions implements ProjectionTransactions, AutoCloseable {
         }
     }
 
+    /**
+     * The driver will begin each transaction as read-only, and {@link ProjectionSession} makes only its own writable. A handler
+     * that ends that transaction therefore can't write in another.
+     */
+    private static void prepare(Connection connection) throws SQLException {
+        connection.setNetworkTimeout(Runnable::run, NETWORK_TIMEOUT_MILLIS);
+        // Ends a transaction that a pool's initialization has left open.
+        connection.setAutoCommit(true);
+        connection.setAutoCommit(false);
+        var driver = Poolers.driverOf(connection);
+        if (driver != null) {
+            connection.setReadOnly(true);
+            if (!driver.equals(Poolers.driverOf(connection))) {
+                // A wrapper has switched to a replica.
+                connection.setReadOnly(false);
+            }
+        }
+    }
+
+    private static void release(Connection connection) {
+        try (connection) {
+            connection.setAutoCommit(false);
+            connection.rollback();
+            connection.setReadOnly(false);
+        } catch (SQLException broken) {
+            // The server ends the session.
+        }
+    }
+
+    @Override
+    public boolean endEvent() {
+        return true;
+    }
+
     @Override
     public void close() {
         isClosed = true;
         for (var each = idle.pollFirst(); each != null; each = idle.pollFirst()) {
-            try {
-                each.close();
-            } catch (SQLException broken) {
-                // The server ends the session.
-            }
+            release(each);
         }
     }
 }

@@ -3,18 +3,30 @@ package dev.casty.postgres.readmodel;
 import dev.casty.postgres.database.ConnectionPool;
 import dev.casty.postgres.database.DatabaseCheck;
 import dev.casty.postgres.database.Tables;
+import dev.casty.postgres.readmodel.PartitionLocks.Partition;
+import dev.casty.runtime.storage.readmodel.LockedPartitions;
 import dev.casty.runtime.storage.readmodel.LogRecord;
 import dev.casty.runtime.storage.readmodel.LogStore;
+import dev.casty.runtime.storage.readmodel.LogStore.Advance;
+import dev.casty.runtime.storage.readmodel.LogStore.Skip;
 import dev.casty.runtime.storage.readmodel.ProjectionChecks;
 import dev.casty.spi.Projector;
 import dev.casty.stream.ProjectionTransactions;
-import java.sql.ResultSet;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.slf4j.LoggerFactory;
 
 /**
  * Advances a projection's positions in the transactions that apply its events. The lock on a position's row is the only
@@ -38,16 +50,14 @@ final class ProjectionCursor implements LogStore.Cursor {
     private static final String RESET = CREATE
             + "DO UPDATE SET (partitions, emitters, position, target, error) = (excluded.partitions,"
             + " excluded.emitters, 0, excluded.target, NULL)";
-    private static final String OF_WORKER =
-            "name = ? AND partition % ? = ? AND position < (SELECT max(id) FROM {event})";
-    private static final String HAS_WORK = "SELECT EXISTS (SELECT FROM {projection} WHERE " + OF_WORKER
+    private static final String HAS_WORK = "SELECT EXISTS (SELECT FROM {projection} WHERE " + PartitionLocks.OF_WORKER
             + "), EXISTS (SELECT FROM {projection} WHERE name = ?)";
-    private static final String LOCK = "SELECT partition, partitions, position, emitters FROM {projection} WHERE "
-            + OF_WORKER + " ORDER BY position LIMIT 1 FOR UPDATE SKIP LOCKED";
+    private static final String MOVE = "UPDATE {projection} SET position = greatest(position, ?), error = NULL"
+            + " WHERE name = ? AND partition = ANY (?::int[])";
     private static final String WINDOW =
             "SELECT coalesce(max(id), 0), count(*) FROM (SELECT id FROM {event} WHERE id > ? ORDER BY id LIMIT ?) page";
-    private static final String EVENTS =
-            PostgresEventLog.read("id > ? AND id <= ? AND hash % ? = ? AND emitter_type = ANY (?::text[])", false);
+    private static final String EVENTS = PostgresEventLog.read(
+            "id > ? AND id <= ? AND id > (?::bigint[])[hash % ? + 1] AND emitter_type = ANY (?::text[])", false);
 
     private static final String WRITERS = """
         SELECT virtualtransaction FROM pg_locks
@@ -61,14 +71,25 @@ final class ProjectionCursor implements LogStore.Cursor {
     private final Tables tables;
     private final DatabaseCheck database;
 
-    /** By worker: whether its last attempt has found work, so that the next one needn't look first. */
-    private final boolean[] isBusy;
+    private final PartitionLocks locks;
 
-    private record Partition(int number, int count, long position, List<String> emitters) {
-        static Partition read(ResultSet row) throws SQLException {
-            return new Partition(row.getInt(1), row.getInt(2), row.getLong(3), List.of((String[])
-                    row.getArray(4).getArray()));
-        }
+    /** The workers whose last attempt has found work, so that the next one needn't look first. */
+    private final Set<Integer> busy = ConcurrentHashMap.newKeySet();
+
+    /** Whether the last commit has reached the database. */
+    private volatile boolean isCommitProven;
+
+    /** Whether the handlers use a table whose behavior depends on the end of the transaction. */
+    private volatile boolean needsOwnCommits;
+
+    /** A transaction's statements, between the checks of the session. */
+    private interface Body<T> {
+        T run(ProjectionSession session, Connection connection) throws Exception;
+    }
+
+    /** Rolls back a batch whose events need a transaction each. */
+    private static final class UnsafeBatch extends Exception {
+        private static final long serialVersionUID = 1;
     }
 
     private record Window(long end, long count) {}
@@ -84,36 +105,89 @@ final class ProjectionCursor implements LogStore.Cursor {
         this.pool = pool;
         this.tables = tables;
         this.database = database;
-        isBusy = new boolean[projection.partitions()];
+        locks = new PartitionLocks(projection);
     }
 
     @Override
-    public boolean advance(int worker, int limit, LogStore.Handler handler) throws Exception {
-        boolean wasBusy = isBusy[worker];
-        isBusy[worker] = false;
-        if (wasBusy || hasWork(worker)) {
-            transactions.run(connection -> {
-                var session = new ProjectionSession(connection, tables, database, projection.name());
-                var locked = session.query(LOCK, Partition::read, projection.name(), projection.partitions(), worker);
-                boolean hasMoved = !locked.isEmpty()
-                        && advance(
-                                session, locked.getFirst(), limit, record -> handler.handle(record, () -> connection));
-                session.end();
-                isBusy[worker] = hasMoved;
-            });
+    public Advance advance(int worker, int limit, LogStore.Handler handler) throws Exception {
+        if (!busy.remove(worker) && !hasWork(worker)) {
+            return Advance.IDLE;
         }
-        return isBusy[worker];
+        Advance outcome;
+        try {
+            var own = advanceIfKeyIsKnown(worker, limit, handler);
+            outcome = own.isPresent()
+                    ? own.get()
+                    : advanceIfKeyIsKnown(LogStore.ALL_PARTITIONS, limit, handler)
+                            .orElseThrow();
+        } catch (UnsafeBatch rolledBack) {
+            outcome = Advance.CUT_SHORT;
+        }
+        if (outcome == Advance.MOVED || outcome == Advance.CUT_SHORT) {
+            busy.add(worker);
+        }
+        return outcome;
+    }
+
+    /** Returns nothing if the partition key has changed, which only a transaction on all partitions can settle. */
+    private Optional<Advance> advanceIfKeyIsKnown(int worker, int limit, LogStore.Handler handler) throws Exception {
+        return inTransaction((session, connection) -> {
+            var locked = locks.lock(session, worker);
+            if (locked == null) {
+                return Optional.of(Advance.LOCKED);
+            }
+            return worker == LogStore.ALL_PARTITIONS || locks.hasOwnKey(locked.partitions())
+                    ? Optional.of(advance(session, connection, locked, limit, handler))
+                    : Optional.empty();
+        });
+    }
+
+    /** A framework's commit may miss the connection, so the first one is tried before any handler has run. */
+    private <T> T inTransaction(Body<T> body) throws Exception {
+        if (!isCommitProven && !(transactions instanceof OwnTransactions)) {
+            commit((session, connection) -> true);
+        }
+        return commit(body);
+    }
+
+    private <T> T commit(Body<T> body) throws Exception {
+        var result = new AtomicReference<T>();
+        var id = new AtomicLong();
+        transactions.run(connection -> {
+            var session = new ProjectionSession(connection, tables, database, projection.name());
+            result.set(body.run(session, connection));
+            session.end();
+            if (!(transactions instanceof OwnTransactions)) {
+                id.set(session.transactionId());
+            }
+        });
+        if (id.get() != 0) {
+            requireCommitted(id.get());
+        }
+        return Objects.requireNonNull(result.get(), "the transaction's work has not run");
+    }
+
+    private void requireCommitted(long transaction) {
+        isCommitProven = pool.run(
+                "checking the commit of a projection",
+                connection -> connection.queryLong("SELECT (txid_status(?) = 'committed')::integer", transaction) == 1);
+        if (!isCommitProven) {
+            throw new IllegalStateException("the transaction manager of the projection " + projection.name()
+                    + " has reported a commit, but the connection's transaction was not committed. The manager must"
+                    + " belong to the primary data source, and no commit callback may swallow an SQL error");
+        }
     }
 
     private boolean hasWork(int worker) {
+        var scope = locks.parameters(worker);
         var found = pool.run(
                         "polling the event log",
                         connection -> connection.query(
                                 HAS_WORK,
                                 row -> List.of(row.getBoolean(1), row.getBoolean(2)),
-                                projection.name(),
-                                projection.partitions(),
-                                worker,
+                                scope[0],
+                                scope[1],
+                                scope[2],
                                 projection.name()))
                 .getFirst();
         if (!found.getLast()) {
@@ -123,41 +197,82 @@ final class ProjectionCursor implements LogStore.Cursor {
         return found.getFirst();
     }
 
-    private interface Apply {
-        void to(LogRecord record) throws Exception;
+    private Advance advance(
+            ProjectionSession session,
+            Connection connection,
+            PartitionLocks.Locked locked,
+            int limit,
+            LogStore.Handler handler)
+            throws Exception {
+        var partitions = locked.partitions();
+        int windowSize = limit * partitions.count() / partitions.positions().size();
+        var window = session.query(
+                        WINDOW, row -> new Window(row.getLong(1), row.getLong(2)), partitions.start(), windowSize)
+                .getFirst();
+        if (window.count() == 0) {
+            return Advance.IDLE;
+        } else if (window.end() - partitions.start() > window.count() && !awaitWriters(session)) {
+            return Advance.UNCOMMITTED_EVENT;
+        }
+        var events = read(session, locked, window, windowSize);
+        boolean mayHaveMore = events.size() == windowSize
+                || events.stream().mapToLong(LogRecord::bytes).sum() >= LogStore.MAX_READ_BYTES;
+        long end = mayHaveMore ? events.getLast().id() : window.end();
+        int applied = 0;
+        boolean canContinue = true;
+        for (var each : events) {
+            if (handler.handle(partitions, each, () -> connection)) {
+                applied++;
+                session.requireOpen();
+                canContinue = transactions.endEvent() && !needsOwnCommits;
+                if (!canContinue || applied == limit) {
+                    end = each.id();
+                    break;
+                }
+            }
+        }
+        if (applied > 1) {
+            requireIndependentOfCommit(session);
+        }
+        session.update(MOVE, end, projection.name(), numbers(partitions));
+        return canContinue ? Advance.MOVED : Advance.CUT_SHORT;
     }
 
-    private boolean advance(ProjectionSession session, Partition partition, int limit, Apply apply) throws Exception {
-        ProjectionChecks.requireEmitters(projection, partition.emitters());
-        var window = session.query(
-                        WINDOW,
-                        row -> new Window(row.getLong(1), row.getLong(2)),
-                        partition.position(),
-                        limit * partition.count())
-                .getFirst();
-        if (window.count() == 0 || window.end() - partition.position() > window.count() && !awaitWriters(session)) {
-            return false;
-        }
-        var events = session.query(
+    /** With a partition key, it returns the events of all partitions, because only the handler can decode the key. */
+    private static List<LogRecord> read(
+            ProjectionSession session, PartitionLocks.Locked locked, Window window, int limit) throws SQLException {
+        var partitions = locked.partitions();
+        return session.query(
                 EVENTS,
                 PostgresEventLog::record,
-                partition.position(),
+                partitions.start(),
                 window.end(),
-                partition.count(),
-                partition.number(),
-                partition.emitters().toArray(String[]::new),
+                IntStream.range(0, partitions.count())
+                        .mapToLong(each -> partitions.key().isEmpty() ? partitions.position(each) : 0)
+                        .toArray(),
+                partitions.count(),
+                locked.emitters().toArray(String[]::new),
                 limit);
-        for (var each : events) {
-            apply.to(each);
+    }
+
+    private static int[] numbers(LockedPartitions partitions) {
+        return partitions.positions().keySet().stream()
+                .mapToInt(Integer::intValue)
+                .toArray();
+    }
+
+    private void requireIndependentOfCommit(ProjectionSession session) throws SQLException, UnsafeBatch {
+        var table = session.commitDependentTable();
+        if (table.isPresent()) {
+            needsOwnCommits = true;
+            LoggerFactory.getLogger(projection.projectionClass())
+                    .info(
+                            "The projection {} commits each event separately, because its table {} is temporary or has"
+                                    + " a deferrable constraint",
+                            projection.name(),
+                            table.get());
+            throw new UnsafeBatch();
         }
-        boolean mayHaveMore = events.size() == limit
-                || events.stream().mapToLong(LogRecord::bytes).sum() >= LogStore.MAX_READ_BYTES;
-        session.update(
-                "UPDATE {projection} SET position = ?, error = NULL WHERE name = ? AND partition = ?",
-                mayHaveMore ? events.getLast().id() : window.end(),
-                projection.name(),
-                partition.number());
-        return true;
     }
 
     /** Returns false if a transaction that is writing the log now doesn't end soon. */
@@ -176,24 +291,47 @@ final class ProjectionCursor implements LogStore.Cursor {
     }
 
     @Override
+    public Skip skip(LockedPartitions partitions, long id) {
+        return pool.run(
+                "skipping an event",
+                connection -> connection.inTransaction(() -> {
+                    var rows = connection.query(
+                            PartitionLocks.LOCK_LISTED, Partition::read, projection.name(), numbers(partitions));
+                    var positions = rows.stream().collect(Collectors.toMap(Partition::number, Partition::position));
+                    if (!rows.stream()
+                            .allMatch(each -> each.count() == partitions.count()
+                                    && each.key().equals(partitions.key()))) {
+                        return Skip.OUTDATED;
+                    } else if (rows.size() < partitions.positions().size()) {
+                        return Skip.LOCKED;
+                    } else if (!partitions.isStillBefore(id, each -> positions.getOrDefault(each, 0L))) {
+                        return Skip.OUTDATED;
+                    }
+                    ProjectionChecks.requireEmitters(projection, rows.getFirst().emitters());
+                    connection.update(MOVE, id, projection.name(), numbers(partitions));
+                    return Skip.DONE;
+                }));
+    }
+
+    @Override
     public void reportFailure(int worker, String error) {
+        var scope = locks.parameters(worker);
         pool.run(
                 "storing the error of a projection",
                 connection -> connection.update(
                         "UPDATE {projection} SET error = ? WHERE (name, partition) IN (SELECT name, partition FROM"
                                 + " {projection} WHERE "
-                                + OF_WORKER + " FOR UPDATE SKIP LOCKED)",
+                                + PartitionLocks.OF_WORKER + " FOR UPDATE SKIP LOCKED)",
                         error.replace('\0', '?'),
-                        projection.name(),
-                        projection.partitions(),
-                        worker));
+                        scope[0],
+                        scope[1],
+                        scope[2]));
     }
 
     @Override
     public void rebuild(boolean acceptsPurged, LogStore.Reset reset) throws Exception {
         var emitters = projection.emitters().toArray(String[]::new);
-        transactions.run(connection -> {
-            var session = new ProjectionSession(connection, tables, database, projection.name());
+        inTransaction((session, connection) -> {
             var purged =
                     session
                             .query(PostgresEventLog.LOCK_RETENTION, PostgresEventLog::purgedType, (Object) emitters)
@@ -203,12 +341,13 @@ final class ProjectionCursor implements LogStore.Cursor {
             ProjectionChecks.requireComplete(projection, acceptsPurged ? List.of() : purged);
             session.update("SELECT FROM {projection} WHERE name = ? ORDER BY partition FOR UPDATE", projection.name());
             reset.run(() -> connection);
+            session.requireOpen();
             session.update(
                     "DELETE FROM {projection} WHERE name = ? AND partition >= ?",
                     projection.name(),
                     projection.partitions());
             session.update(RESET, projection.name(), projection.partitions(), emitters, projection.partitions());
-            session.end();
+            return true;
         });
     }
 

@@ -2,27 +2,58 @@ package dev.casty.postgres.readmodel;
 
 import dev.casty.postgres.database.DatabaseCheck;
 import dev.casty.postgres.database.DatabaseConnection;
+import dev.casty.postgres.database.Poolers;
 import dev.casty.postgres.database.Tables;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.PGConnection;
 
 /** Casty's statements within one transaction of a projection, on a connection that the application may own. */
 final class ProjectionSession {
     /**
-     * The log must be read with a new snapshot for each statement. The timeout frees the lock of a paused process. PostgreSQL
-     * evaluates a held cursor at the commit, so this one makes any commit fail until it is closed.
+     * The log must be read with a new snapshot for each statement. The timeouts free the position's lock if the process is
+     * paused, and before the network timeout leaves a waiting backend behind. PostgreSQL evaluates a held cursor at the commit,
+     * so this one makes any commit fail until it is closed.
      */
     private static final String BEGIN = """
-        SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
         SET LOCAL idle_in_transaction_session_timeout = '30s';
+        SET LOCAL default_transaction_read_only = on;
         DECLARE casty_projection CURSOR WITH HOLD FOR
-            SELECT ('a projection must not commit its own transaction' || left(random()::text, 0))::integer
+            SELECT ('a projection must not commit its own transaction' || left(random()::text, 0))::integer;
+        SELECT %s, pg_backend_pid(),
+            set_config('lock_timeout', coalesce(nullif(current_setting('lock_timeout'), '0'), '5min'), true)
+        """.formatted(DatabaseCheck.SERVER);
+
+    /**
+     * A setting without an effect on the current transaction. The server tells the driver when it is reset, so it shows
+     * without a round trip that the transaction is still open.
+     */
+    private static final String MARKER = "default_transaction_read_only";
+
+    /** Finds the tables of this transaction that are checked, changed or emptied by the commit. */
+    private static final String COMMIT_DEPENDENT = """
+        SELECT oid::regclass::text FROM (
+            SELECT tgrelid FROM pg_trigger WHERE tgdeferrable
+            UNION ALL SELECT oid FROM pg_class WHERE pg_my_temp_schema() <> 0 AND relnamespace = pg_my_temp_schema()
+        ) t (oid)
+        WHERE ARRAY[oid] <@ (
+            SELECT array_agg(relation) FROM pg_locks
+            WHERE pid = pg_backend_pid() AND relation IS NOT NULL AND mode <> 'AccessShareLock')
+        LIMIT 1
         """;
+
+    private static final String NO_SUCH_CURSOR = "34000";
+    private static final String ABORTED = "25P02";
 
     private final Connection connection;
     private final Tables tables;
+
+    /** Null if {@link #MARKER} can't be relied on. */
+    private final @Nullable PGConnection marked;
 
     /** Begins to use a transaction, and checks that it is in the journal's database. */
     ProjectionSession(Connection connection, Tables tables, DatabaseCheck database, String projection)
@@ -34,17 +65,71 @@ final class ProjectionSession {
                     + " needs a transaction, but its connection is in auto-commit mode. Use a transaction"
                     + " manager for the journal's data source");
         }
-        execute(BEGIN);
-        if (!query("SELECT " + DatabaseCheck.SERVER, row -> row.getString(1))
-                .getFirst()
-                .equals(database.lastAccepted())) {
+        var driver = Poolers.driverOf(connection);
+        marked = driver != null && "off".equals(driver.getParameterStatus(MARKER)) ? driver : null;
+        if (!begin(driver).equals(database.lastAccepted())) {
             database.require(connection, () -> "the projection " + projection + " must run");
         }
     }
 
-    /** Allows the commit. It fails if a handler has ended the transaction, or has swallowed an error that aborted it. */
+    /** Returns the server's identity. Behind a pooler, it turns named statements off, for the handlers too. */
+    private String begin(@Nullable PGConnection driver) throws SQLException {
+        boolean isReadOnly = driver instanceof Connection jdbc && jdbc.isReadOnly();
+        try (var statement = connection.createStatement()) {
+            boolean hasRows = statement.execute(
+                    "SET TRANSACTION ISOLATION LEVEL READ COMMITTED" + (isReadOnly ? ", READ WRITE;" : ";") + BEGIN);
+            while (!hasRows && statement.getUpdateCount() >= 0) {
+                hasRows = statement.getMoreResults();
+            }
+            try (var row = statement.getResultSet()) {
+                row.next();
+                if (driver != null
+                        && Poolers.isPooled(driver, row.getInt(2))
+                        && !Poolers.allowsNamedStatements(driver)) {
+                    driver.setPrepareThreshold(0);
+                }
+                return row.getString(1);
+            }
+        }
+    }
+
+    /** Fails if a handler has ended the transaction, or has swallowed an error that aborted it. */
+    void requireOpen() throws SQLException {
+        if (marked == null || !"on".equals(marked.getParameterStatus(MARKER))) {
+            useCursor("MOVE 0 IN casty_projection");
+        }
+    }
+
+    /** Returns a table that this transaction has used, and that has a deferrable constraint or is temporary. */
+    Optional<String> commitDependentTable() throws SQLException {
+        return query(COMMIT_DEPENDENT, row -> row.getString(1)).stream().findFirst();
+    }
+
+    /** Allows the commit. It fails like {@link #requireOpen}. */
     void end() throws SQLException {
-        execute("CLOSE casty_projection");
+        useCursor("CLOSE casty_projection");
+    }
+
+    long transactionId() throws SQLException {
+        return query("SELECT txid_current()", row -> row.getLong(1)).getFirst();
+    }
+
+    private void useCursor(String command) throws SQLException {
+        try {
+            execute(command);
+        } catch (SQLException e) {
+            if (NO_SUCH_CURSOR.equals(e.getSQLState())) {
+                throw new IllegalStateException(
+                        "a projection must not commit or roll back its own transaction. Fix the handler, and rebuild"
+                                + " the projection if the handler has committed anything since",
+                        e);
+            } else if (ABORTED.equals(e.getSQLState())) {
+                throw new IllegalStateException(
+                        "the handler has caught an error that aborted its transaction. Throw it, or use a savepoint",
+                        e);
+            }
+            throw e;
+        }
     }
 
     private void execute(String script) throws SQLException {

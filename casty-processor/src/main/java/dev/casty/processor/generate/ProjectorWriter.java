@@ -18,6 +18,7 @@ import javax.lang.model.element.Modifier;
 /** Generates the class that passes logged events to the handlers of a projection. */
 public final class ProjectorWriter {
     private static final ClassName PROJECTOR = ClassName.get("dev.casty.spi", "Projector");
+    private static final ClassName STRING = ClassName.get(String.class);
     private static final TypeName CONNECTIONS =
             ParameterizedTypeName.get(ClassName.get(Supplier.class), ProjectionModel.CONNECTION);
 
@@ -53,6 +54,19 @@ public final class ProjectorWriter {
                         .addStatement("return $T.class", owner)
                         .build())
                 .addMethod(handle(projection));
+        if (!projection.partitionBy().isEmpty()) {
+            type.addMethod(SourceFile.overriding("partitionBy", STRING)
+                    .addStatement("return $S", projection.partitionBy())
+                    .build());
+        }
+        if (projection.hasNamedKey()) {
+            type.addMethod(partitionKey(projection));
+        }
+        if (projection.batchSize() != ProjectionModel.MAX_BATCH_SIZE) {
+            type.addMethod(SourceFile.overriding("batchSize", TypeName.INT)
+                    .addStatement("return $L", projection.batchSize())
+                    .build());
+        }
         projection
                 .resets()
                 .forEach(each -> type.addMethod(SourceFile.overriding("reset", TypeName.BOOLEAN)
@@ -85,6 +99,18 @@ public final class ProjectorWriter {
             method.addStatement("return").endControlFlow();
         }
         return method.addStatement("throw unhandled(logged)").build();
+    }
+
+    // if (event instanceof Placed keyed) { return String.valueOf(keyed.customer()); }
+    // return "";
+    private static MethodSpec partitionKey(ProjectionModel projection) {
+        var method = SourceFile.overriding("partitionKey", STRING).addParameter(Object.class, "event");
+        projection.events().stream()
+                .filter(each -> each.key() == ProjectionModel.Key.COMPONENT)
+                .forEach(each -> method.beginControlFlow("if (event instanceof $T keyed)", each.name())
+                        .addStatement("return $T.valueOf(keyed.$L())", STRING, projection.partitionBy())
+                        .endControlFlow());
+        return method.addStatement("return $S", "").build();
     }
 
     private static CodeBlock call(Method method, CodeBlock event) {

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A class with {@code @Projection}.
  *
+ * @param partitionBy the declared partition key, or an empty string
  * @param handlers its {@code @On} methods
  * @param resets its {@code @OnRebuild} methods
  * @param events the event classes of all emitters, subclasses first
@@ -21,6 +22,8 @@ public record ProjectionModel(
         ClassName projector,
         String name,
         int partitions,
+        String partitionBy,
+        int batchSize,
         List<Emitter> emitters,
         List<Handler> handlers,
         List<Method> resets,
@@ -28,6 +31,10 @@ public record ProjectionModel(
         boolean resolved) {
     public static final ClassName CONNECTION = ClassName.get("java.sql", "Connection");
     public static final ClassName LOGGED = ClassName.get("dev.casty.stream", "Logged");
+    public static final int MAX_BATCH_SIZE = 1_000;
+
+    /** The value of {@code Projection.EMITTER}. */
+    private static final String BY_EMITTER = "<emitter>";
 
     /** A class that the annotation lists. */
     public record Emitter(ClassName name, String stableName, boolean isLogged) {}
@@ -44,8 +51,24 @@ public record ProjectionModel(
      * An event class.
      *
      * @param handlers the most specific handlers that take it
+     * @param key what it offers as the partition key
      */
-    public record Event(ClassName name, List<Handler> handlers, boolean isIgnored, boolean isVisible) {}
+    public record Event(ClassName name, List<Handler> handlers, boolean isIgnored, boolean isVisible, Key key) {}
+
+    /** Where the partition key of an event comes from, or why it has none. */
+    public enum Key {
+        /** All of its emitters are keyed under the key's name. */
+        EMITTER,
+        COMPONENT,
+        MISSING,
+        UNSUPPORTED_TYPE,
+        SENSITIVE
+    }
+
+    /** Returns whether {@link #partitionBy} names a key. */
+    public boolean hasNamedKey() {
+        return !partitionBy.isEmpty() && !partitionBy.equals(BY_EMITTER);
+    }
 
     public static boolean isConnection(Parameter parameter) {
         return parameter.type().withoutAnnotations().equals(CONNECTION);

@@ -1,6 +1,7 @@
 package dev.casty.processor.read;
 
 import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.TypeName;
 import dev.casty.processor.model.ProjectionModel;
 import dev.casty.processor.model.declaration.Method;
 import dev.casty.processor.model.declaration.Parameter;
@@ -17,7 +18,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
@@ -27,6 +31,10 @@ import javax.lang.model.type.TypeMirror;
 public final class ProjectionReader {
     private static final ClassName PROJECTION = KnownTypes.annotation("Projection");
     private static final ClassName ON_REBUILD = KnownTypes.annotation("OnRebuild");
+
+    /** The types whose text is the same in every release. */
+    private static final Set<TypeName> KEY_TYPES =
+            Set.of(ClassName.get(String.class), TypeName.INT.box(), TypeName.LONG.box(), ClassName.get(UUID.class));
 
     private final Compilation compilation;
     private final TypeElement type;
@@ -66,26 +74,62 @@ public final class ProjectionReader {
         var ignored = Annotations.find(type, FollowerReader.IGNORES)
                 .map(each -> classes(each, "value"))
                 .orElse(List.of());
+        var partitionBy = text(annotation, "partitionBy");
         var events = emitters.stream()
-                .flatMap(each -> Annotations.find(each, EventReader.EMITS).stream())
-                .flatMap(each -> classes(each, "value").stream())
-                .flatMap(each -> SealedTypes.expand(each).leaves().reversed().stream())
+                .flatMap(this::eventsOf)
                 .distinct()
-                .map(each -> event(each, ignored))
+                .map(each -> event(each, ignored, key(each, emitters, partitionBy)))
                 .toList();
         var name = ClassName.get(type);
         return new ProjectionModel(
                 types.declaration(type),
                 ClassName.get(name.packageName(), String.join("_", name.simpleNames()) + "Projector"),
-                Annotations.value(annotation, "value")
-                        .flatMap(each -> Annotations.text(each.getValue()))
-                        .orElse(""),
+                text(annotation, "value"),
                 MigrationReader.number(annotation, "partitions").orElse(1),
+                partitionBy,
+                MigrationReader.number(annotation, "batchSize").orElse(ProjectionModel.MAX_BATCH_SIZE),
                 emitters.stream().map(ProjectionReader::emitter).toList(),
                 handlers,
                 resets,
                 events,
                 types.isResolved());
+    }
+
+    private static String text(AnnotationMirror annotation, String member) {
+        return Annotations.value(annotation, member)
+                .flatMap(each -> Annotations.text(each.getValue()))
+                .orElse("");
+    }
+
+    private Stream<TypeElement> eventsOf(TypeElement emitter) {
+        return Annotations.find(emitter, EventReader.EMITS).stream()
+                .flatMap(each -> classes(each, "value").stream())
+                .flatMap(each -> SealedTypes.expand(each).leaves().reversed().stream());
+    }
+
+    private ProjectionModel.Key key(TypeElement event, List<TypeElement> emitters, String name) {
+        if (emitters.stream()
+                .filter(each -> eventsOf(each).anyMatch(event::equals))
+                .allMatch(each -> Annotations.find(each, KeyReader.KEYED)
+                        .filter(keyed -> text(keyed, "value").equals(name))
+                        .isPresent())) {
+            return ProjectionModel.Key.EMITTER;
+        }
+        var component = event.getRecordComponents().stream()
+                .filter(each -> each.getSimpleName().contentEquals(name))
+                .findFirst()
+                .orElse(null);
+        if (component == null) {
+            return ProjectionModel.Key.MISSING;
+        } else if (Annotations.has(component, KnownTypes.SENSITIVE) || Annotations.has(event, KnownTypes.SENSITIVE)) {
+            return ProjectionModel.Key.SENSITIVE;
+        }
+        return KEY_TYPES.contains(types.read(component.asType(), type)
+                        .name()
+                        .withoutAnnotations()
+                        .box())
+                ? ProjectionModel.Key.COMPONENT
+                : ProjectionModel.Key.UNSUPPORTED_TYPE;
     }
 
     private List<TypeElement> classes(AnnotationMirror annotation, String member) {
@@ -125,7 +169,7 @@ public final class ProjectionReader {
         return handler;
     }
 
-    private ProjectionModel.Event event(TypeElement event, List<TypeElement> ignored) {
+    private ProjectionModel.Event event(TypeElement event, List<TypeElement> ignored, ProjectionModel.Key key) {
         var matching = taken.entrySet().stream()
                 .filter(each -> isSubtype(event.asType(), each.getValue()))
                 .toList();
@@ -139,7 +183,8 @@ public final class ProjectionReader {
                 ClassName.get(event),
                 specific,
                 ignored.stream().anyMatch(each -> isSubtype(event.asType(), each.asType())),
-                compilation.isTypeVisible(event, type));
+                compilation.isTypeVisible(event, type),
+                key);
     }
 
     private boolean isSubtype(TypeMirror type, TypeMirror supertype) {

@@ -122,6 +122,8 @@ public enum Code {
     INVALID_PROJECTION("0763", "A projection or one of its methods is invalid"),
     UNPROJECTED_EVENT("0764", "An event doesn't have exactly one handler in a projection"),
     CHANGED_PROJECTION("0765", "A projection was renamed or has lost an emitter"),
+    INVALID_PARTITION_KEY("0768", "An event lacks the partition key of a projection"),
+    UNUSED_PARTITIONS("0769", "A projection of several classes has partitions but no key"),
 
     INVALID_SAGA("0771", "A class cannot be a saga"),
     INVALID_STEP("0772", "A method of a saga is invalid"),

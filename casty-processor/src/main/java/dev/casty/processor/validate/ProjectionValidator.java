@@ -28,8 +28,52 @@ public final class ProjectionValidator {
             projection.handlers().forEach(each -> check(projection, each, violations));
             projection.resets().forEach(each -> checkReset(projection, each, violations));
             projection.events().forEach(each -> check(projection, each, violations));
+            projection.events().forEach(each -> checkKey(projection, each, violations));
         }
         return violations;
+    }
+
+    /** Warns of partitions that would have no effect. */
+    public static List<Violation> warnings(ProjectionModel projection) {
+        if (projection.partitions() == 1
+                || projection.emitters().size() == 1
+                || !projection.partitionBy().isEmpty()) {
+            return List.of();
+        }
+        var declaration = projection.declaration();
+        return List.of(Violation.of(
+                        Code.UNUSED_PARTITIONS,
+                        declaration.origin(),
+                        declaration.label() + " runs as one partition, because it has several emitters and no"
+                                + " partition key")
+                .help(
+                        "name the key that related events share, as in partitionBy = \"customer\",",
+                        "or use partitionBy = Projection.EMITTER if the events of different actors are independent"));
+    }
+
+    private static void checkKey(ProjectionModel projection, ProjectionModel.Event event, List<Violation> violations) {
+        if (!projection.hasNamedKey() || event.handlers().isEmpty()) {
+            return;
+        }
+        var key = projection.partitionBy();
+        BiConsumer<String, String> report = (reason, help) -> violations.add(Violation.of(
+                        Code.INVALID_PARTITION_KEY,
+                        projection.declaration().origin(),
+                        event.name().simpleName() + " cannot be partitioned by " + key + ": " + reason)
+                .help(help));
+        switch (event.key()) {
+            case MISSING ->
+                report.accept(
+                        "it has no such component, and its emitter is not @Keyed(\"" + key + "\")",
+                        "use a key that every handled event has, or one partition");
+            case UNSUPPORTED_TYPE ->
+                report.accept("the component has an unsupported type", "use a String, int, long or UUID");
+            case SENSITIVE ->
+                report.accept(
+                        "the component is @Sensitive, so an erasure would move the event to another partition",
+                        "use an id that is never erased");
+            case EMITTER, COMPONENT -> {}
+        }
     }
 
     private void checkClass(ProjectionModel projection, List<Violation> violations) {
@@ -53,6 +97,10 @@ public final class ProjectionValidator {
                     "give each projection its own name");
         } else if (projection.partitions() < 1 || projection.partitions() > MAX_PARTITIONS) {
             report.accept("partitions is " + projection.partitions(), "use a number from 1 to " + MAX_PARTITIONS);
+        } else if (projection.batchSize() < 1 || projection.batchSize() > ProjectionModel.MAX_BATCH_SIZE) {
+            report.accept(
+                    "batchSize is " + projection.batchSize(),
+                    "use a number from 1 to " + ProjectionModel.MAX_BATCH_SIZE);
         } else if (projection.emitters().isEmpty()) {
             report.accept("it has no emitters", "list the actor classes whose events it takes");
         }

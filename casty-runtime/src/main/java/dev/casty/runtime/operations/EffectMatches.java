@@ -57,6 +57,15 @@ final class EffectMatches {
         return this;
     }
 
+    /** Adds the matching ones among a few effects in any order. It must follow {@link #addAll}. */
+    EffectMatches addUnordered(List<EffectReport> effects) {
+        effects.stream().filter(query.filter()::matches).forEach(each -> {
+            add(new Group(each, 1));
+            addToPage(each);
+        });
+        return this;
+    }
+
     private void add(Group group) {
         var effect = group.oldest();
         groups.merge(

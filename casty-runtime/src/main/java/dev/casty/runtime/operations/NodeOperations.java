@@ -11,6 +11,7 @@ import dev.casty.runtime.durable.effects.repair.ActorRepair;
 import dev.casty.runtime.durable.effects.repair.ActorRepair.Outcome;
 import dev.casty.runtime.durable.inspection.CastyVersion;
 import dev.casty.runtime.operations.NodeStates.Ownership;
+import dev.casty.runtime.readmodel.projection.ProjectionRepairs;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -31,12 +32,15 @@ final class NodeOperations {
     private final NodeStates states;
     private final AsyncSteps steps;
     private final EffectIndex index;
+    private final ProjectionRepairs projections;
     private final NodeSearch search;
     private final long startNanos;
     private final Scrubber scrubber;
     private volatile CompletableFuture<?> overdueRefresh = CompletableFuture.completedFuture(true);
 
-    NodeOperations(ActorAccess actors, EffectIndex index, Scrubber scrubber, long startNanos) {
+    NodeOperations(
+            ActorAccess actors, EffectIndex index, ProjectionRepairs projections, Scrubber scrubber, long startNanos) {
+        this.projections = projections;
         this.scrubber = scrubber;
         this.actors = actors;
         this.index = index;
@@ -91,6 +95,10 @@ final class NodeOperations {
     }
 
     private CompletableFuture<EffectMatches> effects(EffectQuery query) {
+        return effectsOfActors(query).thenApply(matches -> matches.addUnordered(projections.list(actors.node())));
+    }
+
+    private CompletableFuture<EffectMatches> effectsOfActors(EffectQuery query) {
         var matches = new EffectMatches(query);
         states.obstacle().ifPresent(matches.gaps::add);
         var path = query.filter().actor();
@@ -135,10 +143,16 @@ final class NodeOperations {
                         .thenCompose(owned -> AsyncSteps.forAll(
                                 repairs,
                                 each -> isHere(each, owned)
-                                        ? actors.repair(each, reads, deadlineNanos)
-                                                .thenApply(List::of)
+                                        ? repair(each, reads, deadlineNanos).thenApply(List::of)
                                         : CompletableFuture.completedFuture(List.<Outcome>of()))),
                 (out, outcomes) -> outcomes.forEach(each -> AdminWire.writeList(out, each, ReportCodec::writeOutcome)));
+    }
+
+    private CompletableFuture<Outcome> repair(ActorRepair repair, WindowedReads reads, long deadlineNanos) {
+        return projections.includes(repair.path())
+                ? steps.within(ActorAccess.JOURNAL_MILLIS, "the event log", projections.repair(repair))
+                        .exceptionally(failure -> Outcome.unfinished(AsyncSteps.reason(failure)))
+                : actors.repair(repair, reads, deadlineNanos);
     }
 
     private boolean isHere(ActorRepair repair, Ownership owned) {

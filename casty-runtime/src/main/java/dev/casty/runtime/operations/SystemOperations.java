@@ -23,6 +23,7 @@ import dev.casty.runtime.durable.effects.repair.ActorClasses;
 import dev.casty.runtime.durable.inspection.StoredState;
 import dev.casty.runtime.durable.spec.TypeIndex;
 import dev.casty.runtime.operations.AdminWire.Call;
+import dev.casty.runtime.readmodel.projection.ProjectionRepairs;
 import dev.casty.runtime.storage.readmodel.LogRecord;
 import dev.casty.saga.Abort;
 import dev.casty.saga.Cancel;
@@ -67,7 +68,8 @@ public final class SystemOperations implements Operations {
             ActorTree tree,
             Supplier<TypeIndex> types,
             @Nullable OpenJournal journal,
-            @Nullable SystemHost host) {
+            @Nullable SystemHost host,
+            ProjectionRepairs projections) {
         steps = new AsyncSteps(platform);
         blocking = platform.isProduction() ? Thread::startVirtualThread : platform.callbacks();
         states = new NodeStates(environment, journal, host);
@@ -79,7 +81,7 @@ public final class SystemOperations implements Operations {
                 () -> host == null
                         ? CompletableFuture.completedFuture("")
                         : host.shardedStates().prepareScrub());
-        local = new NodeOperations(actors, index, scrubber, steps.nanoTime());
+        local = new NodeOperations(actors, index, projections, scrubber, steps.nanoTime());
         calls = new NodeCalls(node, local, host, steps);
         rewrites = new Rewrites(calls, actors, types);
         scrubber.start(calls);

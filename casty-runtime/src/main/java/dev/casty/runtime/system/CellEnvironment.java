@@ -124,8 +124,15 @@ final class CellEnvironment implements Environment {
                 this::surroundings);
         projections = new SystemProjections(logStore(), platform, effects, queries.decoding(), this::types);
         limits = new Limits(platform, events, this::system, host == null);
-        operations =
-                new SystemOperations(config.name(), this, platform, new ActorTree(actors), this::types, journal, host);
+        operations = new SystemOperations(
+                config.name(),
+                this,
+                platform,
+                new ActorTree(actors),
+                this::types,
+                journal,
+                host,
+                projections.repairs());
         wakeUpPoller = journal == null ? null : newWakeUpPoller(journal, this::wake);
     }
 

@@ -10,9 +10,17 @@ import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.node.DefaultClusterSystem;
 import dev.casty.depth.Depth;
+import dev.casty.depth.PgBouncer;
 import dev.casty.depth.Slow;
+import dev.casty.inspect.EffectFilter;
+import dev.casty.inspect.EffectReport;
+import dev.casty.inspect.RepairAction;
+import dev.casty.inspect.RepairResult;
+import dev.casty.stream.Logged;
 import dev.casty.stream.ProjectionStatus;
 import dev.casty.testkit.postgres.PostgresServer;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -26,6 +34,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -93,7 +102,7 @@ class PostgresProjectionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"throw", "commit", "rollback", "swallow", "close"})
+    @ValueSource(strings = {"throw", "commit", "rollback", "swallow", "close", "swallow commit", "commit again"})
     void aMisbehavingHandlerAppliesNothingTwiceAndSkipsNothing(String fault) {
         sales.hook = (serial, connection) -> {
             if (serial == 3) {
@@ -114,7 +123,7 @@ class PostgresProjectionsTest {
         }
     }
 
-    private static void misbehave(String fault, Connection connection) throws SQLException {
+    private void misbehave(String fault, Connection connection) throws SQLException {
         switch (fault) {
             case "commit" -> connection.commit();
             case "rollback" -> connection.rollback();
@@ -124,8 +133,135 @@ class PostgresProjectionsTest {
                     assertThatThrownBy(() -> statement.execute("SELECT 1 / 0")).isInstanceOf(SQLException.class);
                 }
             }
+            case "swallow commit" -> assertThatThrownBy(connection::commit).isInstanceOf(SQLException.class);
+            case "commit again" -> {
+                connection.rollback();
+                Receipts.execute(connection, "INSERT INTO " + schema.name() + ".sale (serial) VALUES (3)");
+                connection.commit();
+            }
             default -> throw new SQLException("refused");
         }
+    }
+
+    @Test
+    void aDeferredTriggerRunsAfterEachEvent() {
+        schema.execute("""
+            CREATE TABLE seen (sales bigint);
+            CREATE FUNCTION count_sales() RETURNS trigger LANGUAGE plpgsql SET search_path FROM CURRENT
+                AS 'BEGIN INSERT INTO seen SELECT count(*) FROM sale; RETURN NULL; END';
+            CREATE CONSTRAINT TRIGGER counting AFTER INSERT ON sale INITIALLY DEFERRED
+                FOR EACH ROW EXECUTE FUNCTION count_sales()
+            """);
+        projectThreeSales();
+        assertThat(schema.strings("SELECT sales FROM seen ORDER BY 1")).containsExactly("1", "2", "3");
+    }
+
+    @Test
+    void aTemporaryTableIsEmptiedAfterEachEvent() {
+        sales.hook = (serial, connection) -> Receipts.execute(
+                connection,
+                "CREATE TEMP TABLE IF NOT EXISTS scratch (x int) ON COMMIT DELETE ROWS; INSERT INTO scratch VALUES (1);"
+                        + "UPDATE " + schema.name() + ".sale SET till = (SELECT count(*) FROM scratch)");
+        projectThreeSales();
+        assertThat(schema.strings("SELECT till FROM sale")).containsExactly("1", "1", "1");
+    }
+
+    @Test
+    void eventsWithoutSuchTablesShareATransaction() {
+        projectThreeSales();
+        assertThat(schema.strings("SELECT DISTINCT xmin::text FROM sale")).hasSize(1);
+    }
+
+    private void projectThreeSales() {
+        try (var system = schema.start()) {
+            TillRef.of(system, 1).ask(new Till.Sell(3));
+            system.projections().start(new SalesInSqlProjector(sales));
+            catchUp(system);
+        }
+    }
+
+    @Test
+    void behindAPoolerNoStatementIsNamed(@TempDir Path directory) throws IOException {
+        PgBouncer.assumeInstalled();
+        var named = new CopyOnWriteArrayList<Long>();
+        sales.hook = (serial, connection) -> {
+            try (var statement = connection.createStatement();
+                    var row = statement.executeQuery("SELECT count(*) FROM pg_prepared_statements")) {
+                row.next();
+                named.add(row.getLong(1));
+            }
+        };
+        try (var pooler = new PgBouncer(schema.url(), directory);
+                var system = new TestSchema(pooler.url(), schema.name()).start()) {
+            TillRef.of(system, 1).ask(new Till.Sell(10));
+            system.projections().start(new SalesInSqlProjector(sales));
+            catchUp(system);
+        }
+        assertThat(named).hasSize(10).containsOnly(0L);
+    }
+
+    @Test
+    void noHandlerRunsInTransactionsThatAreNeverCommitted() {
+        var handled = new AtomicLong();
+        sales.hook = (serial, connection) -> handled.incrementAndGet();
+        try (var system = schema.start()) {
+            TillRef.of(system, 1).ask(new Till.Sell(1));
+            system.projections().start(new SalesInSqlProjector(sales), work -> {
+                try (var connection = schema.connect()) {
+                    connection.setAutoCommit(false);
+                    work.run(connection);
+                }
+            });
+            awaitError(system, "was not committed");
+        }
+        assertThat(handled).hasValue(0);
+    }
+
+    private static void awaitError(ActorSystem system, String text) {
+        await().atMost(TIMEOUT)
+                .until(() -> system.projections().status().getFirst().error().contains(text));
+    }
+
+    @Test
+    void anOperatorSkipsAnEventThatThisReleaseDoesNotKnowAndTheHistoryOmitsIt() {
+        try (var system = schema.start()) {
+            var till = TillRef.of(system, 1);
+            till.ask(new Till.Sell(4));
+            schema.execute("UPDATE casty_event SET type = 'shop.Thanked' WHERE id = 2");
+            system.projections().start(new SalesInSqlProjector(sales));
+            awaitError(system, "Thanked number 2");
+            var failing = EffectFilter.all().withStatus(EffectReport.Status.FAILING);
+
+            assertThat(system.inspector()
+                            .operations()
+                            .repair(RepairAction.DROP, failing)
+                            .join())
+                    .isEqualTo(new RepairResult(1, 0, 0, List.of()));
+            catchUp(system);
+            assertThat(schema.strings(SERIALS)).containsExactly("1", "3", "4");
+            assertThat(till.history().stream().map(Logged::event))
+                    .containsExactly(new Till.Sold(1), new Till.Sold(3), new Till.Sold(4));
+        }
+    }
+
+    @Test
+    void afterADeadlockAllPartitionsShareOneTransaction() {
+        var isFirst = new AtomicBoolean(true);
+        sales.hook = (serial, connection) -> {
+            if (isFirst.getAndSet(false)) {
+                throw new SQLException("deadlock detected", "40P01");
+            }
+        };
+        try (var system = schema.start()) {
+            TillRef.of(system, 0).ask(new Till.Sell(1));
+            system.projections().start(new SalesInSqlProjector(sales));
+            catchUp(system);
+            IntStream.range(1, 10).forEach(till -> TillRef.of(system, till).ask(new Till.Sell(1)));
+            system.projections().rebuild(NAME);
+            catchUp(system);
+        }
+        assertThat(schema.strings("SELECT count(*) || ' in ' || count(DISTINCT xmin::text) FROM sale"))
+                .containsExactly("10 in 1");
     }
 
     @Test

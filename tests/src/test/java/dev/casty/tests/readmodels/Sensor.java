@@ -30,9 +30,11 @@ final class Sensor {
     @Projection(value = "readings", of = Sensor.class)
     static final class Readings {
         final List<Integer> values = new CopyOnWriteArrayList<>();
+        Runnable beforeEach = () -> {};
 
         @On
         void add(Reading reading) {
+            beforeEach.run();
             values.add(reading.value());
         }
 

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.ActorSystem;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.inspect.EffectFilter;
+import dev.casty.inspect.EffectReport;
+import dev.casty.inspect.RepairAction;
+import dev.casty.inspect.RepairResult;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.query.Page;
 import dev.casty.testkit.ClusterSimulation;
@@ -40,6 +44,52 @@ class SimulatedProjectionsTest {
             sim.advance(Duration.ofMinutes(1));
             assertThat(sales.serials.get("1")).containsExactly(1L, 2L, 3L, 4L, 5L);
             assertThat(sim.system().health().reasons()).isEmpty();
+        });
+    }
+
+    @Test
+    void aHandlerThatDoesNotReturnIsAStuckEffect() {
+        Simulation.run(1, new MemoryJournal(), sim -> {
+            var readings = new Sensor.Readings();
+            readings.beforeEach = () -> sim.system().projections().await("readings", Duration.ofSeconds(90));
+            SensorRef.of(sim.system(), "roof").send(new Sensor.Reading(1));
+            sim.advance(Duration.ofSeconds(1));
+            sim.system().projections().start(new Sensor_ReadingsProjector(readings));
+            sim.advance(Duration.ofSeconds(70));
+
+            assertThat(sim.system().health().toString()).contains("Sensor.Reading number 1", "the projection readings");
+            var page = sim.system().inspector().operations().effects(EffectFilter.all(), "", 10);
+            sim.advance(Duration.ofSeconds(1));
+            assertThat(page.join().effects()).singleElement().satisfies(effect -> {
+                assertThat(effect.status()).isEqualTo(EffectReport.Status.FAILING);
+                assertThat(effect.lastError()).contains("has not returned");
+            });
+            sim.advance(Duration.ofSeconds(30));
+            assertThat(readings.values).containsExactly(1);
+            assertThat(sim.system().health().reasons()).isEmpty();
+        });
+    }
+
+    @Test
+    void droppingOnAllNodesSkipsOnlyTheFailingEvent() {
+        ClusterSimulation.runWithSharedJournal(1, NODES, sim -> {
+            var sales = new SalesInMemory();
+            sales.failingSerial = 3;
+            IntStream.range(0, NODES)
+                    .forEach(node -> sim.node(node).projections().start(new SalesInMemoryProjector(sales)));
+            TillRef.of(sim.node(0), 1).ask(new Till.Sell(5));
+            sim.advance(Duration.ofMinutes(2));
+
+            var result = sim.node(1)
+                    .inspector()
+                    .operations()
+                    .repair(
+                            RepairAction.DROP,
+                            EffectFilter.all().ofActor("/projection:sales").withStatus(EffectReport.Status.FAILING));
+            sim.advance(Duration.ofSeconds(5));
+            assertThat(result).isCompletedWithValue(new RepairResult(1, NODES - 1, 0, List.of()));
+            assertThat(sales.serials.get("1")).containsExactly(1L, 2L, 4L, 5L);
+            assertThat(sim.node(2).health().reasons()).isEmpty();
         });
     }
 

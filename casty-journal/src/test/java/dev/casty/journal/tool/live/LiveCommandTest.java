@@ -8,9 +8,12 @@ import static org.awaitility.Awaitility.await;
 import dev.casty.ActorSystem;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
+import dev.casty.annotation.Emits;
+import dev.casty.annotation.EventLog;
 import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
 import dev.casty.annotation.Prefix;
+import dev.casty.annotation.Projection;
 import dev.casty.annotation.Retry;
 import dev.casty.annotation.Saga;
 import dev.casty.annotation.Start;
@@ -25,6 +28,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -83,6 +87,31 @@ class LiveCommandTest {
         }
     }
 
+    @Actor
+    @Durable
+    @Keyed("postbox")
+    @Prefix("Postbox")
+    @Emits(Letter.class)
+    @EventLog
+    static final class Postbox {
+        @On
+        boolean post(Letter letter, PostboxContext ctx) {
+            ctx.emit(letter);
+            return true;
+        }
+    }
+
+    @Projection(value = "addresses", of = Postbox.class)
+    record Addresses(List<String> known) {
+        @On
+        void add(Letter letter) {
+            if (letter.address().isEmpty()) {
+                throw new IllegalArgumentException("no address");
+            }
+            known.add(letter.address());
+        }
+    }
+
     @BeforeEach
     void createDeadLetters() {
         system.actor("bob", WriterRef.spec()).ask(new Letter("\033[2J"), TIMEOUT);
@@ -109,6 +138,22 @@ class LiveCommandTest {
         } catch (UsageException e) {
             return out.toString(UTF_8) + "error: " + e.getMessage();
         }
+    }
+
+    @Test
+    void dropSkipsTheEventOnWhichAProjectionFails() {
+        var known = new CopyOnWriteArrayList<String>();
+        system.projections().start(new LiveCommandTest_AddressesProjector(new Addresses(known)));
+        PostboxRef.of(system).ask(new Letter(""), TIMEOUT);
+        PostboxRef.of(system).ask(new Letter("home"), TIMEOUT);
+        await().atMost(TIMEOUT)
+                .untilAsserted(() ->
+                        assertThat(run("effects URL")).contains("1 failing", "/projection:addresses", "no address"));
+
+        assertThat(run("drop URL --actor /projection:addresses --status failing --yes"))
+                .endsWith("exit status 0");
+        assertThat(system.projections().await("addresses", TIMEOUT)).isTrue();
+        assertThat(known).containsExactly("home");
     }
 
     @Test

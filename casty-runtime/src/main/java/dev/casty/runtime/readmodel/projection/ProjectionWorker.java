@@ -1,114 +1,154 @@
 package dev.casty.runtime.readmodel.projection;
 
 import dev.casty.journal.JournalException;
-import dev.casty.runtime.actor.retry.RetryPolicy;
-import dev.casty.runtime.actor.telemetry.Descriptions;
-import dev.casty.runtime.durable.effects.context.FailureTracker;
-import dev.casty.runtime.durable.effects.context.SystemEffects;
-import dev.casty.runtime.durable.inspection.StoredState;
+import dev.casty.runtime.storage.readmodel.LockedPartitions;
 import dev.casty.runtime.storage.readmodel.LogRecord;
 import dev.casty.runtime.storage.readmodel.LogStore;
-import dev.casty.spi.Projector;
-import dev.casty.stream.EventPosition;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
- * Advances one partition of a projection. A failed batch is halved until the failing event is alone, so that everything
- * before it is committed. That event is then retried with backoff and without a limit, and becomes a stuck effect.
+ * Advances one partition of a projection. A failed batch is halved until the failing event is the first of its transaction,
+ * so that everything before it is committed. That event is then retried with backoff and without a limit.
  */
 final class ProjectionWorker {
-    private static final int MAX_BATCH = 1_000;
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
-    private static final String KEY = "next event";
-    private static final int MAX_ERROR_LENGTH = 1_000;
+    private static final String DEADLOCK = "40P01";
+    private static final String LOCK_TIMEOUT = "55P03";
+    private static final int MAX_CAUSES = 20;
 
-    private final Projector projection;
     private final int number;
+    private final int maxBatch;
     private final LogStore.Cursor cursor;
     private final LogStore.Handler handler;
-    private final FailureTracker failures;
-    private final SystemEffects effects;
+    private final Parallelism parallelism;
+    private final WorkerFailures failures;
     private final boolean isNotified;
 
-    private int batch = MAX_BATCH;
-    private @Nullable LogRecord current;
+    private int batch;
+    private @Nullable FailedBatch failedBatch;
+
+    /** A failure that hasn't been attributed to an event yet. */
+    private record FailedBatch(long lastId, Throwable cause) {}
 
     /** With {@code isNotified}, the worker doesn't poll, because it is woken whenever an event is logged. */
     ProjectionWorker(
-            Projector projection,
             int number,
+            int maxBatch,
             LogStore.Cursor cursor,
             LogStore.Handler handler,
-            SystemEffects effects,
+            Parallelism parallelism,
+            WorkerFailures failures,
             boolean isNotified) {
-        this.projection = projection;
         this.number = number;
+        this.maxBatch = maxBatch;
         this.cursor = cursor;
         this.handler = handler;
-        this.effects = effects;
+        this.parallelism = parallelism;
+        this.failures = failures;
         this.isNotified = isNotified;
-        failures = new FailureTracker("the event log", projection.projectionClass(), effects);
+        batch = maxBatch;
     }
 
     /** Runs one transaction, and returns the nanoseconds until the next. */
     long step() {
-        long backoff = failures.waitNanos(KEY);
+        boolean isSerial = parallelism.isSerial();
+        if (isSerial && number > 0) {
+            failedBatch = null;
+            failures.clear();
+            return POLL_NANOS;
+        }
+        long backoff = failures.waitNanos();
         if (backoff > 0) {
             return backoff;
         }
-        current = null;
+        int scope = isSerial ? LogStore.ALL_PARTITIONS : number;
+        var attempt = new Attempt();
+        failures.beginAttempt();
         try {
-            boolean hasMoved = cursor.advance(number, batch, (record, connection) -> {
-                current = record;
-                handler.handle(record, connection);
-            });
-            failures.clear(KEY);
-            batch = Math.min(MAX_BATCH, 2 * batch);
-            return hasMoved ? 0 : isNotified ? -1 : POLL_NANOS;
+            return finished(cursor.advance(scope, batch, attempt), attempt);
         } catch (Exception | Error e) {
-            return failed(e);
+            return failed(e, attempt, scope);
+        } finally {
+            failures.endAttempt();
         }
     }
 
-    private long failed(Throwable cause) {
-        var event = current;
-        if (event != null && batch > 1) {
-            batch /= 2;
+    private long finished(LogStore.Advance outcome, Attempt attempt) {
+        switch (outcome) {
+            case MOVED, CUT_SHORT -> {
+                failures.clear();
+                reportIfRecovered(attempt);
+                batch = outcome == LogStore.Advance.MOVED
+                        ? Math.min(maxBatch, 2 * batch)
+                        : Math.max(1, attempt.applied);
+                return 0;
+            }
+            case IDLE -> failures.clear();
+            case UNCOMMITTED_EVENT -> failures.blockedByWriter();
+            case LOCKED -> {} // The other process may be failing on the same event.
+        }
+        return isNotified ? -1 : POLL_NANOS;
+    }
+
+    private void reportIfRecovered(Attempt attempt) {
+        if (failedBatch != null && attempt.last != null && attempt.last.id() >= failedBatch.lastId()) {
+            failures.batchRecovered(failedBatch.cause());
+            failedBatch = null;
+        }
+    }
+
+    private long failed(Throwable cause, Attempt attempt, int scope) {
+        var event = attempt.last;
+        if (scope != LogStore.ALL_PARTITIONS && hasState(cause, DEADLOCK)) {
+            parallelism.deadlocked(cause);
+            return 0;
+        } else if (event != null && attempt.applied > 1) {
+            failedBatch = new FailedBatch(event.id(), cause);
+            batch = hasState(cause, LOCK_TIMEOUT) ? 1 : attempt.applied / 2;
             return 0;
         }
-        var what = event == null
-                ? "the next event"
-                : StoredState.withoutPackage(event.type()) + " number " + new EventPosition(event.position()).number()
-                        + " of " + event.emitter();
-        var attempts = failures.failed(
-                new FailureTracker.Subject(KEY, "the projection " + projection.name(), what),
-                RetryPolicy.EXTERNAL,
-                false,
-                cause);
-        if (attempts.total() == 1) {
-            LoggerFactory.getLogger(projection.projectionClass())
-                    .warn(
-                            "The projection {} failed on {}. Later events wait while it is retried",
-                            projection.name(),
-                            what,
-                            cause);
-        }
+        failedBatch = null;
+        var error = failures.failed(event, cause);
         try {
-            cursor.reportFailure(
-                    number, Descriptions.abbreviate(what + ": " + Descriptions.withRootCause(cause), MAX_ERROR_LENGTH));
+            cursor.reportFailure(scope, error);
         } catch (JournalException unavailable) {
             // The failure is still reported in this process.
         }
-        return Math.max(1, attempts.waitNanos(effects.clock().nanoTime()));
+        return Math.max(1, failures.waitNanos());
     }
 
-    void endBackoff() {
-        failures.endBackoff(KEY);
+    private static boolean hasState(Throwable failure, String sqlState) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .anyMatch(each -> each instanceof SQLException error && sqlState.equals(error.getSQLState()));
     }
 
-    void close() {
-        failures.close(true);
+    /** Follows the progress of one transaction. */
+    private final class Attempt implements LogStore.Handler {
+        /** The number of events that were applied, including one whose handler has thrown. */
+        private int applied;
+
+        private @Nullable PendingEvent last;
+
+        @Override
+        public boolean handle(LockedPartitions partitions, LogRecord record, Supplier<Connection> connection)
+                throws Exception {
+            var previous = last;
+            last = PendingEvent.of(record, partitions);
+            applied++;
+            failures.handling(last);
+            if (handler.handle(partitions, record, connection)) {
+                return true;
+            }
+            last = previous;
+            applied--;
+            return false;
+        }
     }
 }

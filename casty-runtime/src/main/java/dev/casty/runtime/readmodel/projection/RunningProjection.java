@@ -6,11 +6,15 @@ import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.durable.effects.context.SystemEffects;
 import dev.casty.runtime.readmodel.query.EventDecoding;
+import dev.casty.runtime.storage.readmodel.LockedPartitions;
 import dev.casty.runtime.storage.readmodel.LogRecord;
 import dev.casty.runtime.storage.readmodel.LogStore;
+import dev.casty.runtime.storage.readmodel.Partitioning;
 import dev.casty.runtime.storage.readmodel.ProjectionChecks;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Projector;
+import dev.casty.stream.Logged;
+import dev.casty.stream.ProjectionTransactions;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +29,8 @@ final class RunningProjection {
     private final Map<String, ActorType<?, ?>> emitters;
     private final EventDecoding decoding;
     private final LogStore.Cursor cursor;
-    private final List<ProjectionWorker> workers = new ArrayList<>();
+    private final @Nullable ProjectionTransactions transactions;
+    private final List<WorkerFailures> failures = new ArrayList<>();
     private final List<BackgroundLoop> loops = new CopyOnWriteArrayList<>();
     private final @Nullable Cancellable notifications;
     private volatile boolean isStarted;
@@ -37,31 +42,66 @@ final class RunningProjection {
             EventDecoding decoding,
             LogStore log,
             LogStore.Cursor cursor,
+            @Nullable ProjectionTransactions transactions,
             Platform platform,
             SystemEffects effects) {
         this.projection = projection;
         this.emitters = emitters;
         this.decoding = decoding;
         this.cursor = cursor;
+        this.transactions = transactions;
         notifications = log.listen(this::wake);
-        for (int number = 0; number < projection.partitions(); number++) {
-            var worker = new ProjectionWorker(projection, number, cursor, this::handle, effects, notifications != null);
-            workers.add(worker);
+        var parallelism = new Parallelism(projection, effects);
+        for (int number = 0; number < parallelism.workers(); number++) {
+            var own = new WorkerFailures(projection, number, effects, platform.scheduler());
+            failures.add(own);
+            var worker = new ProjectionWorker(
+                    number, projection.batchSize(), cursor, this::handle, parallelism, own, notifications != null);
             loops.add(
                     new BackgroundLoop(platform, "casty-projection-" + projection.name() + "-" + number, worker::step));
         }
     }
 
-    private void handle(LogRecord record, Supplier<Connection> connection) throws Exception {
+    private boolean handle(LockedPartitions partitions, LogRecord record, Supplier<Connection> connection)
+            throws Exception {
         var emitter = emitters.get(record.emitterType());
         if (emitter == null) {
             throw ProjectionChecks.unknownEmitter(projection, record.emitterType());
         }
-        projection.handle(decoding.decode(emitter, record), connection);
+        var logged = decoding.decode(emitter, record);
+        if (!partitions.key().isEmpty() && !partitions.includes(record.id(), keyHash(emitter, logged))) {
+            return false;
+        }
+        projection.handle(logged, connection);
+        return true;
+    }
+
+    private int keyHash(ActorType<?, ?> emitter, Logged<?> logged) {
+        var keyType = emitter.key();
+        boolean isOwnKey = keyType != null && keyType.prefix().equals(projection.partitionBy() + "-");
+        return Partitioning.hash(isOwnKey ? logged.key() : projection.partitionKey(logged.event()));
     }
 
     Projector projector() {
         return projection;
+    }
+
+    /** Returns null if the projection uses the journal's own connections. */
+    @Nullable
+    ProjectionTransactions transactions() {
+        return transactions;
+    }
+
+    List<WorkerFailures> failures() {
+        return failures;
+    }
+
+    boolean isWaitingToBegin() {
+        return failures.stream().anyMatch(WorkerFailures::isWaitingToBegin);
+    }
+
+    LogStore.Skip skip(PendingEvent event) {
+        return cursor.skip(event.partitions(), event.id());
     }
 
     void start() {
@@ -83,7 +123,7 @@ final class RunningProjection {
         } catch (Exception e) {
             throw notRebuilt(e);
         }
-        workers.forEach(ProjectionWorker::endBackoff);
+        failures.forEach(WorkerFailures::clear);
         wake();
     }
 
@@ -113,7 +153,7 @@ final class RunningProjection {
             notifications.cancel();
         }
         loops.forEach(BackgroundLoop::stop);
-        workers.forEach(ProjectionWorker::close);
+        failures.forEach(WorkerFailures::close);
         cursor.close();
     }
 }

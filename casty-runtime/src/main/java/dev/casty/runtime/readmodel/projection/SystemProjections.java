@@ -39,6 +39,7 @@ public final class SystemProjections implements Projections {
     private final EventDecoding decoding;
     private final Supplier<TypeIndex> types;
     private final Map<String, RunningProjection> running = new ConcurrentSkipListMap<>();
+    private final PoolExhaustion exhaustion;
 
     private @Nullable BackgroundLoop upkeepLoop;
     private boolean isClosed;
@@ -55,6 +56,7 @@ public final class SystemProjections implements Projections {
         this.decoding = decoding;
         this.types = types;
         upkeep = log == null ? null : new LogUpkeep(log, platform, running::containsKey);
+        exhaustion = new PoolExhaustion(platform.clock());
     }
 
     /** Includes a class in the upkeep of the log, which starts with the first class that logs its events. */
@@ -97,7 +99,8 @@ public final class SystemProjections implements Projections {
         projection.emitters().forEach(each -> emitters.put(each, types.get().require(each)));
         var cursor =
                 store.open(projection, transactions, text -> effects.events().warn(projection.projectionClass(), text));
-        var started = new RunningProjection(projection, emitters, decoding, store, cursor, platform, effects);
+        var started =
+                new RunningProjection(projection, emitters, decoding, store, cursor, transactions, platform, effects);
         if (!add(name, started)) {
             started.stop();
             throw new IllegalStateException("the projection " + name
@@ -137,6 +140,13 @@ public final class SystemProjections implements Projections {
 
     @Override
     public boolean await(String name, Duration timeout) {
+        var local = running.get(name);
+        try (var waiter = exhaustion.register(name, local == null ? null : local.transactions())) {
+            return await(name, timeout, waiter);
+        }
+    }
+
+    private boolean await(String name, Duration timeout, PoolExhaustion.Waiter waiter) {
         long deadline =
                 platform.clock().nanoTime() + Math.min(TimeUnit.NANOSECONDS.convert(timeout), Long.MAX_VALUE / 2);
         var progress = progressOf(name);
@@ -150,6 +160,7 @@ public final class SystemProjections implements Projections {
             }
             var local = running.get(name);
             if (local != null) {
+                waiter.check(progress.position(), local.isWaitingToBegin());
                 local.wake();
             }
             platform.dispatcher().park(Math.min(pause, remaining));
@@ -206,6 +217,10 @@ public final class SystemProjections implements Projections {
     @Override
     public List<ProjectionStatus> status() {
         return upkeep == null ? List.of() : upkeep.status();
+    }
+
+    public ProjectionRepairs repairs() {
+        return new ProjectionRepairs(running, platform, effects.events());
     }
 
     public List<Figure> figures() {

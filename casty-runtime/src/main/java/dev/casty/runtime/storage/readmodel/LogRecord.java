@@ -1,7 +1,5 @@
 package dev.casty.runtime.storage.readmodel;
 
-import dev.casty.runtime.storage.StableHash;
-
 /**
  * An encoded event in the log.
  *
@@ -29,7 +27,7 @@ public record LogRecord(
 
     /** Returns the number whose remainder selects the partition of a projection. It is stored, and never negative. */
     public int hash() {
-        return (int) (StableHash.of(emitter) >>> Integer.SIZE + 1);
+        return Partitioning.hash(emitter);
     }
 
     public LogRecord withId(long assigned) {

@@ -19,6 +19,9 @@ public interface LogStore {
     /** The approximate size limit of one read. */
     int MAX_READ_BYTES = 4 << 20;
 
+    /** In place of a worker's number, selects all partitions, whose events are then handled in the order of the log. */
+    int ALL_PARTITIONS = -1;
+
     /** Returns an emitter's next events after an id, or from either end if that is 0. May return fewer than the limit. */
     List<LogRecord> history(String emitter, long afterId, boolean isReversed, int limit);
 
@@ -78,7 +81,30 @@ public interface LogStore {
 
     /** Work within a projection's transaction. */
     interface Handler {
-        void handle(LogRecord record, Supplier<Connection> connection) throws Exception;
+        /** Applies an event. Returns false instead if its partition key shows that it isn't due in these partitions. */
+        boolean handle(LockedPartitions partitions, LogRecord record, Supplier<Connection> connection) throws Exception;
+    }
+
+    /** The outcome of {@link Cursor#advance}. */
+    enum Advance {
+        MOVED,
+        /** The transaction could take no further events. More may be waiting. */
+        CUT_SHORT,
+        /** There are no new events. */
+        IDLE,
+        /** Another transaction has the partitions, or has just finished their work. */
+        LOCKED,
+        /** A transaction that may commit an earlier event than the next one has not ended in time. */
+        UNCOMMITTED_EVENT
+    }
+
+    /** The outcome of {@link Cursor#skip}. */
+    enum Skip {
+        DONE,
+        /** The event is no longer the next one. */
+        OUTDATED,
+        /** Another transaction has the partitions. */
+        LOCKED
     }
 
     /** Empties a projection's tables within its transaction. */
@@ -89,12 +115,14 @@ public interface LogStore {
     /** One process's access to the positions of a projection. Each worker is used by one thread at a time. */
     interface Cursor extends AutoCloseable {
         /**
-         * Handles the next events of one of a worker's partitions, and commits them together with the new position. Returns
-         * false if there are none, or another process is handling them.
+         * Handles the next events of one of a worker's partitions, and commits them together with the new position.
          *
-         * @param worker from 0 to the declared number of partitions, exclusive
+         * @param worker from 0 to the declared number of partitions, exclusive, or {@link #ALL_PARTITIONS}
          */
-        boolean advance(int worker, int limit, Handler handler) throws Exception;
+        Advance advance(int worker, int limit, Handler handler) throws Exception;
+
+        /** Moves partitions past an event that was the first of a transaction on them, without applying it. Any thread. */
+        Skip skip(LockedPartitions partitions, long id);
 
         /** Stores why a worker's next event fails, for the operators of all processes. The next success clears it. */
         void reportFailure(int worker, String error);

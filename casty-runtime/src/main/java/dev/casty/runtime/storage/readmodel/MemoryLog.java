@@ -16,6 +16,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +42,11 @@ public final class MemoryLog implements LogStore {
             this.emitters = new TreeSet<>(emitters);
             this.ids = ids;
             this.target = target;
+        }
+
+        void pass(Collection<Integer> partitions, long id) {
+            partitions.forEach(each -> ids[each] = Math.max(ids[each], id));
+            error = "";
         }
 
         long slowest() {
@@ -181,34 +188,57 @@ public final class MemoryLog implements LogStore {
         }
 
         @Override
-        public boolean advance(int worker, int limit, Handler handler) throws Exception {
+        public Advance advance(int worker, int limit, Handler handler) throws Exception {
             synchronized (MemoryLog.this) {
                 var positions = projections.get(projection.name());
                 if (positions == null) {
                     throw new IllegalStateException("the projection " + projection.name() + " has been removed");
                 }
                 ProjectionChecks.requireEmitters(projection, positions.emitters);
+                // Log order satisfies every partition key, and nothing runs in parallel here.
+                boolean isKeyed = !Partitioning.keyName(projection).isEmpty();
+                var all = IntStream.range(0, positions.ids.length).boxed().toList();
+                if (worker == ALL_PARTITIONS || isKeyed) {
+                    return worker <= 0 && advance(positions, all, limit, handler) ? Advance.MOVED : Advance.IDLE;
+                }
                 boolean hasMoved = false;
                 for (int partition = worker; partition < positions.ids.length; partition += projection.partitions()) {
-                    hasMoved |= advance(positions, partition, limit, handler);
+                    hasMoved |= advance(positions, List.of(partition), limit, handler);
                 }
-                return hasMoved;
+                return hasMoved ? Advance.MOVED : Advance.IDLE;
             }
         }
 
-        private boolean advance(Positions positions, int partition, int limit, Handler handler) throws Exception {
-            var next = records.tailMap(positions.ids[partition], false).values().stream()
+        private boolean advance(Positions positions, List<Integer> numbers, int limit, Handler handler)
+                throws Exception {
+            var locked = new LockedPartitions(
+                    positions.ids.length,
+                    "",
+                    numbers.stream().collect(Collectors.toMap(each -> each, each -> positions.ids[each])));
+            var next = records.tailMap(locked.start(), false).values().stream()
                     .limit(limit)
                     .toList();
             for (var each : next) {
-                if (each.hash() % positions.ids.length == partition
-                        && positions.emitters.contains(each.emitterType())) {
-                    handler.handle(each, MemoryLog::noConnection);
+                if (locked.includes(each.id(), each.hash()) && positions.emitters.contains(each.emitterType())) {
+                    handler.handle(locked, each, MemoryLog::noConnection);
                 }
-                positions.ids[partition] = each.id();
-                positions.error = "";
+                positions.pass(numbers, each.id());
             }
             return !next.isEmpty();
+        }
+
+        @Override
+        public Skip skip(LockedPartitions partitions, long id) {
+            synchronized (MemoryLog.this) {
+                var positions = projections.get(projection.name());
+                if (positions == null
+                        || positions.ids.length != partitions.count()
+                        || !partitions.isStillBefore(id, number -> positions.ids[number])) {
+                    return Skip.OUTDATED;
+                }
+                positions.pass(partitions.positions().keySet(), id);
+                return Skip.DONE;
+            }
         }
 
         @Override

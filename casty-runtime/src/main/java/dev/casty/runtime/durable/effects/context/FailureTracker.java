@@ -86,9 +86,14 @@ public final class FailureTracker {
     }
 
     /** Starts the clock for an attempt that has had no answer for a while. */
-    public synchronized void unanswered(Subject subject, long sinceNanos) {
+    public void unanswered(Subject subject, long sinceNanos) {
+        unanswered(subject, sinceNanos, "the receiver has not answered");
+    }
+
+    /** Starts the clock for an attempt that has been waiting for a while. */
+    public synchronized void unanswered(Subject subject, long sinceNanos, String cause) {
         if (find(subject.key()) == null) {
-            update(subject, "the receiver has not answered", any -> AttemptHistory.none(sinceNanos));
+            update(subject, cause, any -> AttemptHistory.none(sinceNanos));
         }
     }
 
