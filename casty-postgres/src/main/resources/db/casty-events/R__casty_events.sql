@@ -1,8 +1,5 @@
 -- The event log and the positions of its projections. This script is idempotent and independent of the table version.
 
--- Writers queue behind CREATE INDEX while it waits for its lock, even if the index exists.
-SET LOCAL lock_timeout = '250ms';
-
 -- One row per event, written in the same transaction as the state of its emitter.
 CREATE TABLE IF NOT EXISTS casty_event (
     -- Has gaps, and a lower id may commit after a higher one, except within one emitter.
@@ -45,5 +42,3 @@ CREATE TABLE IF NOT EXISTS casty_projection (
     error text,
     PRIMARY KEY (name, partition)
 ) WITH (fillfactor = 20);
-
-SET LOCAL lock_timeout = DEFAULT;
