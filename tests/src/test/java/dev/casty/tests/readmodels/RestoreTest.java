@@ -1,0 +1,74 @@
+package dev.casty.tests.readmodels;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.casty.depth.Slow;
+import dev.casty.query.ViewNotReadyException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the guide's commands for restoring a dump. */
+@Slow
+class RestoreTest {
+    private final TestSchema schema = TestSchema.create();
+
+    private void run(Path folder, String program, String... arguments) throws IOException, InterruptedException {
+        var binaries = schema.strings("SELECT setting FROM pg_config WHERE name = 'BINDIR'");
+        var command =
+                new ArrayList<>(List.of(Path.of(binaries.getFirst(), program).toString()));
+        command.addAll(List.of(arguments));
+        var process = new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .start();
+        var output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+    }
+
+    @Test
+    void aDumpThatPredatesTheViewsAndTheLogReplacesThem(@TempDir Path folder) throws Exception {
+        var database = "--dbname=" + schema.url().substring("jdbc:".length());
+        var ownSchema = "--schema=" + schema.name();
+        try (var system = schema.start()) {
+            ItemRef.of(system, "kept").ask(new Item.Put(Item.Row.of("Rome", 1)));
+        }
+        run(
+                folder,
+                "pg_dump",
+                database,
+                "--format=custom",
+                "--file=shop.dump",
+                ownSchema,
+                "--exclude-table=*.casty_(rows*|view*|event*|projection|retention)");
+        try (var system = schema.start()) {
+            ItemRef.of(system, "undone").ask(new Item.Put(Item.Row.of("Oslo", 2)));
+            TillRef.of(system, 1).ask(new Till.Sell(3));
+        }
+        var drop = Files.readString(Path.of("src/test/resources/drop-tables.sql"));
+        Files.writeString(folder.resolve("drop-tables.sql"), drop.replace("shop", schema.name()));
+
+        run(folder, "pg_restore", "--clean", "--if-exists", ownSchema, "--file=restore.sql", "shop.dump");
+        run(
+                folder,
+                "psql",
+                "--single-transaction",
+                "--set=ON_ERROR_STOP=1",
+                database,
+                "--file=drop-tables.sql",
+                "--file=restore.sql");
+
+        try (var system = schema.start()) {
+            var page = await().ignoreException(ViewNotReadyException.class)
+                    .until(() -> ItemRef.view(system).page(9), any -> true);
+            assertThat(page.items()).map(each -> each.key()).containsExactly("kept");
+            assertThat(TillRef.of(system, 1).history().page(9).items()).isEmpty();
+        }
+    }
+}
