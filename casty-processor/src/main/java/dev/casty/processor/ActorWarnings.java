@@ -13,6 +13,7 @@ import dev.casty.processor.report.Reporter;
 import dev.casty.processor.report.Violation;
 import dev.casty.processor.validate.RecoveryWarnings;
 import dev.casty.processor.validate.SagaWarnings;
+import dev.casty.processor.validate.SensitiveWarnings;
 import dev.casty.processor.validate.Warnings;
 import dev.casty.processor.validate.actor.LocalMessageRule;
 import java.util.List;
@@ -41,6 +42,7 @@ final class ActorWarnings {
     /** Reports the problems that would only add noise to an actor with errors. */
     static void reportForValid(Compilation compilation, TypeElement type, ActorModel actor, Reporter reporter) {
         warn(reporter, type, SagaWarnings.of(actor.steps()));
+        warn(reporter, type, SensitiveWarnings.of(actor));
         warn(
                 reporter,
                 type,

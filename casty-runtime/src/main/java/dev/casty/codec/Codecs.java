@@ -242,6 +242,26 @@ public final class Codecs {
     }
 
     /**
+     * Returns the generated codec of a record, or one that always fails if the record has gained components since the
+     * codec was generated. That happens when the record comes from a jar that has been replaced. For generated code.
+     */
+    public static <T> Codec<T> ofRecord(Class<?> record, int components, Codec<T> generated) {
+        int actual = RecordFile.countComponents(record).orElse(components);
+        if (actual <= components) {
+            return generated;
+        }
+        var problem = record.getName() + " has " + actual + " components, but its codec was generated for " + components
+                + ". Compile the actors that use it again";
+        return of(
+                (out, value) -> {
+                    throw new CodecException(problem);
+                },
+                in -> {
+                    throw new CodecException(problem);
+                });
+    }
+
+    /**
      * Returns a codec for a type without fields, which is encoded as an empty map. Reading skips any entries that
      * another version of the type has written.
      */

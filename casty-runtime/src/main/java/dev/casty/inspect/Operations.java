@@ -92,7 +92,8 @@ public interface Operations {
     /**
      * Rewrites an actor's storage to its current fields, as {@link dev.casty.ActorContext#erase} does, and then runs a
      * {@link #scrub}. It changes no field. A keyed actor is activated for it, even if only its logged events are left. If the
-     * result is {@linkplain RepairResult#isComplete complete}, the old values are gone; otherwise repeat the call.
+     * result is {@linkplain RepairResult#isComplete complete}, the old values are gone; otherwise repeat the call. A name under
+     * which nothing is stored, such as a mistyped one, counts as {@linkplain RepairResult#skipped skipped}.
      *
      * @param path the actor's path, or the name of a keyed actor
      */

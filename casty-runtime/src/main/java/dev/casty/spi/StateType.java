@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -76,6 +77,11 @@ public abstract class StateType<A> {
     /** Returns the {@linkplain #signature type signature} of the actor's behaviors. */
     public String behaviorSignature() {
         return UNKNOWN;
+    }
+
+    /** Returns the names of the removed fields whose stored values {@code @Dropped} discards. */
+    public Set<String> dropped() {
+        return Set.of();
     }
 
     /** Returns the version that {@code @StateVersion} declares. */

@@ -30,6 +30,7 @@ import dev.casty.postgres.journal.query.StateQuery;
 import dev.casty.postgres.readmodel.PostgresReadModels;
 import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.ReadModels;
+import dev.casty.runtime.storage.readmodel.StoredCopies;
 import dev.casty.runtime.storage.readmodel.ViewStore;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.JournalWrite;
@@ -170,6 +171,11 @@ public final class PostgresLog implements OpenJournal, ReadModels {
     @Override
     public @Nullable LogStore logStore() {
         return readModels.logStore();
+    }
+
+    @Override
+    public StoredCopies storedCopies() {
+        return readModels.storedCopies();
     }
 
     @Override

@@ -20,6 +20,7 @@ import dev.casty.postgres.journal.query.RangeFilter;
 import dev.casty.postgres.journal.query.StateQuery;
 import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.ReadModels;
+import dev.casty.runtime.storage.readmodel.StoredCopies;
 import dev.casty.runtime.storage.readmodel.ViewStore;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.JournalWrite;
@@ -180,6 +181,11 @@ public final class SharedLog implements OpenSharedJournal, ReadModels {
     @Override
     public @Nullable LogStore logStore() {
         return log.logStore();
+    }
+
+    @Override
+    public StoredCopies storedCopies() {
+        return log.storedCopies();
     }
 
     @Override

@@ -8,7 +8,9 @@ import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.ReadModelTables;
 import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.ReadModels;
+import dev.casty.runtime.storage.readmodel.StoredCopies;
 import dev.casty.runtime.storage.readmodel.ViewStore;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The views and the event log of an open journal, which share a pool of connections. Thread-safe. */
@@ -16,6 +18,7 @@ public final class PostgresReadModels implements ReadModels, AutoCloseable {
     private final ConnectionPool pool;
     private final PostgresViews views;
     private final @Nullable LogStore log;
+    private final StoredCopies copies;
 
     /**
      * Creates the stores, without connecting.
@@ -38,9 +41,9 @@ public final class PostgresReadModels implements ReadModels, AutoCloseable {
                 pool,
                 new ViewUpkeep(tables.views(), registry, connections, database.timeout(), migrates),
                 database.timeout());
-        log = tables.emitters().isEmpty()
-                ? null
-                : new PostgresEventLog(tables.emitters(), pool, identity, new DatabaseCheck(identity));
+        var eventLog = new PostgresEventLog(tables.emitters(), pool, identity, new DatabaseCheck(identity));
+        log = tables.emitters().isEmpty() ? null : eventLog;
+        copies = new PostgresCopies(pool, eventLog, List.copyOf(tables.views().values()));
     }
 
     @Override
@@ -51,6 +54,11 @@ public final class PostgresReadModels implements ReadModels, AutoCloseable {
     @Override
     public @Nullable LogStore logStore() {
         return log;
+    }
+
+    @Override
+    public StoredCopies storedCopies() {
+        return copies;
     }
 
     @Override

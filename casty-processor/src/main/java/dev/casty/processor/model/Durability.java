@@ -204,6 +204,7 @@ public sealed interface Durability {
             boolean fromConstructor,
             boolean isDeclaredState,
             boolean isQueryable,
+            boolean isSensitive,
             boolean rejectsNull,
             Sharing sharing,
             Origin origin) {
@@ -226,6 +227,7 @@ public sealed interface Durability {
                     fromConstructor,
                     isDeclaredState,
                     isQueryable,
+                    isSensitive,
                     rejectsNull,
                     found,
                     origin);

@@ -21,6 +21,7 @@ import dev.casty.processor.read.element.Members;
 import dev.casty.processor.read.element.StableNames;
 import dev.casty.processor.read.element.TypeHierarchy;
 import dev.casty.processor.read.handler.MethodReader;
+import dev.casty.processor.read.type.MarkReader;
 import dev.casty.processor.read.type.TypeReader;
 import dev.casty.processor.read.type.TypeTableReader;
 import dev.casty.processor.read.type.TypeUse;
@@ -125,6 +126,7 @@ final class DurabilityReader {
     }
 
     private List<Field> fields(TypeElement holder, TypeHierarchy hierarchy, Set<String> excluded) {
+        table.addMarksOf(holder);
         var fields = new ArrayList<Field>();
         var names = new HashSet<String>();
         for (var type : hierarchy.classes()) {
@@ -156,6 +158,7 @@ final class DurabilityReader {
                 isFinal && holder.equals(actor) && isConstructorParameter(field, use),
                 Annotations.suppresses(field, PROVIDED_STATE),
                 Annotations.has(field, KnownTypes.QUERYABLE),
+                MarkReader.isSensitive(field),
                 KotlinClass.nullability(field).rejectsNull(),
                 Durability.Sharing.NONE,
                 types.origin(field));

@@ -48,6 +48,7 @@ public enum Code {
     MISSING_MIGRATION("0228", "The migrations don't match the stored versions"),
     RENAMED_ACTOR("0229", "A durable actor may have been renamed"),
     RECOMPUTED_PROPERTY("0231", "A Kotlin property is not serialized"),
+    UNERASABLE_VALUE("0232", "An erasure can't remove a sensitive value"),
 
     UNION_OVERLAP("0301", "Two union members accept the same message"),
     UNION_MEMBER("0302", "A union member is not an actor"),

@@ -22,7 +22,7 @@ import dev.casty.runtime.durable.effects.context.EffectHost;
 import dev.casty.runtime.durable.effects.context.EffectMessage;
 import dev.casty.runtime.durable.effects.context.ReceiverLocator;
 import dev.casty.runtime.durable.effects.stream.EventReads;
-import dev.casty.runtime.storage.readmodel.LogStore;
+import dev.casty.runtime.storage.readmodel.StoredCopies;
 import dev.casty.spi.ActorPlan;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.SagaActor;
@@ -278,8 +278,8 @@ final class CellEffects implements EffectHost {
     }
 
     @Override
-    public @Nullable LogStore logStore() {
-        return cell.type().events() == null ? null : cell.environment().logStore();
+    public @Nullable StoredCopies storedCopies() {
+        return cell.environment().storedCopies();
     }
 
     @Override
@@ -320,6 +320,13 @@ final class CellEffects implements EffectHost {
     @Override
     public @Nullable SagaProgress sagaProgress() {
         return cell.instanceIfAny() instanceof SagaActor<?> saga ? saga.sagaProgress() : null;
+    }
+
+    @Override
+    public void sagaProgress(SagaProgress progress) {
+        if (cell.instanceIfAny() instanceof SagaActor<?> saga) {
+            saga.sagaProgress(progress);
+        }
     }
 
     @Override

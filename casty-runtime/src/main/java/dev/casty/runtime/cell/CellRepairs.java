@@ -4,6 +4,7 @@ import dev.casty.inspect.EffectReport;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.durable.Persistence;
+import dev.casty.runtime.durable.effects.erasure.Erasure;
 import dev.casty.runtime.durable.effects.repair.ActorRepair;
 import dev.casty.runtime.durable.effects.repair.EffectListing;
 import dev.casty.runtime.durable.parts.PendingErasure;
@@ -15,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /** An operator's requests to an actor in memory. Each runs between two messages. The methods are thread-safe. */
 public final class CellRepairs {
+    /** The result of erasing a name that has neither a state nor a logged event. */
+    public static final String NOTHING_STORED = "nothing is stored under this name";
+
     private CellRepairs() {}
 
     /** Returns whether a cell may read or write its state. */
@@ -66,28 +70,32 @@ public final class CellRepairs {
                 return;
             }
             var effects = CellEffects.of(cell, persistence);
-            if (erases) {
-                effects.eraseAtEnd();
-            }
-            var parts = persistence.state().partsIfAny();
-            int pending = erases && parts != null ? new PendingErasure(parts).countPending() : 0;
+            var erasure = erases ? effects.eraseAtEnd() : null;
+            var committed = new CompletableFuture<String>();
             effects.commit(new DeferredEffect() {
                 @Override
                 public void release() {
-                    result.complete(
-                            pending == 0
-                                    ? ""
-                                    : "it was erased, but " + pending
-                                            + " of its pending effects still have their values. Repeat this when they"
-                                            + " are done");
+                    committed.complete("");
                 }
 
                 @Override
                 public void refuse(String reason, Throwable cause) {
-                    result.complete(Descriptions.describe(cause));
+                    committed.complete(Descriptions.describe(cause));
                 }
             });
+            var outcome = erasure == null ? "" : outcomeOf(erasure, persistence);
+            committed.thenAccept(failure -> result.complete(failure.isEmpty() ? outcome : failure));
         });
+    }
+
+    private static String outcomeOf(Erasure erasure, Persistence persistence) {
+        var parts = persistence.state().partsIfAny();
+        int pending = parts == null ? 0 : new PendingErasure(parts).countPending();
+        if (pending > 0) {
+            return "it was erased, but " + pending + " of its pending effects or dead letters still have their values."
+                    + " Repeat this when they are done or dropped";
+        }
+        return erasure.hasFoundData() ? "" : NOTHING_STORED;
     }
 
     private static @Nullable Persistence loaded(Cell cell) {

@@ -9,6 +9,7 @@ import dev.casty.runtime.cell.spawn.SpawnRules;
 import dev.casty.runtime.durable.effects.context.SystemEffects;
 import dev.casty.runtime.durable.effects.limit.Limits;
 import dev.casty.runtime.storage.readmodel.LogStore;
+import dev.casty.runtime.storage.readmodel.StoredCopies;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Target;
 import java.util.List;
@@ -40,6 +41,11 @@ public interface Environment extends SenderSystem, SpawnRules.Resources {
 
     /** Returns the event log, or null if the journal has none. */
     default @Nullable LogStore logStore() {
+        return null;
+    }
+
+    /** Returns what an erasure has to reach outside the states, or null if there is nothing. */
+    default @Nullable StoredCopies storedCopies() {
         return null;
     }
 

@@ -66,6 +66,11 @@ public final class LoadedState {
         decode(entries).restore(other);
     }
 
+    /** Returns the names of the stored fields that the class lacks. */
+    public List<String> unknownFields() {
+        return tracker == null ? List.of() : tracker.unknownFields();
+    }
+
     /** Whether SQL can query the state. */
     boolean isQueryable() {
         return type.queryable() != null;

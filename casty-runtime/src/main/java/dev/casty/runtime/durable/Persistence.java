@@ -290,7 +290,7 @@ public final class Persistence {
             return false;
         }
         actor.beforeTombstone();
-        writer.writeTombstone(current, state.isQueryable());
+        writer.writeTombstone(current, state.isQueryable() || rewrite != null);
         return true;
     }
 

@@ -62,7 +62,7 @@ final class StateWriter {
             beginIncarnation(state, instance, changes);
             return;
         }
-        if (state.isMigrated() || state.isRevertUnwritten() || beginsWithSnapshot()) {
+        if (state.needsSnapshot() || beginsWithSnapshot()) {
             replace(state, state.snapshot(instance).get(), changes.queryable());
             state.migrationWritten();
             return;
@@ -83,13 +83,16 @@ final class StateWriter {
 
     /** Replaces all entries by a snapshot with the changes so far, or by a tombstone if there is no instance. */
     void writeSnapshot(StateTracker<Object> state, @Nullable Object instance) {
-        rewrite(state, instance, () -> {});
+        rewrite(state, instance, null, () -> {});
     }
 
     /** Like {@link #writeSnapshot}, and also removes the old values from the parts and the SQL rows. */
     void erase(StateTracker<Object> state, @Nullable Object instance, Rewrite erasure) {
-        state.forgetOriginals();
-        rewrite(state, instance, () -> {
+        if (instance != null) {
+            state.eraseUnknown(instance, actor.behaviors());
+        }
+        // An earlier release of the class may have been queryable.
+        rewrite(state, instance, () -> QueryableState.DELETED, () -> {
             erasure.apply();
             if (instance != null && !state.isDeleted()) {
                 state.rewriteRow(instance);
@@ -97,7 +100,12 @@ final class StateWriter {
         });
     }
 
-    private void rewrite(StateTracker<Object> state, @Nullable Object instance, Runnable beforeSnapshot) {
+    /** {@code otherwise} is written if the state is not queryable. */
+    private void rewrite(
+            StateTracker<Object> state,
+            @Nullable Object instance,
+            @Nullable Supplier<QueryableState> otherwise,
+            Runnable beforeSnapshot) {
         var changes = instance == null ? null : state.changes(instance, actor.behaviors(), null);
         if (changes == null && !stored) {
             return;
@@ -109,9 +117,10 @@ final class StateWriter {
         beforeSnapshot.run();
         state.parts().accept();
         if (instance == null || state.isDeleted()) {
-            replace(state, state.tombstone(), null);
+            replace(state, state.tombstone(), otherwise);
         } else {
-            replace(state, state.snapshot(instance).get(), state.queryable(instance));
+            var queryable = state.queryable(instance);
+            replace(state, state.snapshot(instance).get(), queryable == null ? otherwise : queryable);
             state.migrationWritten();
         }
     }

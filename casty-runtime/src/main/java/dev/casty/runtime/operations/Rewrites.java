@@ -41,7 +41,7 @@ record Rewrites(NodeCalls calls, ActorAccess actors, Supplier<TypeIndex> types) 
                 : Optional.of(path + ": " + (results.isEmpty() ? absence : results.getFirst()));
     }
 
-    private String pathOf(String nameOrPath) {
+    String pathOf(String nameOrPath) {
         var name = LogRecord.emitterOf(nameOrPath);
         var key = actors.classes().keyOf(name);
         return key == null

@@ -224,14 +224,8 @@ public final class SystemOperations implements Operations {
 
     @Override
     public CompletableFuture<RepairResult> erase(String path) {
-        var paths = List.of(path);
-        return steps.start(() -> rewrites.rewrite(paths, 0))
-                .thenCompose(problems -> scrub().thenApply(scrubbed -> new RepairResult(
-                        1 - problems.size(),
-                        0,
-                        problems.size(),
-                        Stream.concat(problems.stream(), scrubbed.problems().stream())
-                                .toList())));
+        Objects.requireNonNull(path, "path");
+        return steps.start(() -> new OperatorErasure(this, rewrites).run(path));
     }
 
     @Override

@@ -35,6 +35,7 @@ import dev.casty.runtime.readmodel.projection.SystemProjections;
 import dev.casty.runtime.readmodel.query.SystemQueries;
 import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.ReadModels;
+import dev.casty.runtime.storage.readmodel.StoredCopies;
 import dev.casty.runtime.time.Clock;
 import dev.casty.runtime.time.Scheduler;
 import dev.casty.spi.ActorType;
@@ -169,6 +170,11 @@ final class CellEnvironment implements Environment {
     @Override
     public @Nullable LogStore logStore() {
         return host == null || journal instanceof StoredPaths ? ReadModels.logOf(journal) : null;
+    }
+
+    @Override
+    public @Nullable StoredCopies storedCopies() {
+        return host == null || journal instanceof StoredPaths ? ReadModels.copiesOf(journal) : null;
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.casty.journal.tool.value.MessagePackFormatter;
 import dev.casty.journal.tool.value.PrintLimits;
 import dev.casty.runtime.durable.inspection.StoredParts;
 import dev.casty.runtime.durable.inspection.StoredState;
+import dev.casty.runtime.durable.signature.JoinedSignatures;
 import dev.casty.runtime.durable.signature.Signatures;
 import dev.casty.runtime.durable.tracked.RawEdits;
 import io.netty.buffer.Unpooled;
@@ -16,7 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** An actor's fields, reminders and deliveries, reconstructed from its journal entries for printing and export. */
 public final class ActorState {
@@ -78,11 +79,12 @@ public final class ActorState {
         }
         var fields = state.fields();
         if (state.hasSignatures()) {
-            var all = fields.stream().map(state::signature).collect(Collectors.joining());
-            snapshot.putSignatures(
-                    SIGNATURES,
-                    all + (state.hasBehaviors() ? state.signature(StoredState.BEHAVIORS) : ""),
-                    fields.contains(SAVED_STATE));
+            var names = Stream.concat(
+                    fields.stream(), state.hasBehaviors() ? Stream.of(StoredState.BEHAVIORS) : Stream.empty());
+            var all = JoinedSignatures.of(names.map(state::signature).toList());
+            Stream.of(all.marks(), all.types())
+                    .filter(Objects::nonNull)
+                    .forEach(each -> snapshot.putSignatures(SIGNATURES, each, fields.contains(SAVED_STATE)));
         }
         state.keys().forEach(name -> {
             var base = serialized(name);

@@ -93,17 +93,19 @@ public final class CodecTable {
         return switch (shape) {
             case Product(var components)
             when components.isEmpty() ->
-                compose(plain, CodeBlock.of("$T.empty($T::new)", RuntimeTypes.CODECS, Erasure.of(plain)));
+                compose(
+                        plain,
+                        checked(type, CodeBlock.of("$T.empty($T::new)", RuntimeTypes.CODECS, Erasure.of(plain))));
             case Singleton singleton ->
                 compose(plain, CodeBlock.of("$T.empty(() -> $T.INSTANCE)", RuntimeTypes.CODECS, plain));
             case Product product -> {
-                var own = nest(plain);
+                var own = nest(plain, type);
                 var data = types.dataClass(type).orElse(null);
                 unwritten.add(() -> classes.add(ProductCodecWriter.write(this, own, plain, product, data)));
                 yield reference(plain);
             }
             case Sum sum -> {
-                var own = nest(plain);
+                var own = nest(plain, type);
                 unwritten.add(() -> classes.add(SumCodecWriter.write(this, own, plain, sum)));
                 yield reference(plain);
             }
@@ -209,13 +211,26 @@ public final class CodecTable {
     }
 
     // private static final Codec<Point> POINT = new PointCodec();
-    private String nest(TypeName type) {
+    private String nest(TypeName type, TypeName declared) {
         var name = nameOf(type);
         var own = names.newName(name.substring(0, Math.min(name.length(), MAX_TYPE_NAME)) + "Codec");
         var constant = names.newName(CodecNames.constant(name));
         constants.put(type, constant);
-        named.add(field(type, constant, CodeBlock.of("new $T()", holder.nestedClass(own))));
+        named.add(field(type, constant, checked(declared, CodeBlock.of("new $T()", holder.nestedClass(own)))));
         return own;
+    }
+
+    // Codecs.ofRecord(Money.class, 2, new MoneyCodec())
+    private CodeBlock checked(TypeName type, CodeBlock codec) {
+        return types.shape(type) instanceof Product(var components)
+                        && types.marks().isSeparateRecord(type)
+                ? CodeBlock.of(
+                        "$T.ofRecord($T.class, $L, $L)",
+                        RuntimeTypes.CODECS,
+                        Erasure.of(type),
+                        components.size(),
+                        codec)
+                : codec;
     }
 
     /** A class nested in the generated class is named without its enclosing classes. */

@@ -59,7 +59,11 @@ public final class ExceptionsWriter {
                 new Product(exception.parts().stream()
                         .map(each -> new Component(each.name(), each.name(), each.type()))
                         .toList())));
-        return new TypeTable(shapes, actor.types().sensitive(), actor.types().kotlin());
+        return new TypeTable(
+                shapes,
+                actor.types().sensitive(),
+                actor.types().kotlin(),
+                actor.types().marks());
     }
 
     // .exception(OutOfStock.class, "shop.OutOfStock", ExceptionCodec.of(

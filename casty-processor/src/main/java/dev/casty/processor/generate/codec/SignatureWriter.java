@@ -9,9 +9,12 @@ import dev.casty.processor.model.Durability.BehaviorState;
 import dev.casty.processor.model.FollowedType;
 import dev.casty.processor.model.declaration.Parameter;
 import dev.casty.processor.model.type.JdkTypes;
+import dev.casty.processor.model.type.KotlinType.Argument;
+import dev.casty.processor.model.type.KotlinType.DataClass;
 import dev.casty.processor.model.type.TypeShape;
 import dev.casty.processor.model.type.TypeShape.AnyReference;
 import dev.casty.processor.model.type.TypeShape.Array;
+import dev.casty.processor.model.type.TypeShape.Component;
 import dev.casty.processor.model.type.TypeShape.Custom;
 import dev.casty.processor.model.type.TypeShape.Enumeration;
 import dev.casty.processor.model.type.TypeShape.Plain;
@@ -38,6 +41,14 @@ public final class SignatureWriter {
 
     /** A signature must fit into a string constant of a class file. */
     private static final int MAX_CHARS = 16_000;
+
+    private static final int MAX_MARK_CHARS = 5_000;
+
+    private static final char SENSITIVE = '*';
+    private static final char REQUIRED = '!';
+    private static final char DROPPED = '-';
+    private static final char BOXED = '?';
+    private static final char DEFAULTED = '=';
 
     private static final Map<String, String> VALUES = Map.ofEntries(
             entry("boolean", "Z"),
@@ -73,6 +84,7 @@ public final class SignatureWriter {
 
     private final TypeTable types;
     private final StringBuilder text = new StringBuilder();
+    private final StringBuilder marks = new StringBuilder("|");
     /** The numbers of the records and sealed types seen so far. A repeated type is written as a back reference. */
     private final Map<TypeName, Integer> backReferences = new HashMap<>();
 
@@ -83,7 +95,15 @@ public final class SignatureWriter {
     }
 
     public static String of(TypeTable types, TypeName type) {
+        return of(types, type, false);
+    }
+
+    /** Returns the signature of a field, which may be sensitive as a whole. */
+    public static String of(TypeTable types, TypeName type, boolean isSensitive) {
         var writer = new SignatureWriter(types);
+        if (isSensitive) {
+            writer.marks.append(SENSITIVE).append(':');
+        }
         writer.write(type);
         return writer.text();
     }
@@ -101,18 +121,16 @@ public final class SignatureWriter {
         }
         writer.end(')');
         boolean hasParts =
-                parameters.stream().anyMatch(each -> of(types, each.type()).length() > 1);
+                parameters.stream().anyMatch(each -> of(types, each.type()).indexOf('|') > 1);
         return hasParts ? Optional.of(writer.text()) : Optional.empty();
     }
 
-    /** Returns the signature of the behaviors that have persisted fields, in the form of a sealed type. */
+    /** Returns the signature of the behaviors with their persisted fields, in the form of a sealed type. */
     public static String ofBehaviors(TypeTable types, List<BehaviorState> behaviors) {
         var writer = new SignatureWriter(types);
         writer.begin('<');
         for (var each : behaviors) {
-            if (!each.restoredFields().isEmpty()) {
-                writer.write(each);
-            }
+            writer.write(each);
         }
         writer.end('>');
         return writer.text();
@@ -132,8 +150,15 @@ public final class SignatureWriter {
 
     private void write(BehaviorState behavior) {
         name(behavior.stableName());
-        begin('(');
+        int group = begin('(');
+        markDropped(group, behavior.declaration().name());
         for (var each : behavior.restoredFields()) {
+            mark(SENSITIVE, group, each.stableName(), each.isSensitive());
+            mark(
+                    BOXED,
+                    group,
+                    each.stableName(),
+                    each.type().withoutAnnotations().isBoxedPrimitive());
             name(each.stableName());
             write(each.type());
         }
@@ -141,7 +166,42 @@ public final class SignatureWriter {
     }
 
     private String text() {
-        return text.length() > MAX_CHARS ? UNKNOWN : text.toString();
+        if (text.length() > MAX_CHARS) {
+            return UNKNOWN;
+        }
+        return marks.length() > MAX_MARK_CHARS ? text.toString() : text.toString() + marks;
+    }
+
+    private void markComponents(int group, TypeName type, List<Component> components) {
+        markDropped(group, type);
+        for (var each : components) {
+            mark(SENSITIVE, group, each.stableName(), each.isSensitive());
+            mark(REQUIRED, group, each.stableName(), each.isRequired());
+            mark(
+                    BOXED,
+                    group,
+                    each.stableName(),
+                    each.type().withoutAnnotations().isBoxedPrimitive());
+        }
+        for (var each : types.dataClass(type).map(DataClass::properties).orElse(List.of())) {
+            boolean hasOwnValue = each.hasDefault() || !(each.restore() instanceof Argument);
+            mark(DEFAULTED, group, each.component().stableName(), hasOwnValue);
+        }
+    }
+
+    private void markDropped(int group, TypeName type) {
+        types.marks().droppedFrom(type).forEach(each -> mark(DROPPED, group, each, true));
+    }
+
+    // *0.email:
+    private void mark(char mark, int group, String name, boolean applies) {
+        if (applies) {
+            marks.append(mark)
+                    .append(group)
+                    .append('.')
+                    .append(escaped(name, ':'))
+                    .append(':');
+        }
     }
 
     private void write(TypeName annotated) {
@@ -176,11 +236,12 @@ public final class SignatureWriter {
                 }
             }
             case Singleton singleton -> {
-                begin(type, '(');
+                markDropped(begin(type, '('), type);
                 end(')');
             }
             case Product(var components) -> {
-                begin(type, '(');
+                int group = begin(type, '(');
+                markComponents(group, type, components);
                 for (var each : components) {
                     name(each.stableName());
                     write(each.type());
@@ -188,8 +249,9 @@ public final class SignatureWriter {
                 end(')');
             }
             case Sum(var alternatives, var isAbstract) -> {
-                begin(type, '<');
+                int group = begin(type, '<');
                 for (var each : alternatives) {
+                    mark(SENSITIVE, group, each.stableName(), types.marks().isSensitive(each.type()));
                     name(each.stableName());
                     write(each.type());
                 }
@@ -209,14 +271,15 @@ public final class SignatureWriter {
         text.append(VALUES.getOrDefault(plain.toString(), UNKNOWN));
     }
 
-    private void begin(TypeName type, char bracket) {
+    private int begin(TypeName type, char bracket) {
         backReferences.put(type, groups);
-        begin(bracket);
+        return begin(bracket);
     }
 
-    private void begin(char bracket) {
-        groups++;
+    /** Starts a record or sealed type, and returns its number. */
+    private int begin(char bracket) {
         text.append(bracket);
+        return groups++;
     }
 
     private void end(char bracket) {

@@ -55,16 +55,13 @@ final class BehaviorStateWriter {
 
     void emit(TypeSpec.Builder state) {
         if (!persisted.isEmpty()) {
-            state.addMethod(write()).addMethod(read());
-        }
-        if (persisted.stream().anyMatch(each -> !each.fields().isEmpty())) {
-            state.addMethod(signature());
+            state.addMethod(write()).addMethod(read()).addMethod(signature());
         }
     }
 
     // @Override
     // public String behaviorSignature() {
-    //     return "<CheckedOut:(at:i)>";
+    //     return "<CheckedOut:(at:i)>|";
     // }
     private MethodSpec signature() {
         return SourceFile.overriding("behaviorSignature", ClassName.get(String.class))

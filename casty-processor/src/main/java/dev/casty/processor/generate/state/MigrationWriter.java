@@ -256,6 +256,6 @@ final class MigrationWriter {
     }
 
     private String signature(Component field) {
-        return SignatureWriter.of(actor.types(), field.type());
+        return SignatureWriter.of(actor.types(), field.type(), field.isSensitive());
     }
 }

@@ -62,6 +62,12 @@ public final class StateWriter {
         if (durable.isCustom() || !durable.persisted().isEmpty()) {
             state.addMethod(signatures());
         }
+        var dropped = actor.types().marks().droppedFrom(actor.declaration().name());
+        if (!dropped.isEmpty()) {
+            state.addMethod(SourceFile.overriding("dropped", ParameterizedTypeName.get(Set.class, String.class))
+                    .addStatement("return $L", setOf(dropped.stream()))
+                    .build());
+        }
         if (durable.isCustom()) {
             addCustom(durable.saves().get(0), durable.loads().get(0), state);
         } else {
@@ -95,19 +101,22 @@ public final class StateWriter {
     // @Override
     // public String signature(int field) {
     //     return switch (field) {
-    //         case 0 -> "{T(quantity:Inote:T)";
-    //         case 1 -> "i";
+    //         case 0 -> "{T(quantity:Inote:T)|*0.note:";
+    //         case 1 -> "i|";
     //         default -> super.signature(field);
     //     };
     private MethodSpec signatures() {
-        var types = durable.isCustom()
-                ? List.of(durable.saves().get(0).returnType())
-                : durable.inRecoveryOrder().stream().map(Field::type).toList();
+        var signatures = durable.isCustom()
+                ? List.of(SignatureWriter.of(
+                        codecs.types(), durable.saves().get(0).returnType()))
+                : durable.inRecoveryOrder().stream()
+                        .map(each -> SignatureWriter.of(codecs.types(), each.type(), each.isSensitive()))
+                        .toList();
         var method =
                 SourceFile.overriding("signature", ClassName.get(String.class)).addParameter(TypeName.INT, "field");
         method.addCode("return switch (field) {\n$>");
-        for (int field = 0; field < types.size(); field++) {
-            method.addStatement("case $L -> $S", field, SignatureWriter.of(codecs.types(), types.get(field)));
+        for (int field = 0; field < signatures.size(); field++) {
+            method.addStatement("case $L -> $S", field, signatures.get(field));
         }
         return method.addStatement("default -> super.signature(field)")
                 .addCode("$<};\n")

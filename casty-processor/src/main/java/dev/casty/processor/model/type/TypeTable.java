@@ -17,7 +17,10 @@ import java.util.TreeSet;
  * @param kotlin additional facts about the Kotlin classes among the entries
  */
 public record TypeTable(
-        Map<TypeName, TypeShape> shapes, SortedSet<String> sensitive, Map<TypeName, KotlinType> kotlin) {
+        Map<TypeName, TypeShape> shapes,
+        SortedSet<String> sensitive,
+        Map<TypeName, KotlinType> kotlin,
+        TypeMarks marks) {
     public TypeTable {
         shapes = Map.copyOf(shapes);
         kotlin = Map.copyOf(kotlin);
@@ -26,7 +29,7 @@ public record TypeTable(
 
     /** Creates a table without sensitive fields or Kotlin classes. */
     public TypeTable(Map<TypeName, TypeShape> shapes) {
-        this(shapes, Collections.emptySortedSet(), Map.of());
+        this(shapes, Collections.emptySortedSet(), Map.of(), TypeMarks.NONE);
     }
 
     /** Returns the facts about a Kotlin class; empty for other types, and for a class that has a custom codec. */

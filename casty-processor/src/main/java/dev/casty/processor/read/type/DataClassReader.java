@@ -215,7 +215,7 @@ final class DataClassReader {
             return;
         }
         types.recordUse(reader);
-        var component = ComponentMarks.of(
+        var component = MarkReader.component(
                 field.<Element>map(each -> each).orElse(reader),
                 property.name(),
                 field.map(each -> StableNames.of(each, property.name())).orElse(property.name()),

@@ -64,6 +64,7 @@ public final class TypeTableReader {
     private final TypeReader types;
     private final TypeElement owner;
     private final CodecReader codecs;
+    private final MarkReader marks;
     private final Map<TypeName, TypeShape> shapes = new HashMap<>();
     private final Map<TypeName, KotlinType> kotlinTypes = new HashMap<>();
     private final Set<TypeElement> kotlinClasses = new LinkedHashSet<>();
@@ -78,6 +79,12 @@ public final class TypeTableReader {
         this.types = types;
         this.owner = owner;
         this.codecs = new CodecReader(compilation, types, owner);
+        marks = new MarkReader(owner);
+    }
+
+    /** Reads the marks of an actor or behavior, whose fields are stored. */
+    public void addMarksOf(TypeElement holder) {
+        marks.add(holder, new TypeShape.Opaque());
     }
 
     /** Queues a type for reading, and returns its name. */
@@ -101,6 +108,7 @@ public final class TypeTableReader {
 
     /** Reads the queued types and returns the table. */
     public TypeTable read() {
+        addMarksOf(owner);
         while (!pending.isEmpty()) {
             var next = pending.remove();
             noteSensitive(next);
@@ -114,8 +122,10 @@ public final class TypeTableReader {
             } else if (!shapes.containsKey(name)) {
                 shapes.put(name, shape(next));
             }
+            var shape = requireNonNull(shapes.get(name), "shape");
+            compilation.classOf(next.type()).ifPresent(each -> marks.add(each, shape));
         }
-        return new TypeTable(shapes, sensitive, kotlinTypes);
+        return new TypeTable(shapes, sensitive, kotlinTypes, marks.marks());
     }
 
     /** Values are redacted by stable name. The components of a sensitive record are added under their own names. */
@@ -135,7 +145,9 @@ public final class TypeTableReader {
     }
 
     private static boolean isSensitive(Element element) {
-        return Annotations.find(element, KnownTypes.SENSITIVE).isPresent();
+        return element instanceof TypeElement type
+                ? MarkReader.isSensitiveClass(type)
+                : Annotations.has(element, KnownTypes.SENSITIVE);
     }
 
     /** Counts the type names in a type, including its arguments. */
@@ -309,7 +321,7 @@ public final class TypeTableReader {
         var components = new ArrayList<Component>();
         for (var each : element.getRecordComponents()) {
             var use = add(componentType(type, each), each);
-            components.add(ComponentMarks.of(each, each.getSimpleName().toString(), StableNames.of(each), use));
+            components.add(MarkReader.component(each, each.getSimpleName().toString(), StableNames.of(each), use));
             if (isSensitive(element)) {
                 sensitive.add(StableNames.of(each));
             }

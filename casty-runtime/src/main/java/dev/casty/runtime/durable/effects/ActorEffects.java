@@ -15,6 +15,7 @@ import dev.casty.runtime.durable.effects.context.EffectHost;
 import dev.casty.runtime.durable.effects.context.EffectMessage;
 import dev.casty.runtime.durable.effects.context.StashedEffects;
 import dev.casty.runtime.durable.effects.context.SystemEffects;
+import dev.casty.runtime.durable.effects.erasure.Erasure;
 import dev.casty.runtime.durable.effects.outbox.CallSender;
 import dev.casty.runtime.durable.effects.outbox.OutboxSender;
 import dev.casty.runtime.durable.effects.outbox.RunningRepairs;
@@ -137,11 +138,10 @@ public final class ActorEffects {
     }
 
     /** Makes the running handler end with an erasure. */
-    public void eraseAtEnd() {
-        if (saga != null) {
-            saga.beforeErasure();
-        }
-        activation.host.persistence().eraseAtEnd(new Erasure(activation));
+    public Erasure eraseAtEnd() {
+        var erasure = new Erasure(activation, saga == null ? () -> {} : saga::erase);
+        activation.host.persistence().eraseAtEnd(erasure);
+        return erasure;
     }
 
     public ReminderSchedule reminderSchedule() {
@@ -272,7 +272,7 @@ public final class ActorEffects {
             requests().expiry.removeExpired();
         }
         if (isCurrent() && activation.parts.hasRequests()) {
-            new Erasure(activation).finishEffects();
+            Erasure.finishEffects(activation);
         }
         if (isCurrent()
                 && activation.parts.hasEvents()

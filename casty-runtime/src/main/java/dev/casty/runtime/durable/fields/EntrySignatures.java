@@ -1,5 +1,6 @@
 package dev.casty.runtime.durable.fields;
 
+import dev.casty.runtime.durable.signature.JoinedSignatures;
 import dev.casty.runtime.durable.signature.Signatures;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,15 +30,11 @@ final class EntrySignatures {
         add(Signatures.UNKNOWN, any -> {});
     }
 
-    /** Splits the concatenated signatures, and passes each to its value's callback. */
-    void distribute(String signatures) {
-        int offset = 0;
-        for (var each : values) {
-            var found = signatures.startsWith(each.expected(), offset)
-                    ? each.expected()
-                    : signatures.substring(offset, Signatures.end(signatures, offset));
-            each.callback().accept(found);
-            offset += found.length();
+    /** Splits the signatures, and passes each to its value's callback. */
+    void distribute(JoinedSignatures signatures) {
+        var found = signatures.split(values.stream().map(Value::expected).toList());
+        for (int i = 0; i < found.size(); i++) {
+            values.get(i).callback().accept(found.get(i));
         }
     }
 }

@@ -4,6 +4,7 @@ import dev.casty.StateException;
 import dev.casty.codec.CodecException;
 import dev.casty.runtime.durable.format.FieldChange;
 import dev.casty.runtime.durable.format.StateEncoder;
+import dev.casty.runtime.durable.raw.Placeholders;
 import dev.casty.runtime.durable.signature.Signatures;
 import dev.casty.runtime.durable.tracked.EditRecorder;
 import dev.casty.runtime.durable.tracked.EditReplay;
@@ -102,6 +103,16 @@ abstract class FieldTracker<A> {
         edits = all;
     }
 
+    /** Returns the loaded value if another type has written it, or else null. The field must not be restored yet. */
+    final @Nullable StoredField loadedAsOtherType() {
+        if (encoding == null || storedSignature == null || !hasNewSignature()) {
+            return null;
+        }
+        var loaded = new StoredField(encoding, storedSignature);
+        loaded.edits.addAll(edits == null ? List.of() : edits);
+        return loaded;
+    }
+
     /** Sets the field of a new instance to the loaded value, and starts tracking it. */
     final void restore(A actor) {
         checkSignature();
@@ -112,7 +123,10 @@ abstract class FieldTracker<A> {
                 edits = null;
                 encoding = null;
             } else if (encoding != null && storedSignature != null) {
-                type.read(actor, field, encoder.reader(encoding));
+                Placeholders.read(encoding, storedSignature, signature(), value -> {
+                    type.read(actor, field, encoder.reader(value));
+                    return actor;
+                });
             }
         } catch (RuntimeException e) { // from a codec, or from the constructor of a decoded value
             throw new StateException(
@@ -255,7 +269,7 @@ abstract class FieldTracker<A> {
 
     /** Returns the encoded value, or null if it is not cached and would exceed {@code maxBytes}. */
     final byte @Nullable [] valueUpTo(int maxBytes, A actor) {
-        var cached = encoding;
+        var cached = hasNewSignature() ? null : encoding; // a loaded value may have components that the class lacks
         return cached == null ? encoder.encodeUpTo(maxBytes, out -> type.write(actor, field, out.ofField())) : cached;
     }
 

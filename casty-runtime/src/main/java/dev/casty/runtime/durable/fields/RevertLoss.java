@@ -2,7 +2,6 @@ package dev.casty.runtime.durable.fields;
 
 import dev.casty.StateException;
 import dev.casty.runtime.actor.telemetry.Descriptions;
-import dev.casty.runtime.durable.fields.StateMigration.StoredField;
 import dev.casty.spi.StateType;
 import java.util.ArrayList;
 import java.util.List;

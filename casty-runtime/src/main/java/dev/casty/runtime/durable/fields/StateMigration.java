@@ -5,13 +5,13 @@ import dev.casty.codec.CodecException;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.runtime.durable.format.StateEncoder;
+import dev.casty.runtime.durable.raw.UnknownComponents;
 import dev.casty.runtime.durable.signature.Signatures;
 import dev.casty.runtime.durable.tracked.EditReplay;
 import dev.casty.runtime.durable.tracked.RawEdits;
 import dev.casty.spi.Recorder;
 import dev.casty.spi.StateType;
 import dev.casty.spi.StoredFields;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -39,15 +39,6 @@ final class StateMigration implements StoredFields {
     /** The fields that migrations have asked for but not found, and for which they declare no default. */
     private final SortedSet<String> lacking = new TreeSet<>();
 
-    /** A field's last complete value, the edits that followed it, and the signature of its type. */
-    static final class StoredField {
-        /** Empty if the journal contains only edits. */
-        byte[] value = {};
-
-        final List<byte[]> edits = new ArrayList<>();
-        String signature = Signatures.UNKNOWN;
-    }
-
     StateMigration(StateType<?> type, StateEncoder encoder) {
         this(type, encoder, new HashMap<>());
     }
@@ -59,11 +50,9 @@ final class StateMigration implements StoredFields {
     }
 
     void load(String name, byte[] value, EntrySignatures signatures) {
-        var field = fields.computeIfAbsent(name, any -> new StoredField());
-        field.value = value;
-        field.edits.clear();
         int number = type.numberOf(name);
-        signatures.add(number < 0 ? Signatures.UNKNOWN : type.signature(number), each -> field.signature = each);
+        fields.computeIfAbsent(name, any -> new StoredField())
+                .load(value, number < 0 ? Signatures.UNKNOWN : type.signature(number), signatures);
     }
 
     void loadEdits(String name, byte[] edits) {
@@ -93,8 +82,12 @@ final class StateMigration implements StoredFields {
         return needsSnapshot;
     }
 
-    /** Migrates the stored fields to the class's version, and loads the result into the trackers. */
-    void migrateInto(List<? extends FieldTracker<?>> trackers, boolean isTombstone, int versionToWrite) {
+    /** Migrates the stored fields to the class's version, and loads the result into the trackers or {@code others}. */
+    void migrateInto(
+            List<? extends FieldTracker<?>> trackers,
+            Map<String, StoredField> others,
+            boolean isTombstone,
+            int versionToWrite) {
         // A later version's tombstone must not keep the state that replaces it from being restored.
         if (storedVersion > type.version() && !isTombstone) {
             throw new StateException(
@@ -110,6 +103,8 @@ final class StateMigration implements StoredFields {
             int number = type.numberOf(name);
             if (number >= 0) {
                 load(field, trackers.get(number));
+            } else {
+                others.put(name, field);
             }
         });
         fields.clear();
@@ -214,9 +209,21 @@ final class StateMigration implements StoredFields {
         }
         try {
             Signatures.requireReadable(stored.signature, signature);
+            requireKnown(stored, signature);
             return encoder.reader(stored.edits.isEmpty() ? stored.value : replay(stored, codecs));
         } catch (CodecException e) {
             throw new CodecException("the field " + field + " can't be read: " + e.getMessage(), e);
+        }
+    }
+
+    /** Until a migration is final, a later release may still add components to the version that it reads. */
+    private void requireKnown(StoredField stored, String signature) {
+        var components =
+                type.revertsTo() < type.version() ? UnknownComponents.between(stored.signature, signature) : null;
+        var unknown = components == null ? null : components.find(stored.whole());
+        if (unknown != null) {
+            throw new CodecException("it has a value in the component " + unknown + ", which this release doesn't have."
+                    + " Run a release that has it, or discard its values with @Dropped(\"" + unknown + "\")");
         }
     }
 
@@ -230,9 +237,6 @@ final class StateMigration implements StoredFields {
 
     @Override
     public void put(String field, String signature, Consumer<Packer> value) {
-        var stored = new StoredField();
-        stored.value = encoder.encode(out -> value.accept(out.ofField()));
-        stored.signature = signature;
-        fields.put(field, stored);
+        fields.put(field, new StoredField(encoder.encode(out -> value.accept(out.ofField())), signature));
     }
 }

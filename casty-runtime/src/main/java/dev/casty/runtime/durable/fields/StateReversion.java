@@ -1,14 +1,7 @@
 package dev.casty.runtime.durable.fields;
 
-import dev.casty.codec.Packer;
-import dev.casty.codec.Unpacker;
 import dev.casty.runtime.actor.telemetry.Descriptions;
-import dev.casty.runtime.durable.format.EntryWriter;
-import dev.casty.runtime.durable.format.FieldChange;
-import dev.casty.runtime.durable.format.PartChanges;
-import dev.casty.runtime.durable.format.StateDelta;
 import dev.casty.runtime.durable.format.StateEncoder;
-import dev.casty.spi.Detection;
 import dev.casty.spi.StateType;
 import java.util.List;
 import java.util.Objects;
@@ -31,7 +24,7 @@ final class StateReversion<A> {
     private final StateEncoder encoder;
 
     /** The converted fields as of the last change; null until there is one. */
-    private @Nullable SortedMap<String, StateMigration.StoredField> reverted;
+    private @Nullable SortedMap<String, StoredField> reverted;
 
     private boolean isUnwritten;
 
@@ -48,14 +41,12 @@ final class StateReversion<A> {
     }
 
     /** Converts the current fields. If that throws, nothing has changed. */
-    void update(List<FieldTracker<A>> fields, A actor) {
+    void update(List<FieldTracker<A>> fields, A actor, UnknownData unknown) {
         var converted = new StateMigration(type, encoder);
         for (int field = 0; field < fields.size(); field++) {
-            var value = fields.get(field).encodeFully(actor).value();
-            converted.put(
-                    type.key(field).name(),
-                    type.signature(field),
-                    out -> out.buffer().writeBytes(value));
+            var name = type.key(field).name();
+            var value = new StoredField(fields.get(field).encodeFully(actor).value(), type.signature(field));
+            converted.fields().put(name, unknown.fields().getOrDefault(name, value));
         }
         for (int to = type.version() - 1; to >= version; to--) {
             try {
@@ -104,9 +95,7 @@ final class StateReversion<A> {
 
     /** Lets the next snapshot overwrite the values that only the previous release can see. */
     void forgetOriginals() {
-        if (!losses.isEmpty()) {
-            reverted = null;
-        }
+        reverted = null;
         loaded = null;
         losses = List.of();
     }
@@ -115,58 +104,19 @@ final class StateReversion<A> {
         return isUnwritten;
     }
 
-    byte[] snapshot(List<FieldTracker<A>> fields, A actor, byte[] behaviors, @Nullable PartChanges parts) {
+    /** Returns the fields for a snapshot, in a new map. */
+    SortedMap<String, StoredField> takeFields(List<FieldTracker<A>> fields, A actor, UnknownData unknown) {
         if (reverted == null) {
-            update(fields, actor);
+            update(fields, actor, unknown);
         }
-        var stored = Objects.requireNonNull(reverted, "reverted");
-        var values = stored.values().stream()
-                .map(each -> new FieldChange(each.value, false))
-                .toArray(FieldChange[]::new);
         isUnwritten = false;
-        return EntryWriter.write(
-                new Layout(type, stored), version, new StateDelta(values, behaviors, true, true, parts), encoder);
+        var stored = new TreeMap<>(Objects.requireNonNull(reverted, "reverted"));
+        unknown.unknownFields(type)
+                .forEach(each -> stored.putIfAbsent(each, unknown.fields().get(each)));
+        return stored;
     }
 
-    /** Describes the earlier version's fields to the {@link EntryWriter}, which reads no instance. */
-    private static final class Layout extends StateType<Object> {
-        private final StateType<?> current;
-        private final List<String> signatures;
-
-        Layout(StateType<?> current, SortedMap<String, StateMigration.StoredField> fields) {
-            super(fields.keySet().toArray(String[]::new));
-            this.current = current;
-            signatures = fields.values().stream().map(each -> each.signature).toList();
-        }
-
-        @Override
-        public String name() {
-            return current.name();
-        }
-
-        @Override
-        public String signature(int field) {
-            return signatures.get(field);
-        }
-
-        @Override
-        public String behaviorSignature() {
-            return current.behaviorSignature();
-        }
-
-        @Override
-        public Detection detection(int field) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public void write(Object actor, int field, Packer out) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public void read(Object actor, int field, Unpacker in) {
-            throw new UnsupportedOperationException();
-        }
+    int version() {
+        return version;
     }
 }

@@ -18,6 +18,7 @@ import dev.casty.runtime.durable.format.StateDelta;
 import dev.casty.runtime.durable.format.StateEncoder;
 import dev.casty.runtime.durable.json.JsonState;
 import dev.casty.runtime.durable.parts.StateParts;
+import dev.casty.runtime.durable.signature.JoinedSignatures;
 import dev.casty.runtime.durable.signature.Signatures;
 import dev.casty.runtime.durable.tracked.EditRecorder;
 import dev.casty.runtime.storage.readmodel.Attachments;
@@ -27,9 +28,11 @@ import dev.casty.spi.Restored;
 import dev.casty.spi.StateType;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +65,14 @@ public final class StateTracker<A> {
 
     /** Present only for a versioned state, from loading until the journal has it in the class's version. */
     private @Nullable StateMigration migration;
+
+    /** The loaded fields that the class lacks, until the first instance is restored. */
+    private @Nullable Map<String, StoredField> others = new HashMap<>();
+
+    private UnknownData unknown = UnknownData.NONE;
+
+    /** Whether {@link #unknown} has changed, which only a snapshot can store. */
+    private boolean isUnknownUnwritten;
 
     /** Created on first use. */
     private @Nullable StateParts parts;
@@ -112,7 +123,7 @@ public final class StateTracker<A> {
 
     private void loadNext(Unpacker in, byte[] entry) {
         var values = new EntrySignatures();
-        var signatures = "";
+        var signatures = JoinedSignatures.NONE;
         var writer = type.name();
         for (int left = in.unpackMapHeader(); left > 0; left--) {
             var key = in.unpackKey();
@@ -126,8 +137,8 @@ public final class StateTracker<A> {
                     behaviors = value(in, entry);
                     values.add(type.behaviorSignature(), each -> behaviorSignature = each);
                 }
-                case EntryWriter.SIGNATURES -> signatures = in.unpackString();
-                case EntryWriter.EDITS -> signatures += loadEdits(in, entry);
+                case EntryWriter.SIGNATURES -> signatures = signatures.and(in.unpackString());
+                case EntryWriter.EDITS -> signatures = loadEdits(in, entry, signatures);
                 case WAKE_TIME, FormatGuard.KEY -> in.skip();
                 case EntryWriter.ACTIVATION_RECORD,
                         EntryWriter.REMINDERS,
@@ -148,7 +159,7 @@ public final class StateTracker<A> {
         if (!isDeleted()) {
             checkType(writer); // after a deletion, the name is free for any class
         }
-        if (!signatures.isEmpty()) {
+        if (!signatures.types().isEmpty()) {
             values.distribute(signatures);
         }
     }
@@ -169,7 +180,7 @@ public final class StateTracker<A> {
         }
         int number = type.numberOf(name);
         if (number < 0) {
-            values.skip(); // the class no longer has the field
+            other(name).load(value, Signatures.UNKNOWN, values);
         } else {
             var field = fields.get(number);
             field.load(value);
@@ -177,19 +188,23 @@ public final class StateTracker<A> {
         }
     }
 
-    /** Loads the edits of collections, and returns any signatures that are stored among them. */
-    private String loadEdits(Unpacker in, byte[] entry) {
-        var signatures = "";
+    private StoredField other(String name) {
+        return Objects.requireNonNull(others, "others").computeIfAbsent(name, any -> new StoredField());
+    }
+
+    /** Loads the edits of collections, and returns the entry's signatures with any that are stored among them. */
+    private JoinedSignatures loadEdits(Unpacker in, byte[] entry, JoinedSignatures earlier) {
+        var signatures = earlier;
         for (int left = in.unpackMapHeader(); left > 0; left--) {
             var name = in.unpackKey();
             if (name.equals(EntryWriter.SIGNATURES)) {
-                signatures = in.unpackString();
+                signatures = signatures.and(in.unpackString());
             } else if (migration != null) {
                 migration.loadEdits(name, value(in, entry));
             } else if (type.numberOf(name) >= 0) {
                 fields.get(type.numberOf(name)).loadEdits(value(in, entry));
             } else {
-                in.skip();
+                other(name).edits.add(value(in, entry));
             }
         }
         return signatures;
@@ -241,7 +256,11 @@ public final class StateTracker<A> {
 
     /** Restores the state into a new instance and starts tracking it. Returns its behavior stack, bottom first. */
     public List<Restored<?>> restore(A actor) {
-        migrate();
+        if (others != null) {
+            migrate(others);
+            unknown = findUnknown(others);
+            others = null;
+        }
         var reverts = Arrays.equals(behaviors, NO_BEHAVIORS)
                 ? List.<Runnable>of()
                 : fields.stream().map(each -> each.revertToLoaded(actor)).toList();
@@ -257,14 +276,32 @@ public final class StateTracker<A> {
         return stack;
     }
 
-    private void migrate() {
+    private UnknownData findUnknown(Map<String, StoredField> candidates) {
+        for (var each : fields) {
+            var loaded = each.loadedAsOtherType();
+            if (loaded != null) {
+                candidates.put(type.key(each.field).name(), loaded);
+            }
+        }
+        if (!Arrays.equals(behaviors, NO_BEHAVIORS)) {
+            candidates.put(EntryWriter.BEHAVIORS, new StoredField(behaviors, behaviorSignature));
+        }
+        return candidates.isEmpty() ? UnknownData.NONE : UnknownData.among(candidates, type);
+    }
+
+    /** Returns the names of the stored fields that the class lacks, and that snapshots keep. */
+    public List<String> unknownFields() {
+        return unknown.unknownFields(type);
+    }
+
+    private void migrate(Map<String, StoredField> others) {
         var pending = migration;
         if (pending == null || pending.needsSnapshot()) {
             return;
         }
         int version = pending.versionToWrite(isDeleted());
         reversion = version < type.version() ? new StateReversion<>(type, version, encoder, pending.copy()) : null;
-        pending.migrateInto(fields, isDeleted(), version);
+        pending.migrateInto(fields, others, isDeleted(), version);
         if (!pending.needsSnapshot()) {
             isTypeStored &=
                     !pending.isOutdated(version); // no fields to convert, but the first ones must carry their version
@@ -290,21 +327,30 @@ public final class StateTracker<A> {
         return lacking;
     }
 
-    /** Prepares for an erasure, which also covers the stored values that a revertible migration has not taken over. */
-    public void forgetOriginals() {
+    /**
+     * Prepares for an erasure, which also covers stored values that the instance doesn't have. A snapshot must follow.
+     *
+     * @throws StateException if the instance has lost a record with an unknown component that is not sensitive
+     */
+    public void eraseUnknown(A actor, List<Behavior> stack) {
+        unknown = unknown.erased(
+                name -> name.equals(EntryWriter.BEHAVIORS)
+                        ? encoder.encode(out -> write(stack, out))
+                        : fields.get(type.numberOf(name)).encodeFully(actor).value(),
+                type);
         if (reversion != null) {
             reversion.forgetOriginals();
         }
     }
 
     /** Whether the next entry with fields must be a snapshot, because the journal has an older version of them. */
-    public boolean isMigrated() {
+    private boolean isMigrated() {
         return migration != null && migration.needsSnapshot();
     }
 
-    /** Whether the next entry must be a snapshot, because fields have changed and are stored in an earlier version. */
-    public boolean isRevertUnwritten() {
-        return reversion != null && reversion.isUnwritten();
+    /** Whether the next entry must be a snapshot, because fields have changed that are stored in another form. */
+    public boolean needsSnapshot() {
+        return isMigrated() || isUnknownUnwritten || reversion != null && reversion.isUnwritten();
     }
 
     /** Records that a snapshot of the migrated state is being written. */
@@ -359,6 +405,8 @@ public final class StateTracker<A> {
                 && (partChanges == null || !partChanges.needsEntry())) {
             return null;
         }
+        var nextUnknown = unknown.isEmpty() ? unknown : unknownAfter(actor, changed, newBehaviors);
+        boolean touchesUnknown = !unknown.isEmpty() && touchesUnknown(changed, newBehaviors);
         var fieldChanges = changed == null ? new @Nullable FieldChange[fields.size()] : changed;
         addUnstored(actor, fieldChanges);
         var own = new StateDelta(
@@ -370,7 +418,7 @@ public final class StateTracker<A> {
         var view = changesFields ? type.view() : null;
         var newRow = view == null ? null : new ViewRow(view, view.values(actor));
         if (reversion != null && changesFields) {
-            reversion.update(fields, actor);
+            reversion.update(fields, actor, nextUnknown);
         }
         if (newRow != null) {
             // The first change of an activation always writes the row, because the stored one may be from another
@@ -381,6 +429,8 @@ public final class StateTracker<A> {
         isTypeStored = true;
         namesClass = true;
         hasUnstoredValue = false;
+        unknown = nextUnknown;
+        isUnknownUnwritten |= touchesUnknown;
         if (newBehaviors != null) {
             behaviors = newBehaviors;
             behaviorSignature = type.behaviorSignature();
@@ -399,6 +449,29 @@ public final class StateTracker<A> {
             parts.accept();
         }
         return changes;
+    }
+
+    private UnknownData unknownAfter(A actor, @Nullable FieldChange @Nullable [] changed, byte @Nullable [] stack) {
+        return unknown.after(
+                name -> {
+                    int field = type.numberOf(name);
+                    if (field < 0) {
+                        return stack;
+                    }
+                    return changed == null || changed[field] == null
+                            ? null
+                            : fields.get(field).encodeFully(actor).value();
+                },
+                type);
+    }
+
+    private boolean touchesUnknown(@Nullable FieldChange @Nullable [] changed, byte @Nullable [] stack) {
+        return unknown.fields().keySet().stream().anyMatch(name -> {
+            int field = type.numberOf(name);
+            return field < 0
+                    ? stack != null && name.equals(EntryWriter.BEHAVIORS)
+                    : changed != null && changed[field] != null;
+        });
     }
 
     /** Makes the next entry replace the row completely. An actor whose row can't be computed keeps the one it has. */
@@ -630,9 +703,10 @@ public final class StateTracker<A> {
      * may run on any thread while the actor continues.
      */
     public Supplier<byte[]> snapshot(A actor) {
-        if (reversion != null) {
-            var reverted = reversion.snapshot(fields, actor, behaviors, parts == null ? null : parts.snapshot(encoder));
-            return () -> reverted;
+        isUnknownUnwritten = false;
+        if (reversion != null || !unknown.isEmpty()) {
+            var encoded = storedSnapshot(actor);
+            return () -> encoded;
         }
         var copies = new @Nullable Copy[fields.size()];
         for (int field = 0; field < copies.length; field++) {
@@ -642,6 +716,26 @@ public final class StateTracker<A> {
         var stack = behaviors;
         var all = parts == null ? null : parts.snapshot(encoder);
         return () -> encode(copies, stack, all);
+    }
+
+    private byte[] storedSnapshot(A actor) {
+        var stored = reversion == null ? new TreeMap<>(unknown.fields()) : reversion.takeFields(fields, actor, unknown);
+        for (var each : fields) {
+            if (reversion == null && each.isStored()) {
+                stored.computeIfAbsent(
+                        type.key(each.field).name(),
+                        any -> new StoredField(each.copy(actor).encode(encoder), each.signature()));
+            }
+        }
+        stored.remove(EntryWriter.BEHAVIORS);
+        return StoredSnapshot.encode(
+                type.name(),
+                reversion == null ? type.version() : reversion.version(),
+                stored,
+                unknown.fields()
+                        .getOrDefault(EntryWriter.BEHAVIORS, new StoredField(behaviors, type.behaviorSignature())),
+                parts == null ? null : parts.snapshot(encoder),
+                encoder);
     }
 
     /** Whether the class was compiled by a version of Casty that generates signatures. */

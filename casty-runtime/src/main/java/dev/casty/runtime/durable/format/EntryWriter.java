@@ -2,8 +2,10 @@ package dev.casty.runtime.durable.format;
 
 import dev.casty.codec.Key;
 import dev.casty.codec.Packer;
+import dev.casty.runtime.durable.signature.JoinedSignatures;
 import dev.casty.runtime.durable.signature.Signatures;
 import dev.casty.spi.StateType;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@value #TYPE}: the actor's class
  *   <li>{@value #VERSION}: the state's version if it is above 1, in a second map after each entry that names the class
  *   <li>{@value #SIGNATURES}: the concatenated {@linkplain Signatures signatures} of the values; present in the first
- *       entry, in snapshots, and whenever a signature has changed
+ *       entry, in snapshots, and whenever a signature has changed. Their marks precede them under the same key, of
+ *       which older versions use only the last value
  *   <li>{@value #EDITS}: a map from field names to the edits of their collections
  *   <li>{@value #BEHAVIORS}: the behavior stack, bottom first
  *   <li>{@value #REMINDERS}: the reminders
@@ -81,11 +84,12 @@ public final class EntryWriter {
         var changes = delta.fields();
         var stack = delta.behaviors();
         int edits = count(changes, true);
-        var signatures = delta.hasSignatures() ? signatures(type, changes, stack != null) : "";
-        boolean isSigned = !signatures.isEmpty();
+        var signatures = delta.hasSignatures() ? signatures(type, changes, stack != null) : JoinedSignatures.NONE;
+        boolean isSigned = !signatures.types().isEmpty();
+        boolean isCustom = type.numberOf(StateType.CUSTOM) >= 0;
         var parts = delta.parts();
         int reservedKeys = (delta.hasType() ? 1 : 0)
-                + (isSigned ? 1 : 0)
+                + (!isSigned ? 0 : isCustom ? 1 : keys(signatures))
                 + (edits > 0 ? 1 : 0)
                 + (stack == null ? 0 : 1)
                 + (parts == null ? 0 : parts.count());
@@ -99,7 +103,7 @@ public final class EntryWriter {
                 out.packString(type.name());
             }
             if (isSigned) {
-                write(type, signatures, out);
+                write(signatures, isCustom, out);
             }
             write(type, changes, false, out);
             if (edits > 0) {
@@ -124,25 +128,37 @@ public final class EntryWriter {
      * Writes the signatures. That of a {@code @SaveState} value goes into the otherwise empty map of edits, because
      * versions without signatures would take any other key for a field and reject the state.
      */
-    private static void write(StateType<?> type, String signatures, Packer out) {
-        if (type.numberOf(StateType.CUSTOM) >= 0) {
+    private static void write(JoinedSignatures signatures, boolean isCustom, Packer out) {
+        if (isCustom) {
             out.packKey(EDITS_KEY);
-            out.packMapHeader(1);
+            out.packMapHeader(keys(signatures));
+        }
+        if (signatures.marks() != null) {
+            out.packKey(SIGNATURES_KEY);
+            out.packString(signatures.marks());
         }
         out.packKey(SIGNATURES_KEY);
-        out.packString(signatures);
+        out.packString(signatures.types());
+    }
+
+    private static int keys(JoinedSignatures signatures) {
+        return signatures.marks() == null ? 1 : 2;
     }
 
     /** Concatenates the signatures of the values that are written in full. */
-    private static String signatures(StateType<?> type, @Nullable FieldChange[] changes, boolean hasBehaviors) {
-        var all = new StringBuilder();
+    private static JoinedSignatures signatures(
+            StateType<?> type, @Nullable FieldChange[] changes, boolean hasBehaviors) {
+        var all = new ArrayList<String>();
         for (int field = 0; field < changes.length; field++) {
             var change = changes[field];
             if (change != null && !change.isEdits()) {
-                all.append(type.signature(field));
+                all.add(type.signature(field));
             }
         }
-        return all.append(hasBehaviors ? type.behaviorSignature() : "").toString();
+        if (hasBehaviors) {
+            all.add(type.behaviorSignature());
+        }
+        return JoinedSignatures.of(all);
     }
 
     private static int count(@Nullable FieldChange[] changes, boolean edits) {

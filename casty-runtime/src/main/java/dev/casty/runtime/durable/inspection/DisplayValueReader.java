@@ -9,7 +9,8 @@ import dev.casty.inspect.Value.Hidden;
 import dev.casty.inspect.Value.Items;
 import dev.casty.inspect.Value.Literal;
 import dev.casty.inspect.Value.Text;
-import dev.casty.runtime.durable.signature.Signatures;
+import dev.casty.runtime.durable.signature.Mark;
+import dev.casty.runtime.durable.signature.MarkedType;
 import dev.casty.runtime.durable.signature.TypeShape;
 import dev.casty.runtime.durable.signature.ValueWalker;
 import io.netty.buffer.Unpooled;
@@ -43,13 +44,15 @@ final class DisplayValueReader extends ValueWalker<Value> {
      * @throws CodecException if the bytes are malformed
      */
     static Value read(byte[] bytes, String signature, Set<String> hidden) {
-        return new DisplayValueReader(bytes, bytes.length, hidden).read(Signatures.parse(signature));
+        return new DisplayValueReader(bytes, bytes.length, hidden)
+                .read(MarkedType.parse(signature).shape());
     }
 
     /** Reads a truncated value. The padding must cover the shortest possible encoding of the missing part. */
     static Value readTruncated(byte[] bytes, String signature, Set<String> hidden, int padding) {
         var padded = Arrays.copyOf(bytes, bytes.length + padding);
-        return new DisplayValueReader(padded, bytes.length, hidden).read(Signatures.parse(signature));
+        return new DisplayValueReader(padded, bytes.length, hidden)
+                .read(MarkedType.parse(signature).shape());
     }
 
     @Override
@@ -119,16 +122,24 @@ final class DisplayValueReader extends ValueWalker<Value> {
         var entries = new ArrayList<Entry>();
         while (cursor.next()) {
             var name = in.unpackKey();
-            entries.add(entry(new Text(name, 0), form.byName().getOrDefault(name, TypeShape.UNKNOWN)));
+            var key = new Text(name, 0);
+            entries.add(
+                    form.is(name, Mark.SENSITIVE)
+                            ? hide(key)
+                            : entry(key, form.byName().getOrDefault(name, TypeShape.UNKNOWN)));
         }
         return new Entries(entries, cursor.size() - entries.size());
     }
 
     private Entry entry(Value key, TypeShape form) {
         if (key instanceof Text text && hidden.contains(text.text())) {
-            in.skip();
-            return new Entry(key, new Hidden());
+            return hide(key);
         }
         return new Entry(key, read(form));
+    }
+
+    private Entry hide(Value key) {
+        in.skip();
+        return new Entry(key, new Hidden());
     }
 }

@@ -10,6 +10,8 @@ import dev.casty.journal.Entry;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.durable.format.EntryWriter;
 import dev.casty.runtime.durable.parts.StateParts;
+import dev.casty.runtime.durable.signature.Mark;
+import dev.casty.runtime.durable.signature.MarkedType;
 import dev.casty.runtime.durable.signature.Signatures;
 import dev.casty.spi.StateType;
 import io.netty.buffer.ByteBufUtil;
@@ -144,7 +146,7 @@ public final class StateDisplay {
     private static StateField field(String name, StoredState state, Set<String> hidden) {
         var signature = state.signature(name);
         Value value;
-        if (hidden.contains(name)) {
+        if (hidden.contains(name) || MarkedType.parse(signature).is(Mark.SENSITIVE)) {
             value = new Value.Hidden();
         } else {
             try {

@@ -5,6 +5,7 @@ import dev.casty.codec.Unpacker;
 import dev.casty.journal.Entry;
 import dev.casty.runtime.durable.format.EntryWriter;
 import dev.casty.runtime.durable.format.FormatGuard;
+import dev.casty.runtime.durable.signature.JoinedSignatures;
 import dev.casty.runtime.durable.signature.Signatures;
 import dev.casty.runtime.durable.tracked.RawEdits;
 import io.netty.buffer.Unpooled;
@@ -109,7 +110,7 @@ public final class StoredState {
 
     private void addMap(Unpacker in, byte[] entry, Written written) {
         var values = new ArrayList<String>();
-        var types = "";
+        var types = JoinedSignatures.NONE;
         for (int left = in.unpackMapHeader(); left > 0; left--) {
             var key = in.unpackKey();
             switch (key) {
@@ -119,8 +120,8 @@ public final class StoredState {
                     behaviors = EntrySlice.next(in, entry).bytes();
                     values.add(key);
                 }
-                case EntryWriter.SIGNATURES -> types = in.unpackString();
-                case EntryWriter.EDITS -> types += addEdits(in, entry, written.fields());
+                case EntryWriter.SIGNATURES -> types = types.and(in.unpackString());
+                case EntryWriter.EDITS -> types = addEdits(in, entry, written.fields(), types);
                 case SPEC, REMINDERS -> addPart(key, EntrySlice.next(in, entry), written);
                 default -> {
                     var value = EntrySlice.next(in, entry);
@@ -136,8 +137,8 @@ public final class StoredState {
             }
         }
         written.fields().addAll(values);
-        if (!types.isEmpty()) {
-            addSignatures(values, Signatures.split(types));
+        if (!types.types().isEmpty()) {
+            addSignatures(values, types);
         }
     }
 
@@ -151,7 +152,8 @@ public final class StoredState {
         type = FormatGuard.isMarker(written) ? type : written;
     }
 
-    private void addSignatures(List<String> names, List<String> written) {
+    private void addSignatures(List<String> names, JoinedSignatures joined) {
+        var written = joined.split(Signatures.split(joined.types()));
         if (names.size() != written.size()) {
             throw new CodecException("\"" + EntryWriter.SIGNATURES + "\" has the types of " + written.size()
                     + " values, but the entry has " + names.size());
@@ -161,13 +163,13 @@ public final class StoredState {
         }
     }
 
-    /** Applies an entry's edits, and returns the signatures among them, as of a {@code @SaveState} method, or "". */
-    private String addEdits(Unpacker in, byte[] entry, Set<String> changed) {
-        var written = "";
+    /** Applies an entry's edits, and returns its signatures with those among them, as of a {@code @SaveState} method. */
+    private JoinedSignatures addEdits(Unpacker in, byte[] entry, Set<String> changed, JoinedSignatures earlier) {
+        var written = earlier;
         for (int left = in.unpackMapHeader(); left > 0; left--) {
             var field = in.unpackKey();
             if (field.equals(EntryWriter.SIGNATURES)) {
-                written = in.unpackString();
+                written = written.and(in.unpackString());
                 continue;
             }
             keys.add(field);

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record DeadLetterNote(
         String cause, int attempts, @Nullable Instant time) {
+    private static final String ERASED = "erased";
     private static final String START = " [attempts: ";
     private static final Pattern DETAILS = Pattern.compile("(\\d{1,9}), time: (-?\\d{1,18})]");
 
@@ -23,6 +24,15 @@ public record DeadLetterNote(
                         Integer.parseInt(details.group(1)),
                         Instant.ofEpochMilli(Long.parseLong(details.group(2))))
                 : new DeadLetterNote(text, 0, null);
+    }
+
+    /** Returns the note without its cause, which may quote the message. */
+    public DeadLetterNote erased() {
+        return new DeadLetterNote(ERASED, attempts, time);
+    }
+
+    boolean isErased() {
+        return cause.equals(ERASED);
     }
 
     public String text() {

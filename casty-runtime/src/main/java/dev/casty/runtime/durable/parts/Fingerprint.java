@@ -2,6 +2,7 @@ package dev.casty.runtime.durable.parts;
 
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
+import dev.casty.runtime.durable.signature.Signatures;
 import dev.casty.spi.MessageCodecs;
 import io.netty.buffer.Unpooled;
 import java.math.BigDecimal;
@@ -52,7 +53,7 @@ public record Fingerprint(String type, int signature, long content) {
                 }),
                 message));
         var type = codecs.stableName(number);
-        int signature = codecs.signature(number).hashCode();
+        int signature = Signatures.withoutMarks(codecs.signature(number)).hashCode();
         if (!hasTrailingZeros[0]) {
             var fingerprint = new Fingerprint(type, signature, hash(bytes));
             return new OfMessage(fingerprint, fingerprint, bytes.length);

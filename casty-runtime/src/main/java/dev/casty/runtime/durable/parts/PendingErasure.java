@@ -1,6 +1,8 @@
 package dev.casty.runtime.durable.parts;
 
 import dev.casty.journal.WakeTime;
+import dev.casty.runtime.durable.signature.Mark;
+import dev.casty.runtime.durable.signature.MarkedType;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -48,6 +50,11 @@ public record PendingErasure(StateParts parts) {
         return pending().size();
     }
 
+    /** Returns the number of dead letters that an erasure has kept whole, because nothing in them is marked as sensitive. */
+    public int countDeadLetters() {
+        return keptDeadLetters().size();
+    }
+
     /** Remembers all effects that are pending now. A snapshot must follow. */
     public void begin() {
         store(pending());
@@ -75,8 +82,19 @@ public record PendingErasure(StateParts parts) {
         }
     }
 
+    private List<StoredMessage> keptDeadLetters() {
+        return (parts.hasOutbox() ? parts.outbox().sequences() : List.<DeliverySequence>of())
+                .stream()
+                        .flatMap(each -> each.deadLetters().stream())
+                        .filter(each -> DeadLetterNote.parse(each.note()).isErased())
+                        .map(each -> each.entry().message())
+                        .filter(each -> each.bytes().length > 1
+                                && !MarkedType.parse(each.signature()).is(Mark.ERASED))
+                        .toList();
+    }
+
     private Set<Integer> pending() {
-        var messages = new ArrayList<StoredMessage>();
+        var messages = new ArrayList<>(keptDeadLetters());
         if (parts.hasOutbox()) {
             for (var sequence : parts.outbox().sequences()) {
                 sequence.pending().forEach(each -> messages.add(each.message()));

@@ -5,7 +5,7 @@ import dev.casty.codec.Packer;
 import dev.casty.codec.Surroundings;
 import dev.casty.codec.Unpacker;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
-import dev.casty.runtime.durable.signature.Signatures;
+import dev.casty.runtime.durable.raw.MessageReader;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.MessageCodecs;
 import io.netty.buffer.ByteBufUtil;
@@ -61,6 +61,11 @@ public record StoredMessage(
         return type.startsWith(CALL);
     }
 
+    /** Returns the stable name of the message's class. */
+    public String className() {
+        return isCall() ? type.substring(CALL.length()) : type;
+    }
+
     /**
      * Decodes the message as one that actors of the given type accept.
      *
@@ -68,12 +73,11 @@ public record StoredMessage(
      */
     public Object decode(ActorType<?, ?> receiver, Surroundings surroundings) {
         var codecs = receiver.codecs();
-        int number = MessageCodecs.numberOfStored(receiver, isCall() ? type.substring(CALL.length()) : type);
+        int number = MessageCodecs.numberOfStored(receiver, className());
         if (number < 0) {
             throw new CodecException(receiver.name() + " no longer accepts " + type + " messages");
         }
-        Signatures.requireReadable(signature, codecs.signature(number));
-        return codecs.message(number).read(new Unpacker(Unpooled.wrappedBuffer(bytes), surroundings));
+        return decode(codecs, number, surroundings);
     }
 
     /**
@@ -88,8 +92,14 @@ public record StoredMessage(
         }
         var codecs =
                 Objects.requireNonNull(emitter.events(), "events").protocol().codecs();
-        Signatures.requireReadable(signature, codecs.signature(number));
-        return codecs.message(number).read(new Unpacker(Unpooled.wrappedBuffer(bytes), surroundings));
+        return decode(codecs, number, surroundings);
+    }
+
+    private Object decode(MessageCodecs codecs, int number, Surroundings surroundings) {
+        var codec = codecs.message(number);
+        return signature.equals(codecs.signature(number))
+                ? codec.read(new Unpacker(Unpooled.wrappedBuffer(bytes), surroundings))
+                : new MessageReader(simpleName(), codec, codecs.signature(number), surroundings).read(bytes, signature);
     }
 
     /** Returns the name of the message's class without its package, for logs. */

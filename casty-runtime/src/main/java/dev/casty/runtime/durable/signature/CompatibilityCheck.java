@@ -9,10 +9,8 @@ import dev.casty.runtime.durable.signature.TypeShape.Scalar;
 import dev.casty.runtime.durable.signature.TypeShape.Unknown;
 import java.util.ArrayDeque;
 import java.util.HashSet;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -119,34 +117,11 @@ final class CompatibilityCheck {
 
     /** Skips components that only one side has, because they are new or are ignored when reading. */
     private void compareParts(Pair pair, Location location) {
-        pair.read().byName().forEach((name, shape) -> {
-            var other = pair.written().byName().get(name);
+        pair.written().byName().forEach((name, shape) -> {
+            var other = pair.read().find(name);
             if (other != null) {
-                compare(other, shape, new Location(name, location));
+                compare(shape, other, new Location(name, location));
             }
         });
-        if (pair.read().isSealed()) {
-            compareAliases(pair, location);
-        }
-    }
-
-    /** Generated codecs read a subtype's simple name as the only subtype whose qualified name ends with it. */
-    private void compareAliases(Pair pair, Location location) {
-        var read = pair.read().byName();
-        read.keySet().stream()
-                .collect(Collectors.groupingBy(CompatibilityCheck::simpleName))
-                .forEach((alias, names) -> {
-                    var written = pair.written().byName().get(alias);
-                    if (written != null && names.size() == 1 && !read.containsKey(alias)) {
-                        compare(
-                                written,
-                                Objects.requireNonNull(read.get(names.getFirst())),
-                                new Location(alias, location));
-                    }
-                });
-    }
-
-    private static String simpleName(String name) {
-        return name.substring(Math.max(name.lastIndexOf('.'), name.lastIndexOf('$')) + 1);
     }
 }

@@ -8,7 +8,10 @@ import dev.casty.runtime.durable.signature.TypeShape.Entries;
 import dev.casty.runtime.durable.signature.TypeShape.Scalar;
 import dev.casty.runtime.durable.signature.TypeShape.Unknown;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
 
 /** Parses one type signature from a string, which may be untrusted. */
 final class SignatureReader {
@@ -42,12 +45,53 @@ final class SignatureReader {
             case '{' -> new Entries(read(), read());
             case '(' -> parts(new Composite(false), ')');
             case '<' -> parts(new Composite(true), '>');
-            case '#' -> backReference();
+            case '#' -> composite(name(';'));
             case '"' -> new Encoded(name('"'));
             default -> value(letter);
         };
         depth--;
         return shape;
+    }
+
+    /** Reads a type and the marks that follow it. */
+    MarkedType readWithMarks() {
+        var shape = read();
+        var marks = EnumSet.noneOf(Mark.class);
+        boolean hasMarks = position < text.length() && text.charAt(position) == Signatures.MARKS;
+        if (hasMarks) {
+            readMarks((mark, target) -> apply(mark, target, marks));
+        }
+        return new MarkedType(shape, hasMarks, marks);
+    }
+
+    /** Returns the index after the marks that start here. */
+    int skipMarks() {
+        readMarks((mark, target) -> {});
+        return position;
+    }
+
+    private void readMarks(BiConsumer<Mark, String> action) {
+        if (next() != Signatures.MARKS) {
+            throw malformed();
+        }
+        while (position < text.length() && text.charAt(position) != Signatures.MARKS) {
+            var mark = Mark.of(next());
+            var target = name(':');
+            if (mark != null) {
+                action.accept(mark, target);
+            }
+        }
+    }
+
+    private void apply(Mark mark, String target, Set<Mark> ofValue) {
+        int dot = target.indexOf('.');
+        if (target.isEmpty()) {
+            ofValue.add(mark);
+        } else if (dot > 0) {
+            composite(target.substring(0, dot)).mark(target.substring(dot + 1), mark);
+        } else {
+            throw malformed();
+        }
     }
 
     private char next() {
@@ -73,9 +117,9 @@ final class SignatureReader {
         return parts;
     }
 
-    private Composite backReference() {
+    private Composite composite(String digits) {
         int number = 0;
-        for (char digit = next(); digit != ';'; digit = next()) {
+        for (char digit : digits.toCharArray()) {
             number = 10 * number + digit - '0';
             if (digit < '0' || digit > '9' || number >= composites.size()) {
                 throw malformed();

@@ -9,7 +9,34 @@ public final class Signatures {
     /** The signature of data that was written before signatures existed. */
     public static final String UNKNOWN = ".";
 
+    /** Separates a type from its {@linkplain Mark marks}. */
+    static final char MARKS = '|';
+
     private Signatures() {}
+
+    /** Returns the index at which a signature's marks start, or its length if it has none. */
+    static int endOfType(String signature) {
+        int first = signature.indexOf(MARKS);
+        if (first < 0) {
+            return signature.length();
+        }
+        return first == signature.length() - 1 ? first : end(signature, 0); // a name may contain the separator
+    }
+
+    /** Returns whether a signature records its marks, even if there are none. */
+    public static boolean hasMarks(String signature) {
+        return endOfType(signature) < signature.length();
+    }
+
+    public static String withoutMarks(String signature) {
+        return signature.substring(0, endOfType(signature));
+    }
+
+    /** Adds a mark of the whole value to a signature that records its marks. */
+    public static String with(Mark mark, String signature) {
+        var type = MarkedType.parse(signature);
+        return !type.hasMarks() || type.is(mark) ? signature : signature + mark.symbol() + ':';
+    }
 
     /**
      * Checks that a value written as one type can be read as another.
@@ -19,7 +46,7 @@ public final class Signatures {
      * @throws CodecException if the types are incompatible, or a signature is malformed
      */
     public static void requireReadable(String written, String read) {
-        if (!written.equals(read)) {
+        if (!written.equals(read) && !withoutMarks(written).equals(withoutMarks(read))) {
             new CompatibilityCheck()
                     .compare(new SignatureReader(written, 0).read(), new SignatureReader(read, 0).read());
         }

@@ -2,8 +2,12 @@ package dev.casty.runtime.durable.signature;
 
 import static java.util.Map.entry;
 
+import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The structure of a type, as parsed from its signature. {@link Composite} has identity because types may be recursive. */
 public sealed interface TypeShape {
@@ -95,6 +99,7 @@ public sealed interface TypeShape {
     final class Composite implements TypeShape {
         private final boolean isSealed;
         private final Map<String, TypeShape> byName = new LinkedHashMap<>();
+        private final Map<Mark, Set<String>> marked = new EnumMap<>(Mark.class);
 
         Composite(boolean isSealed) {
             this.isSealed = isSealed;
@@ -107,6 +112,30 @@ public sealed interface TypeShape {
         /** Returns the components or the permitted subtypes. */
         public Map<String, TypeShape> byName() {
             return byName;
+        }
+
+        /**
+         * Returns the type of a part, or null if there is none. Generated codecs read a subtype's simple name as the only
+         * subtype whose qualified name ends with it.
+         */
+        public @Nullable TypeShape find(String name) {
+            var exact = byName.get(name);
+            if (exact != null || !isSealed) {
+                return exact;
+            }
+            var qualified = byName.keySet().stream()
+                    .filter(each -> each.endsWith("." + name) || each.endsWith("$" + name))
+                    .toList();
+            return qualified.size() == 1 ? byName.get(qualified.getFirst()) : null;
+        }
+
+        /** Returns whether a component or permitted subtype has a mark. */
+        public boolean is(String name, Mark mark) {
+            return marked.getOrDefault(mark, Set.of()).contains(name);
+        }
+
+        void mark(String name, Mark mark) {
+            marked.computeIfAbsent(mark, any -> new HashSet<>()).add(name);
         }
 
         @Override

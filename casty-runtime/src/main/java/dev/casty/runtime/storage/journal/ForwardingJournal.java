@@ -11,6 +11,7 @@ import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.ReadModels;
+import dev.casty.runtime.storage.readmodel.StoredCopies;
 import dev.casty.runtime.storage.readmodel.ViewStore;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.JournalWrite;
@@ -133,6 +134,11 @@ public abstract class ForwardingJournal implements OpenJournal, ReadModels, Scru
     @Override
     public @Nullable LogStore logStore() {
         return ReadModels.logOf(delegate);
+    }
+
+    @Override
+    public StoredCopies storedCopies() {
+        return delegate instanceof ReadModels models ? models.storedCopies() : () -> null;
     }
 
     @Override

@@ -14,6 +14,15 @@ public interface ReadModels {
     @Nullable
     LogStore logStore();
 
+    /** Returns what an erasure has to reach. */
+    default StoredCopies storedCopies() {
+        return this::logStore;
+    }
+
+    static @Nullable StoredCopies copiesOf(@Nullable OpenJournal journal) {
+        return journal instanceof ReadModels models ? models.storedCopies() : null;
+    }
+
     static @Nullable ViewStore viewsOf(@Nullable OpenJournal journal) {
         return journal instanceof ReadModels models ? models.viewStore() : null;
     }

@@ -2,6 +2,7 @@ package dev.casty.runtime.durable.effects.context;
 
 import dev.casty.SystemEvent;
 import dev.casty.codec.CodecException;
+import dev.casty.runtime.actor.delivery.DeliveryBacklog;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.retry.AttemptHistory;
@@ -44,6 +45,8 @@ public final class EffectContext {
 
     private final Set<ActivationTimer> timers = new HashSet<>();
     private volatile boolean isClosed;
+
+    private @Nullable RelayCompaction compaction;
 
     public EffectContext(EffectHost host, SystemEffects system, StateParts parts) {
         this.host = host;
@@ -127,6 +130,10 @@ public final class EffectContext {
     public void commit(@Nullable DeferredEffect then) {
         if (parts.hasOutbox()) {
             parts.outbox().writeSoon();
+            if (DeliveryBacklog.SelfLimiting.class.isAssignableFrom(type().actorClass())) {
+                compaction = compaction == null ? new RelayCompaction(this) : compaction;
+                compaction.beforeCommit();
+            }
         }
         host.commit(then);
     }

@@ -6,7 +6,7 @@ import dev.casty.runtime.actor.host.CallResult;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.durable.effects.ActorEffects;
-import dev.casty.runtime.storage.readmodel.LogStore;
+import dev.casty.runtime.storage.readmodel.StoredCopies;
 import dev.casty.spi.ActorPlan;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.SagaProgress;
@@ -39,9 +39,9 @@ public interface EffectHost {
 
     Persistence persistence();
 
-    /** Returns the event log, or null if the journal has none. */
+    /** Returns null if the journal stores nothing but states. */
     @Nullable
-    LogStore logStore();
+    StoredCopies storedCopies();
 
     Surroundings surroundings();
 
@@ -69,6 +69,9 @@ public interface EffectHost {
     /** Returns the position of a running saga, or null for any other actor. */
     @Nullable
     SagaProgress sagaProgress();
+
+    /** Replaces the progress of a saga, as part of the current change. */
+    void sagaProgress(SagaProgress progress);
 
     /** Whether the mailbox has a message. May only be called between two messages. */
     boolean hasMessages();

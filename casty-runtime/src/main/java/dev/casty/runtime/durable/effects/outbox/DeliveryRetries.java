@@ -18,6 +18,7 @@ import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.durable.effects.context.ActivationTimer;
 import dev.casty.runtime.durable.effects.context.EffectContext;
 import dev.casty.runtime.durable.effects.context.FailureTracker.Subject;
+import dev.casty.runtime.durable.raw.RequiredComponentException;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -138,7 +139,8 @@ final class DeliveryRetries {
     }
 
     private static boolean isUndecodable(Throwable failure) {
-        return failure instanceof CodecException || failure.getCause() instanceof CodecException;
+        return !(failure instanceof RequiredComponentException) // retried until a release has the component
+                && (failure instanceof CodecException || failure.getCause() instanceof CodecException);
     }
 
     private RetryPolicy policy(

@@ -26,7 +26,41 @@ import org.jspecify.annotations.Nullable;
  * and a ledger with the rest. A node of release 4e69c452 changes only the former, so it takes precedence.
  */
 final class SagaLedger {
+    private static final String ERASED = "erased";
+
+    /** The positions of the texts among a ledger's values. */
+    private static final int FIRST_TEXT = 7;
+
+    private static final int TEXTS = 3;
+
     private SagaLedger() {}
+
+    /** Returns the progress without the texts of failures, which may quote personal data. */
+    static SagaProgress erased(SagaProgress progress) {
+        var status = progress.status();
+        var reason = status.needsOperator() ? SagaStatus.NEEDS_OPERATOR + ERASED : erased(status.reason());
+        var calls = progress.calls();
+        return progress.with(new SagaStatus(status.phase(), status.step(), status.completed(), reason, status.since()))
+                .withCalls(calls == null ? null : new SagaProgress.Calls(calls.hasEffect(), erased(calls.failure())));
+    }
+
+    /** Like {@link #erased(SagaProgress)}, for a ledger. */
+    static byte[] erased(byte[] ledger) {
+        var in = new Unpacker(Unpooled.wrappedBuffer(ledger));
+        for (int value = 0; value < FIRST_TEXT; value++) {
+            in.skip();
+        }
+        var out = new Packer(Unpooled.buffer().writeBytes(ledger, 0, in.offset()));
+        for (int text = 0; text < TEXTS; text++) {
+            out.packString(erased(in.unpackString()));
+        }
+        return ByteBufUtil.getBytes(out.buffer().writeBytes(ledger, in.offset(), ledger.length - in.offset()));
+    }
+
+    /** An empty text means that nothing has failed. */
+    private static String erased(String text) {
+        return text.isEmpty() ? "" : ERASED;
+    }
 
     /** Returns the progress for a state whose step has begun at the given time. */
     static SagaProgress progressOf(SagaState state, SagaProgress before, Instant since) {

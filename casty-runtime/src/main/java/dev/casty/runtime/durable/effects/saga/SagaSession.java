@@ -115,11 +115,16 @@ public final class SagaSession {
         return isInMethod;
     }
 
-    /** Lets an erasure follow the messages that the saga has stored for later steps. */
-    public void beforeErasure() {
+    /** Removes the texts of failures, and lets an erasure follow the messages that the saga has stored for later steps. */
+    public void erase() {
         var progress = activation.host.sagaProgress();
         if (progress != null) {
             progress.early().forEach((step, early) -> notes.setEarly(step, early.encodedMessage()));
+            activation.host.sagaProgress(SagaLedger.erased(progress));
+        }
+        var ledger = notes.ledger();
+        if (ledger != null) {
+            notes.setLedger(SagaLedger.erased(ledger));
         }
         notes.erase();
     }

@@ -1,0 +1,50 @@
+package dev.casty.postgres.readmodel;
+
+import dev.casty.postgres.database.ConnectionPool;
+import dev.casty.postgres.database.ViewTable;
+import dev.casty.runtime.storage.readmodel.LogStore;
+import dev.casty.runtime.storage.readmodel.StoredCopies;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the event log and the tables of views in the database instead of in the program. It looks at each erasure,
+ * because another node may create them at any time.
+ *
+ * @param eventLog the store of the log's table, which may not exist
+ */
+record PostgresCopies(ConnectionPool pool, LogStore eventLog, List<ViewTable> views) implements StoredCopies {
+    /** Takes the name of a table in the journal's schema, the prefix of the views' tables, and one to leave out. */
+    private static final String VIEW_TABLES = """
+        SELECT c.oid::regclass::text FROM pg_class c
+        WHERE c.relnamespace = (SELECT relnamespace FROM pg_class WHERE oid = to_regclass(?))
+            AND c.relkind IN ('r', 'p') AND starts_with(c.relname, ?) AND c.relname <> ? AND c.relname ~ '^[A-Za-z0-9_]+$'
+            AND EXISTS (SELECT FROM pg_attribute WHERE attrelid = c.oid AND attname = 'listed')
+        """;
+
+    @Override
+    public @Nullable LogStore log() {
+        long tables = pool.run(
+                "looking for the event log",
+                connection -> connection.queryLong(
+                        "SELECT count(to_regclass(?))", connection.tables().name("event")));
+        return tables > 0 ? eventLog : null;
+    }
+
+    @Override
+    public void deleteRows(String storedPath, String ownView) {
+        pool.run("erasing the rows of former views", connection -> {
+            var prefix = connection.tables().prefix();
+            var own = views.stream()
+                    .filter(each -> each.view().name().equals(ownView))
+                    .map(each -> prefix + each.table())
+                    .findAny()
+                    .orElse("");
+            var actors = connection.tables().name("actor");
+            for (var table : connection.query(VIEW_TABLES, row -> row.getString(1), actors, prefix + "rows_", own)) {
+                connection.update("DELETE FROM " + table + " WHERE key = ?", storedPath);
+            }
+            return true;
+        });
+    }
+}

@@ -1,0 +1,168 @@
+package dev.casty.runtime.durable.effects.erasure;
+
+import dev.casty.runtime.durable.Rewrite;
+import dev.casty.runtime.durable.effects.context.EffectContext;
+import dev.casty.runtime.durable.effects.outbox.OutboxRecovery;
+import dev.casty.runtime.durable.parts.DeadLetterNote;
+import dev.casty.runtime.durable.parts.DeliverySequence;
+import dev.casty.runtime.durable.parts.LogPosition;
+import dev.casty.runtime.durable.parts.PendingErasure;
+import dev.casty.runtime.durable.parts.StoredMessage;
+import dev.casty.runtime.storage.readmodel.LogRecord;
+import dev.casty.runtime.storage.readmodel.LogStore;
+import dev.casty.runtime.storage.readmodel.StoredCopies;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Removes old values from the parts of an actor's state, from its logged events and from its rows in former views.
+ * Confined to the actor's thread.
+ *
+ * <p>The log is rewritten before the commit, because it may be too long for one transaction. If the commit then fails, the
+ * erasure has not been acknowledged, and repeating it is harmless.
+ */
+public final class Erasure implements Rewrite {
+    private static final int RECORDS_PER_PAGE = 500;
+
+    private final EffectContext activation;
+    private final Runnable eraseSaga;
+    private final ErasedMessages messages;
+
+    /** The position of the newest event before the erasing handler's own, which readers still get. */
+    private @Nullable LogPosition lastOldEvent;
+
+    private boolean hasFoundData;
+
+    /** {@code eraseSaga} runs when the handler has returned, and may still change the fields. */
+    public Erasure(EffectContext activation, Runnable eraseSaga) {
+        this.activation = activation;
+        this.eraseSaga = eraseSaga;
+        messages = new ErasedMessages(activation.path, activation.host.surroundings());
+    }
+
+    @Override
+    public void prepare() {
+        eraseSaga.run();
+        hasFoundData = activation.host.persistence().isStored();
+        if (activation.parts.hasEvents()) {
+            lastOldEvent = activation.parts.events().window().end();
+            activation.parts.events().rewriteAdded(event -> messages.event(event, activation.type()));
+        }
+        var copies = activation.host.storedCopies();
+        if (copies != null) {
+            eraseCopies(copies);
+        }
+    }
+
+    /** Whether the actor had a state or a logged event. Known after {@link #prepare}. */
+    public boolean hasFoundData() {
+        return hasFoundData;
+    }
+
+    private void eraseCopies(StoredCopies copies) {
+        var state = activation.type().state();
+        var view = state == null || activation.parts.isDeleted() ? null : state.view();
+        copies.deleteRows(activation.host.storedPath(activation.path), view == null ? "" : view.name());
+        var log = copies.log();
+        if (log != null) {
+            if (activation.type().events() != null) {
+                activation.host.persistence().awaitWrites();
+            }
+            eraseLogged(log);
+        }
+    }
+
+    private void eraseLogged(LogStore log) {
+        var type = activation.type();
+        var emitter = LogRecord.emitterOf(activation.path);
+        for (var page = log.history(emitter, 0, false, RECORDS_PER_PAGE);
+                !page.isEmpty();
+                page = log.history(emitter, page.getLast().id(), false, RECORDS_PER_PAGE)) {
+            hasFoundData = true;
+            var changed = new ArrayList<LogRecord>();
+            for (var each : page) {
+                var event = new StoredMessage(each.type(), each.signature(), each.payload());
+                var erased = messages.event(event, each.emitterType().equals(type.stableName()) ? type : null);
+                if (!Arrays.equals(erased.bytes(), event.bytes())) {
+                    changed.add(each.withPayload(erased.signature(), erased.bytes()));
+                }
+            }
+            if (!changed.isEmpty()) {
+                log.rewrite(changed);
+            }
+        }
+    }
+
+    @Override
+    public void apply() {
+        var parts = activation.parts;
+        if (parts.hasRequests()) {
+            parts.requests().eraseReplies();
+        }
+        if (lastOldEvent != null) {
+            parts.events().dropUpTo(lastOldEvent);
+        }
+        eraseDeadLetters(any -> true);
+        var pending = new PendingErasure(parts);
+        pending.begin();
+        // The spec has the constructor's arguments, and a tombstone is reactivated without it.
+        if (pending.countPending() > 0
+                && !parts.isDeleted()
+                && activation.type().key() == null) {
+            activation.storeSpec();
+        }
+        reportKept(pending.countDeadLetters());
+    }
+
+    private void reportKept(int deadLetters) {
+        var fields = activation.parts.isDeleted()
+                ? List.of()
+                : activation.host.persistence().state().unknownFields();
+        if (deadLetters > 0) {
+            LoggerFactory.getLogger(Erasure.class)
+                    .warn(
+                            "The erasure of {} has kept {} dead letters without a @Sensitive component. They are"
+                                    + " removed once they have been resent or dropped",
+                            activation.path,
+                            deadLetters);
+        }
+        if (!fields.isEmpty()) {
+            LoggerFactory.getLogger(Erasure.class)
+                    .warn(
+                            "The erasure of {} has kept the fields {}, which this release doesn't have and which are"
+                                    + " not @Sensitive. If they were removed, discard them with @Dropped",
+                            activation.path,
+                            fields);
+        }
+    }
+
+    /** Removes what the effects that were pending at an erasure have left behind. */
+    public static void finishEffects(EffectContext activation) {
+        var pending = new PendingErasure(activation.parts);
+        if (pending.isDue()) {
+            new Erasure(activation, () -> {}).eraseDeadLetters(pending::includes);
+            pending.advance();
+            activation.host.persistence().snapshotAtEnd();
+            activation.commit();
+        }
+    }
+
+    private void eraseDeadLetters(Predicate<StoredMessage> filter) {
+        for (var sequence :
+                activation.parts.hasOutbox() ? activation.parts.outbox().sequences() : List.<DeliverySequence>of()) {
+            for (var dead : sequence.deadLetters()) {
+                if (filter.test(dead.entry().message())) {
+                    var receiver = OutboxRecovery.receiverOf(sequence, activation);
+                    sequence.rewrite(
+                            dead,
+                            messages.deadLetter(dead.entry().message(), receiver == null ? null : receiver.actorType()),
+                            DeadLetterNote.parse(dead.note()).erased().text());
+                }
+            }
+        }
+    }
+}

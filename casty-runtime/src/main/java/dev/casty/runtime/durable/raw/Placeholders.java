@@ -1,0 +1,125 @@
+package dev.casty.runtime.durable.raw;
+
+import dev.casty.runtime.durable.signature.Mark;
+import dev.casty.runtime.durable.signature.MarkedType;
+import dev.casty.runtime.durable.signature.TypeShape;
+import dev.casty.runtime.durable.signature.TypeShape.Composite;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * Reads an erased value that its classes reject as it is: a constructor doesn't accept null, or the elements of a set
+ * have become equal. Its erased components then get placeholders. This happens on reading, because the release that
+ * erases a value may not have its classes.
+ */
+public final class Placeholders {
+    /** Ends the placeholder of a recursive record. */
+    private static final int MAX_DEPTH = 4;
+
+    private static final int UUID_BYTES = 16;
+
+    private final boolean separatesEquals;
+    private int lastNumber;
+
+    private Placeholders(boolean separatesEquals) {
+        this.separatesEquals = separatesEquals;
+    }
+
+    /** Decodes a value. If that fails and it has been erased, tries empty placeholders, and then distinct ones. */
+    public static <T> T read(byte[] value, String stored, String current, Function<byte[], T> decoder) {
+        try {
+            return decoder.apply(value);
+        } catch (RuntimeException rejected) { // by a codec, or by a constructor
+            var type = MarkedType.parse(stored);
+            var types = new TypePair(type.shape(), MarkedType.parse(current).shape());
+            for (boolean separatesEquals : type.is(Mark.ERASED) ? List.of(false, true) : List.<Boolean>of()) {
+                try {
+                    var filled = new Placeholders(separatesEquals).fill(types, RawValue.parse(value), 0);
+                    return decoder.apply(filled.toBytes());
+                } catch (RuntimeException again) {
+                    // The first exception describes the problem.
+                }
+            }
+            throw rejected;
+        }
+    }
+
+    /** The number makes the placeholders distinct; with 0 they are empty. */
+    private RawValue fill(TypePair type, RawValue value, int number) {
+        if (!type.hasParts(value)) {
+            return type.hasElements(value) ? fillElements(type, value, number) : value;
+        }
+        var parts = value.parts();
+        parts.replaceAll((name, part) -> fill(type.part(name), part, number));
+        if (type.stored() instanceof Composite record && !record.isSealed()) {
+            record.byName().forEach((name, shape) -> {
+                if (type.is(name, Mark.SENSITIVE)) {
+                    parts.putIfAbsent(name, placeholder(shape, number, 0));
+                }
+            });
+        }
+        return RawValue.ofParts(parts);
+    }
+
+    private RawValue fillElements(TypePair type, RawValue value, int number) {
+        var seen = new HashSet<ByteBuffer>();
+        var children = new ArrayList<RawValue>();
+        for (var each : value.children()) {
+            var child = type.child(children.size());
+            var filled = fill(child, each, number);
+            boolean isKey = type.stored() instanceof TypeShape.Elements || children.size() % 2 == 0;
+            boolean collides = separatesEquals && isKey && !seen.add(filled.toBuffer());
+            children.add(collides ? fill(child, each, ++lastNumber) : filled);
+        }
+        return value.with(children);
+    }
+
+    private static RawValue placeholder(TypeShape type, int number, int depth) {
+        return switch (type) {
+            case TypeShape.Scalar scalar -> scalar(scalar.letter(), number);
+            case TypeShape.Elements elements
+            when number > 0 && depth < MAX_DEPTH ->
+                RawValue.of(out -> {
+                    out.packArrayHeader(1);
+                    out.buffer()
+                            .writeBytes(placeholder(elements.element(), number, depth + 1)
+                                    .toBytes());
+                });
+            case TypeShape.Elements elements -> RawValue.of(out -> out.packArrayHeader(0));
+            case TypeShape.Entries entries -> RawValue.of(out -> out.packMapHeader(0));
+            case Composite record
+            when !record.isSealed() && depth < MAX_DEPTH -> {
+                var parts = new LinkedHashMap<String, RawValue>();
+                record.byName().forEach((name, shape) -> parts.put(name, placeholder(shape, number, depth + 1)));
+                yield RawValue.ofParts(parts);
+            }
+            default -> RawValue.NIL;
+        };
+    }
+
+    private static RawValue scalar(char letter, int number) {
+        return RawValue.of(out -> {
+            switch (letter) {
+                case 'T', 'A' -> out.packString(number == 0 ? "" : "erased-" + number);
+                case 'Z' -> out.packBoolean(number > 0);
+                case 'B', 'S', 'C', 'I', 'J', 'F', 'D', 'N', 'E', 'd', 't', 'y' -> out.packInt(number);
+                case 'X' -> out.packBinary(number == 0 ? new byte[0] : bytes(number));
+                case 'U' -> out.packBinary(bytes(number));
+                case 'i', 'u', 'l' -> {
+                    out.packArrayHeader(2);
+                    out.packInt(number);
+                    out.packInt(0);
+                }
+                default -> out.packNil();
+            }
+        });
+    }
+
+    private static byte[] bytes(int number) {
+        return ByteBuffer.allocate(UUID_BYTES).putInt(number).array();
+    }
+}
