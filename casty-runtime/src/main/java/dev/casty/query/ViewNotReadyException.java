@@ -1,8 +1,8 @@
 package dev.casty.query;
 
 /**
- * Thrown if a query might miss actors, because a new view or column is still being backfilled, or because a process that
- * doesn't write it is running. Retry later.
+ * Thrown if a query might miss actors or use outdated values, because the view is still being backfilled, or because a
+ * running process writes another version of it, or none. Retry later.
  *
  * @since 0.1.0
  */

@@ -79,7 +79,9 @@ public final class ViewColumn {
             case String text -> checked(text);
             case Double number -> number == 0 ? 0.0 : number;
             case BigDecimal number -> checked(number);
+            case LocalDate day when day.equals(LocalDate.MIN) || day.equals(LocalDate.MAX) -> day;
             case LocalDate day -> requireYear(day.toEpochDay(), day);
+            case Instant time when time.equals(Instant.MIN) || time.equals(Instant.MAX) -> time;
             case Instant time ->
                 requireYear(Math.floorDiv(time.getEpochSecond(), SECONDS_PER_DAY), time.truncatedTo(ChronoUnit.MICROS));
             default -> value;
@@ -105,7 +107,7 @@ public final class ViewColumn {
 
     private Object requireYear(long epochDay, Object value) {
         if (epochDay < FIRST_DAY.toEpochDay() || epochDay > LAST_DAY.toEpochDay()) {
-            throw invalid("must be within the years 1 to 9999");
+            throw invalid("must be within the years 1 to 9999, or be MIN or MAX");
         }
         return value;
     }

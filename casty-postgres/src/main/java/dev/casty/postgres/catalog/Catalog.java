@@ -91,6 +91,18 @@ public final class Catalog implements AutoCloseable {
         if (missing.stream().noneMatch(each -> each.kind() == Kind.TABLE && each.need() == Need.REQUIRED)) {
             invalidateEmptiedViews(connection);
         }
+        requestRepairs(missing);
+    }
+
+    /**
+     * Like {@link #check}, but never marks a view as incomplete. A backfill calls this, and two views that rightly have no
+     * rows would otherwise keep restarting each other's backfills.
+     */
+    public void checkDefinitions(DatabaseConnection connection) throws SQLException {
+        requestRepairs(findMissing(connection));
+    }
+
+    private void requestRepairs(List<CatalogItem> missing) {
         for (var each : missing) {
             if (!migrates) {
                 problems.report(each, MIGRATION_IS_OFF + advice(each));

@@ -85,7 +85,7 @@ final class JournalConnections implements AutoCloseable {
                 () -> connect(lease),
                 derive(Purpose.onPrimary(), lease),
                 options.readers(),
-                options.migrates());
+                catalog);
     }
 
     Query.Context context() {

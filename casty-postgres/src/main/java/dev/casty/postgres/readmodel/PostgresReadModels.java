@@ -1,5 +1,6 @@
 package dev.casty.postgres.readmodel;
 
+import dev.casty.postgres.catalog.Catalog;
 import dev.casty.postgres.database.ConnectionPool;
 import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.Database;
@@ -33,13 +34,13 @@ public final class PostgresReadModels implements ReadModels, AutoCloseable {
             DatabaseConnection.Work<DatabaseConnection> connections,
             Connector identity,
             int readers,
-            boolean migrates) {
+            Catalog catalog) {
         pool = new ConnectionPool(connections, readers, database.timeout());
         views = new PostgresViews(
                 tables.views(),
                 registry,
                 pool,
-                new ViewUpkeep(tables.views(), registry, connections, database.timeout(), migrates),
+                new ViewUpkeep(tables.views(), registry, connections, database.timeout(), catalog),
                 database.timeout());
         var eventLog = new PostgresEventLog(tables.emitters(), pool, identity, new DatabaseCheck(identity));
         log = tables.emitters().isEmpty() ? null : eventLog;

@@ -7,6 +7,8 @@ import dev.casty.postgres.database.Piggyback;
 import dev.casty.postgres.database.ViewTable;
 import dev.casty.postgres.journal.query.BatchStateRead;
 import dev.casty.query.ViewNotReadyException;
+import dev.casty.runtime.storage.readmodel.Omissions;
+import dev.casty.runtime.storage.readmodel.RowFailure;
 import dev.casty.runtime.storage.readmodel.ViewStore;
 import dev.casty.spi.KeyType;
 import dev.casty.spi.ViewSelection;
@@ -17,29 +19,33 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Queries the tables of the views. Each query reads in the same round trip whether the columns that it needs are complete. */
 final class PostgresViews implements ViewStore, AutoCloseable {
     private static final long WAIT_MILLIS = 20;
 
-    /** Unlike the journal's own statements, a query needs the planner's choice between indexes. */
+    /** Replaces a query while it waits, because it may be expensive. */
+    private static final String NO_ROWS = "SELECT 1 WHERE false";
+
+    /**
+     * Unlike the journal's own statements, a query needs the planner's choice between indexes, and for its own values: the
+     * best index for a common value reads the whole table to find a rare one.
+     */
     private static final String PLANNING =
-            ", set_config('plan_cache_mode', 'auto', true), set_config('enable_bitmapscan', 'on', true),"
+            ", set_config('plan_cache_mode', 'force_custom_plan', true), set_config('enable_bitmapscan', 'on', true),"
                     + " set_config('enable_seqscan', 'on', true)";
 
     private final Map<KeyType<?>, ViewTable> tables;
     private final String statusQuery;
     private final ConnectionPool pool;
     private final ViewUpkeep upkeep;
-    private final Duration maxWait;
+    private final Duration startupWait;
 
     /** The rows of a query, and the condition of the view just before it ran. */
     private record Answer<T>(List<T> rows, List<ViewRegistry.Part> parts) {}
@@ -54,35 +60,34 @@ final class PostgresViews implements ViewStore, AutoCloseable {
         this.pool = pool;
         this.upkeep = upkeep;
         statusQuery = registry.statusQuery(PLANNING);
-        maxWait = timeout.dividedBy(2);
+        startupWait = timeout;
     }
 
-    private ViewTable table(KeyType<?> key) {
+    private TrackedView view(KeyType<?> key) {
         var table = tables.get(key);
         if (table == null) {
             throw new IllegalStateException(
                     "the view of " + key.type().name() + " was not on the class path when the journal was opened");
         }
-        return table;
+        return upkeep.view(table);
     }
 
     @Override
-    public List<Match> select(
-            KeyType<?> key, ViewSelection selection, @Nullable Match after, int limit, RowSource rows) {
-        var table = table(key);
+    public List<Match> select(Request request, @Nullable Match after, int limit) {
+        var view = view(request.key());
         var matches = new ArrayList<Match>();
-        for (var sql : ViewSql.after(table, selection, after)) {
+        for (var sql : ViewSql.after(view.table(), request.selection(), after)) {
             if (matches.size() < limit) {
                 var answer = whenReady(
-                        table,
-                        selection,
+                        view,
+                        request,
                         sql.select(limit - matches.size()),
                         sql.parameters(),
-                        row -> match(table, selection, row));
+                        row -> match(view.table(), request.selection(), row));
                 matches.addAll(
-                        answer.parts().stream().allMatch(ViewRegistry.Part::isReady)
+                        view.parts().isComplete(answer.parts())
                                 ? answer.rows()
-                                : recomputed(key, answer.rows(), rows));
+                                : recomputed(view, request, answer.rows()));
             }
         }
         return matches;
@@ -96,7 +101,7 @@ final class PostgresViews implements ViewStore, AutoCloseable {
                     ? OffsetDateTime.class
                     : columns.get(at).type();
             Object value = row.getObject(at + 2, type);
-            values[at] = value instanceof OffsetDateTime time ? time.toInstant() : value;
+            values[at] = value instanceof OffsetDateTime time ? instant(time) : value;
         }
         return new Match(
                 row.getString(1),
@@ -104,77 +109,114 @@ final class PostgresViews implements ViewStore, AutoCloseable {
                 Arrays.asList(values));
     }
 
+    /** The driver has its own values for the infinities. */
+    private static Instant instant(OffsetDateTime time) {
+        if (time.equals(OffsetDateTime.MAX)) {
+            return Instant.MAX;
+        }
+        return time.equals(OffsetDateTime.MIN) ? Instant.MIN : time.toInstant();
+    }
+
     /** While rows of another version may exist, they only select the actors, and the values come from the states. */
-    private List<Match> recomputed(KeyType<?> key, List<Match> matches, RowSource rows) {
+    private List<Match> recomputed(TrackedView view, Request request, List<Match> matches) {
         var result = new ArrayList<Match>();
+        var failures = new TreeMap<String, RowFailure>();
         while (result.size() < matches.size()) {
             var keys = matches.stream().skip(result.size()).map(Match::key).toList();
             for (var state : pool.run("a query on a view", connection -> BatchStateRead.leading(connection, keys))) {
                 var match = matches.get(result.size());
-                result.add(new Match(match.key(), match.sortValue(), rows.rowOf(key, match.key(), state.entries())));
+                List<@Nullable Object> values = null;
+                try {
+                    values = request.rows().rowOf(request.key(), match.key(), state.entries());
+                } catch (RowFailure e) {
+                    Omissions.collect(failures, match.key(), e);
+                }
+                result.add(new Match(match.key(), match.sortValue(), values));
             }
         }
+        view.omissions().add(failures);
         return result;
     }
 
     @Override
-    public long count(KeyType<?> key, ViewSelection selection, RowSource rows) {
-        var table = table(key);
-        var sql = new ViewSql(table, selection);
-        return whenReady(table, selection, sql.count(), sql.parameters(), row -> row.getLong(1))
+    public long count(Request request) {
+        var view = view(request.key());
+        var sql = new ViewSql(view.table(), request.selection());
+        return whenReady(view, request, sql.count(), sql.parameters(), row -> row.getLong(1))
                 .rows()
                 .getFirst();
     }
 
-    /** Waits briefly for a backfill, because the one after a restart usually has next to nothing to do. */
+    /** Waits for a backfill, because the one after a restart usually has next to nothing to do. */
     private <T> Answer<T> whenReady(
-            ViewTable table,
-            ViewSelection selection,
+            TrackedView view,
+            Request request,
             String sql,
             List<Object> parameters,
             DatabaseConnection.RowMapper<T> mapper) {
-        var needed = new HashSet<>(Set.of(ViewRegistry.ROWS));
-        IntStream.concat(
-                        IntStream.of(selection.sortColumn()),
-                        selection.filters().stream().mapToInt(ViewSelection.Filter::column))
-                .filter(column -> column >= 0)
-                .forEach(column -> needed.add(table.columns().get(column).name()));
-        long deadline = System.nanoTime() + maxWait.toNanos();
-        while (true) {
-            var answer = query(table, sql, parameters, mapper);
-            var parts = answer.parts().stream()
-                    .filter(each -> needed.contains(each.name()))
-                    .toList();
-            if (parts.size() == needed.size() && parts.stream().allMatch(ViewRegistry.Part::isReady)) {
-                return answer;
-            }
-            var failure = upkeep.failure(table);
-            if (parts.stream().anyMatch(ViewRegistry.Part::hasForeignWriter)) {
+        if (!view.isStarted()) {
+            // Like an ask, a query doesn't wait until the application releases its background work.
+            upkeep.start(view, request.rows());
+        }
+        long begin = System.nanoTime();
+        awaitColumns(view, request, begin);
+        var answer = query(view, sql, parameters, mapper);
+        while (!isReady(view, request, answer.parts())) {
+            var status = answer.parts();
+            do {
+                pause(view, request, status, Duration.ofNanos(System.nanoTime() - begin));
+                status = query(view, NO_ROWS, List.of(), mapper).parts();
+            } while (!isReady(view, request, status));
+            answer = query(view, sql, parameters, mapper);
+        }
+        return answer;
+    }
+
+    private static void awaitColumns(TrackedView view, Request request, long beginNanos) {
+        while (view.table().lacksColumns()) {
+            if (Thread.currentThread().isInterrupted()
+                    || System.nanoTime() - beginNanos > request.maxWait().toNanos()) {
                 throw notReady(
-                        table,
-                        "a running process doesn't write the view or one of the query's columns. Finish the"
-                                + " deployment");
-            } else if (failure != null) {
-                throw notReady(table, "its backfill fails: " + failure);
-            } else if (System.nanoTime() - deadline > 0
-                    || Thread.currentThread().isInterrupted()) {
-                throw notReady(table, "it is being backfilled. Retry later");
+                        view, "its table lacks a column, which can't be added during a backup. The log has the cause");
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS));
         }
     }
 
-    private static ViewNotReadyException notReady(ViewTable table, String reason) {
-        return new ViewNotReadyException(
-                "the view " + table.view().name() + " can't answer this query, because " + reason);
+    private static boolean isReady(TrackedView view, Request request, List<ViewRegistry.Part> status) {
+        return view.parts().suffice(status, request.selection(), ViewRegistry.Part::isReady);
+    }
+
+    /** Waits before the next look at an incomplete view, or throws if waiting is pointless or has taken too long. */
+    private void pause(TrackedView view, Request request, List<ViewRegistry.Part> status, Duration waited) {
+        var failure = view.failure();
+        if (!view.parts().suffice(status, request.selection(), each -> !each.hasForeignWriter())) {
+            throw notReady(
+                    view,
+                    "a running process doesn't write the view or one of the query's columns, or has another view"
+                            + " version, state version or enum. Finish the deployment");
+        } else if (failure != null) {
+            throw notReady(view, "its backfill fails: " + failure);
+        } else if (Thread.currentThread().isInterrupted()
+                || (waited.compareTo(request.maxWait()) > 0 && view.hasRunFor(startupWait))) {
+            throw notReady(view, "it is being backfilled. Retry later");
+        }
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS));
+    }
+
+    private static ViewNotReadyException notReady(TrackedView view, String reason) {
+        return new ViewNotReadyException("the view " + view.name() + " can't answer this query, because " + reason);
     }
 
     private <T> Answer<T> query(
-            ViewTable table, String sql, List<Object> parameters, DatabaseConnection.RowMapper<T> mapper) {
-        return pool.run("a query on the view " + table.view().name(), connection -> {
+            TrackedView view, String sql, List<Object> parameters, DatabaseConnection.RowMapper<T> mapper) {
+        return pool.run("a query on the view " + view.name(), connection -> {
             var query = new RowQuery<>(sql, parameters, mapper, new ArrayList<>());
             var parts = connection.queryWith(
-                    query, statusQuery, ViewRegistry::part, List.of(table.view().name(), ViewRegistry.parts(table)));
+                    query,
+                    statusQuery,
+                    ViewRegistry::part,
+                    List.of(view.name(), view.parts().subject().sorted()));
             return new Answer<>(query.rows(), parts);
         });
     }

@@ -1,40 +1,40 @@
 package dev.casty.postgres.readmodel;
 
 import dev.casty.StateException;
+import dev.casty.journal.Stored;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.database.ViewTable;
-import dev.casty.postgres.journal.query.BatchStateRead;
+import dev.casty.postgres.readmodel.Backfill.Candidate;
+import dev.casty.runtime.storage.readmodel.Omissions;
+import dev.casty.runtime.storage.readmodel.RowFailure;
+import dev.casty.runtime.storage.readmodel.ViewRow;
 import dev.casty.runtime.storage.readmodel.ViewStore;
 import dev.casty.spi.KeyType;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One pass over the actors of a class, which rewrites the rows that are missing or may be outdated. It stores no cursor: after
- * a kill, the rows that are done no longer qualify.
+ * One {@link Backfill} of a view.
  *
  * <p>A row is replaced only if it is still the version that was seen before the state was read. An actor that changes in the
  * meantime either writes its row itself, or has the same row as before.
+ *
+ * <p>An actor whose row can't be computed loses its row. The registry lists it as {@code !KEY} until it has one again, so
+ * that every process reports it.
  */
-final class ViewBackfill {
-    private static final int KEYS_PER_SCAN = 2_000;
-    private static final int ROWS_PER_WRITE = 200;
-    private static final int MAX_TRIES = 100;
-
-    /** Returns the candidates among the next keys, and the last of those keys even if it is no candidate. */
+final class ViewBackfill implements Backfill.Target<ViewBackfill.Row> {
     @SuppressWarnings("InlineFormatString") // too long to inline
     private static final String CANDIDATES = """
-        WITH page AS MATERIALIZED (
-            SELECT key, changed_at FROM {actor} WHERE key > ? AND key < ? ORDER BY key LIMIT %d
-        )
         SELECT a.key, a.changed_at::text, r.xmin::text
-        FROM page a LEFT JOIN LATERAL (SELECT xmin, version, changed_at FROM %s WHERE key = a.key OFFSET 0) r ON true
-        WHERE a.changed_at >= ?::timestamptz AND (r.version, r.changed_at) IS DISTINCT FROM (%d, a.changed_at)
-        UNION ALL SELECT max(key), NULL, NULL FROM page
+        FROM changed a LEFT JOIN LATERAL (SELECT xmin, version, changed_at FROM %s WHERE key = a.key OFFSET 0) r ON true
+        WHERE (r.version, r.changed_at) IS DISTINCT FROM (%d, a.changed_at)
         """;
 
     @SuppressWarnings("InlineFormatString") // too long to inline
@@ -50,115 +50,126 @@ final class ViewBackfill {
         ON CONFLICT (key) DO NOTHING
         """;
 
+    @SuppressWarnings("InlineFormatString") // too long to inline
+    private static final String OMIT = """
+        WITH gone AS (DELETE FROM %s WHERE key = ? AND xmin::text = ?::text)
+        INSERT INTO {view} (name, part, writers) VALUES (?, '!' || ?, '{}') ON CONFLICT DO NOTHING
+        """;
+
+    @SuppressWarnings("InlineFormatString") // too long to inline
+    private static final String OMITTED = """
+        WITH marked AS MATERIALIZED (
+            SELECT name, part, EXISTS (SELECT FROM %s WHERE key = substr(part, 2) OFFSET 0)
+                OR NOT EXISTS (SELECT FROM {actor} WHERE key = substr(part, 2) OFFSET 0) AS is_resolved
+            FROM {view} WHERE name = ? AND part > '!' AND part < '#'
+        ), resolved AS (
+            DELETE FROM {view} v USING marked m WHERE m.is_resolved AND (v.name, v.part) = (m.name, m.part)
+        )
+        SELECT substr(part, 2) FROM marked WHERE NOT is_resolved
+        """;
+
     private final DatabaseConnection connection;
     private final KeyType<?> key;
     private final ViewTable table;
-    private final ViewStore.RowSource rows;
+    private final ViewStore.RowSource source;
+    private final Map<String, RowFailure> failures = new TreeMap<>();
+    private final Map<String, Candidate> failed = new HashMap<>();
 
-    private long written;
-    private @Nullable StateException failure;
+    record Row(Candidate actor, ViewRow row) {}
 
-    /** {@code changedAt} is null in the row that ends a page, and {@code seen} is null if the actor has no row. */
-    private record Candidate(
-            @Nullable String key,
-            @Nullable String changedAt,
-            @Nullable String seen) {}
-
-    ViewBackfill(DatabaseConnection connection, KeyType<?> key, ViewTable table, ViewStore.RowSource rows) {
+    ViewBackfill(DatabaseConnection connection, KeyType<?> key, ViewTable table, ViewStore.RowSource source) {
         this.connection = connection;
         this.key = key;
         this.table = table;
-        this.rows = rows;
+        this.source = source;
+    }
+
+    /** Returns the keys of the actors that a backfill has left out, and that still have no row. */
+    static List<String> omitted(DatabaseConnection connection, ViewTable table) throws SQLException {
+        return connection.query(
+                OMITTED.formatted(table.placeholder()),
+                row -> row.getString(1),
+                table.view().name());
     }
 
     /**
-     * Checks the actors that have changed since an SQL timestamp, and returns the number of rewritten rows.
+     * Checks the actors that were left out before, and those that have changed since an SQL timestamp, if there is one.
      *
-     * @throws StateException after the pass, if the row of any actor couldn't be computed
+     * @return the number of rewritten rows
+     * @throws StateException if this release can't compute the rows
      */
-    long run(String since) throws SQLException {
-        var sql = CANDIDATES.formatted(
-                KEYS_PER_SCAN, table.placeholder(), table.view().fingerprint());
-        for (var scope : List.of("/", "shared:/")) {
-            var prefix = scope + key.prefix();
-            var end = prefix + Character.toString(Character.MAX_CODE_POINT);
-            // The name of a key without parts is the prefix itself.
-            var after = prefix.substring(0, prefix.length() - 1)
-                    + (char) (prefix.charAt(prefix.length() - 1) - 1)
-                    + Character.toString(Character.MAX_CODE_POINT);
-            while (after != null) {
-                var found = connection.query(
-                        sql,
-                        row -> new Candidate(row.getString(1), row.getString(2), row.getString(3)),
-                        after,
-                        end,
-                        since);
-                rewrite(found.stream()
-                        .filter(each -> each.changedAt() != null && isKey(each.key(), scope))
-                        .toList());
-                after = found.stream()
-                        .filter(each -> each.changedAt() == null)
-                        .findFirst()
-                        .orElseThrow()
-                        .key();
-            }
+    long run(@Nullable String since, Omissions omissions) throws SQLException {
+        var pass = new Backfill<>(connection, this);
+        for (var each : omitted(connection, table)) {
+            pass.checkOne(each);
         }
-        if (failure != null) {
-            throw failure;
+        if (since != null) {
+            pass.checkAll("/" + key.prefix(), since);
+            pass.checkAll("shared:/" + key.prefix(), since);
         }
-        return written;
-    }
-
-    private boolean isKey(@Nullable String stored, String scope) {
-        return stored != null && key.parse(stored.substring(scope.length())) != null;
-    }
-
-    private void rewrite(List<Candidate> candidates) throws SQLException {
-        for (int next = 0; next < candidates.size(); ) {
-            var batch = candidates.subList(next, Math.min(next + ROWS_PER_WRITE, candidates.size()));
-            var states = BatchStateRead.leading(connection, keys(batch));
-            var computed = new ArrayList<Candidate>();
-            var values = new ArrayList<@Nullable List<@Nullable Object>>();
-            for (int at = 0; at < states.size(); at++) {
-                try {
-                    values.add(rows.rowOf(
-                            key,
-                            Objects.requireNonNull(batch.get(at).key()),
-                            states.get(at).entries()));
-                    computed.add(batch.get(at));
-                } catch (StateException e) {
-                    failure = failure == null ? e : failure;
-                }
-            }
-            write(computed, values, 1);
-            next += states.size();
+        // Only now is it certain that the failures are few.
+        for (var each : failed.values()) {
+            connection.update(
+                    OMIT.formatted(table.placeholder()),
+                    each.key(),
+                    Objects.requireNonNullElse(each.seen(), ""),
+                    table.view().name(),
+                    each.key());
         }
+        omissions.add(failures);
+        return pass.written();
     }
 
-    private static List<String> keys(List<Candidate> candidates) {
-        return candidates.stream()
-                .map(each -> Objects.requireNonNull(each.key()))
-                .toList();
+    @Override
+    public String candidates() {
+        return CANDIDATES.formatted(table.placeholder(), table.rowVersion());
     }
 
-    /** Gives way to the journal's writer, which locks rows in another order. */
-    private void write(List<Candidate> candidates, List<@Nullable List<@Nullable Object>> values, int tries)
-            throws SQLException {
-        var parameters = table.parameters(keys(candidates), values);
-        parameters.add(candidates.stream().map(Candidate::changedAt).toArray(String[]::new));
-        parameters.add(candidates.stream().map(Candidate::seen).toArray(String[]::new));
+    @Override
+    public @Nullable Row compute(Candidate actor, Stored state) {
+        if (key.parse(actor.key().substring(actor.key().indexOf('/') + 1)) == null) {
+            return null; // the prefix of another class begins with this one
+        }
         try {
-            written += connection.inTransaction(() -> {
-                connection.execute("SET LOCAL lock_timeout = '50ms'");
-                return connection.update(
-                        WRITE.formatted(table.arrays(), table.placeholder(), table.insert("s.changed_at::timestamptz")),
-                        parameters.toArray());
-            });
-        } catch (SQLException e) {
-            if (!SqlErrorKind.isLockConflict(e) || tries == MAX_TRIES) {
-                throw e;
-            }
-            write(candidates, values, tries + 1);
+            return new Row(actor, new ViewRow(table.view(), source.rowOf(key, actor.key(), state.entries())));
+        } catch (RowFailure e) {
+            omit(actor, e);
+            return null;
         }
+    }
+
+    private void omit(Candidate actor, RowFailure failure) {
+        Omissions.collect(failures, actor.key(), failure);
+        failed.put(actor.key(), actor);
+    }
+
+    @Override
+    public long chars(Row row) {
+        return row.row().bytes();
+    }
+
+    @Override
+    public long write(List<Row> rows) throws SQLException {
+        var actors = rows.stream().map(Row::actor).toList();
+        var values = new ArrayList<@Nullable List<@Nullable Object>>();
+        rows.forEach(each -> values.add(each.row().values()));
+        var parameters = table.parameters(actors.stream().map(Candidate::key).toList(), values);
+        parameters.add(actors.stream().map(Candidate::changedAt).toArray(String[]::new));
+        parameters.add(actors.stream().map(Candidate::seen).toArray(String[]::new));
+        return connection.update(
+                WRITE.formatted(table.arrays(), table.placeholder(), table.insert("s.changed_at::timestamptz")),
+                parameters.toArray());
+    }
+
+    @Override
+    public @Nullable Row refused(Row row, SQLException error) {
+        // The rest of the error may quote the values.
+        var summary = new SQLException(SqlErrorKind.describe(error), error.getSQLState());
+        omit(
+                row.actor(),
+                new RowFailure(
+                        "the database refused the view row of " + row.actor().key() + ": " + summary.getMessage(),
+                        summary));
+        return null;
     }
 }

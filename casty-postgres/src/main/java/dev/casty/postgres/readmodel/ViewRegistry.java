@@ -7,15 +7,14 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks which parts of a view are complete: its rows, each column, and each version. Thread-safe.
+ * Tracks which {@linkplain ViewParts parts} of a view are complete, and likewise for the queryable states. Thread-safe.
  *
  * <p>A release without a view, or without one of its columns, changes actors and leaves their rows behind. It can't announce
  * that, so the releases that do have the part register their lease holders, and keep looking for others. A part becomes
- * stale when they see a foreign holder, or when none of them was looking. A {@link ViewBackfill} then compares the rows of
+ * stale when they see a foreign holder, or when none of them was looking. A {@link Backfill} then compares the rows of
  * the actors that have changed since.
  */
 public final class ViewRegistry {
@@ -41,6 +40,14 @@ public final class ViewRegistry {
                     v.epoch + missed::integer
                 FROM (SELECT %s AS missed) m),
             checked_at = now()
+        RETURNING part, stale_since::text, epoch, %s
+        """;
+
+    /** Spares the rows that an earlier release of Casty has written a pass over all actors. */
+    private static final String INHERIT = """
+        INSERT INTO {view} (name, part, writers, checked_at, stale_since)
+        SELECT name, unnest(?::text[]), writers, checked_at, stale_since FROM {view} WHERE name = ? AND part = ?
+        ON CONFLICT DO NOTHING
         """;
 
     private final UUID holder;
@@ -48,6 +55,20 @@ public final class ViewRegistry {
     private final String foreign;
     private final String gap;
     private final boolean isShared;
+
+    /** A view, or the queryable states, with the parts that this release writes. */
+    record Subject(String name, List<String> parts) {
+        /** Returns the parts in the order in which all processes lock them. */
+        String[] sorted() {
+            return parts.stream().sorted().toArray(String[]::new);
+        }
+    }
+
+    /** The work of a backfill. */
+    interface Pass {
+        /** Checks the actors that have changed since an SQL timestamp, which is null if no part is stale. */
+        void run(@Nullable String since) throws SQLException;
+    }
 
     /**
      * The condition of a part.
@@ -76,28 +97,42 @@ public final class ViewRegistry {
         gap = isShared ? "v.checked_at < now() - interval '%d ms'".formatted(MAX_GAP.toMillis()) : "false";
     }
 
-    static String[] parts(ViewTable table) {
-        return Stream.concat(
-                        Stream.of(ROWS, "#" + table.view().fingerprint()),
-                        table.columns().stream().map(ViewTable.Column::name))
-                .sorted()
-                .toArray(String[]::new);
-    }
-
-    /** Announces a process that is starting. Unless another is running, anything may have happened since the last check. */
+    /** Announces a process that is starting. */
     public void register(DatabaseConnection connection, ViewTable table) throws SQLException {
-        check(connection, table, isShared ? foreign + " OR " + gap + " OR NOT EXISTS (" + live + ")" : "true");
+        var parts = new ViewParts(table);
+        connection.update(
+                INHERIT,
+                parts.meanings().stream().sorted().toArray(String[]::new),
+                table.view().name(),
+                parts.fingerprint());
+        register(connection, parts.subject(), "");
     }
 
-    void check(DatabaseConnection connection, ViewTable table) throws SQLException {
-        check(connection, table, foreign + " OR " + gap);
+    /** Unless another process is running, anything may have happened since the last check. */
+    void register(DatabaseConnection connection, Subject subject, String settings) throws SQLException {
+        check(
+                connection,
+                subject,
+                isShared ? foreign + " OR " + gap + " OR NOT EXISTS (" + live + ")" : "true",
+                settings);
     }
 
-    private void check(DatabaseConnection connection, ViewTable table, String missed) throws SQLException {
-        connection.update(CHECK.formatted(missed), table.view().name(), parts(table), holder);
+    /** Renews this process's entries, and returns their condition. {@code settings} are further columns to evaluate. */
+    List<Part> check(DatabaseConnection connection, Subject subject, String settings) throws SQLException {
+        return check(connection, subject, foreign + " OR " + gap, settings);
     }
 
-    /** Returns the query for {@link #part}. It takes the view's name and its {@link #parts}, and selects the oldest first. */
+    private List<Part> check(DatabaseConnection connection, Subject subject, String missed, String settings)
+            throws SQLException {
+        return connection.query(
+                CHECK.formatted(missed, foreign + settings),
+                ViewRegistry::part,
+                subject.name(),
+                subject.sorted(),
+                holder);
+    }
+
+    /** Returns the query for {@link #part}. It takes a subject's name and its parts, and selects the oldest first. */
     String statusQuery(String furtherColumns) {
         return "SELECT part, coalesce(stale_since, CASE WHEN " + gap + " THEN checked_at END)::text, epoch, " + foreign
                 + furtherColumns + " FROM {view} v WHERE name = ? AND part = ANY (?::text[]) ORDER BY stale_since";
@@ -107,43 +142,64 @@ public final class ViewRegistry {
         return new Part(row.getString(1), row.getString(2), row.getLong(3), row.getBoolean(4));
     }
 
-    List<Part> status(DatabaseConnection connection, ViewTable table) throws SQLException {
-        return connection.query(
-                statusQuery(""), ViewRegistry::part, table.view().name(), parts(table));
+    /**
+     * Runs a pass and records its success, unless another live process is backfilling the subject.
+     *
+     * @return whether the pass has run
+     */
+    boolean backfill(DatabaseConnection connection, Subject subject, Pass pass) throws SQLException {
+        if (!claim(connection, subject)) {
+            return false;
+        }
+        var stale = connection.query(statusQuery(""), ViewRegistry::part, subject.name(), subject.sorted()).stream()
+                .filter(Part::needsBackfill)
+                .toList();
+        if (!stale.isEmpty()) {
+            invalidateOtherParts(connection, subject);
+        }
+        try {
+            pass.run(stale.isEmpty() ? null : stale.getFirst().staleSince());
+        } catch (RuntimeException e) {
+            release(connection, subject);
+            throw e;
+        }
+        for (var each : stale) {
+            complete(connection, subject, each);
+        }
+        release(connection, subject);
+        return true;
     }
 
-    /** Makes this process the one that backfills a view, unless another live process is. */
-    boolean claim(DatabaseConnection connection, ViewTable table) throws SQLException {
+    /** Makes this process the one that works on a subject, unless another live process is. */
+    private boolean claim(DatabaseConnection connection, Subject subject) throws SQLException {
         return connection.update(
                         "UPDATE {view} v SET filler = ? WHERE name = ? AND part = '' AND (filler = ? OR NOT EXISTS ("
                                 + live + " AND w.holder = v.filler))",
                         holder,
-                        table.view().name(),
+                        subject.name(),
                         holder)
                 == 1;
     }
 
-    void release(DatabaseConnection connection, ViewTable table) throws SQLException {
+    private void release(DatabaseConnection connection, Subject subject) throws SQLException {
         connection.update(
-                "UPDATE {view} SET filler = NULL WHERE name = ? AND part = '' AND filler = ?",
-                table.view().name(),
-                holder);
+                "UPDATE {view} SET filler = NULL WHERE name = ? AND part = '' AND filler = ?", subject.name(), holder);
     }
 
     /** Called before a backfill, whose rows lack the parts of other releases however long ago their actors have changed. */
-    void invalidateOtherParts(DatabaseConnection connection, ViewTable table) throws SQLException {
+    private void invalidateOtherParts(DatabaseConnection connection, Subject subject) throws SQLException {
         connection.update(
                 "UPDATE {view} SET stale_since = '-infinity', epoch = epoch + 1 WHERE name = ? AND part <> ALL"
                         + " (?::text[])",
-                table.view().name(),
-                parts(table));
+                subject.name(),
+                subject.sorted());
     }
 
     /** Records a finished backfill, unless the part has become stale again in the meantime. */
-    void complete(DatabaseConnection connection, ViewTable table, Part part) throws SQLException {
+    private void complete(DatabaseConnection connection, Subject subject, Part part) throws SQLException {
         connection.update(
                 "UPDATE {view} SET stale_since = NULL WHERE name = ? AND part = ? AND epoch = ?",
-                table.view().name(),
+                subject.name(),
                 part.name(),
                 part.epoch());
     }

@@ -22,7 +22,7 @@ final class ViewSql {
 
     private void add(ViewSelection.Filter filter) {
         var column = table.columns().get(filter.column());
-        var values = filter.values().stream().map(Object::toString).toArray(String[]::new);
+        var values = filter.values().stream().map(ViewTable::text).toArray(String[]::new);
         var value = column.from("?::text");
         var condition = switch (filter.operator()) {
             case IS_NULL -> " IS NULL";
@@ -57,7 +57,7 @@ final class ViewSql {
         } else {
             first.and(
                     "(" + column.name() + ", key)" + beyond + "(" + column.from("?::text") + ", ?)",
-                    value.toString(),
+                    ViewTable.text(value),
                     cursor.key());
         }
         boolean isFinalPart = (value == null) != selection.isDescending();
@@ -75,7 +75,7 @@ final class ViewSql {
         return this;
     }
 
-    /** Returns the query for the key and all columns. With the limit as a parameter, the server would plan it every time. */
+    /** Returns the query for the key and all columns. */
     String select(int limit) {
         var direction = selection.isDescending() ? " DESC" : "";
         return "SELECT key" + table.each(ViewTable.Column::name) + " FROM " + table.placeholder() + " WHERE "

@@ -6,6 +6,7 @@ import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.FieldSpec;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.ParameterizedTypeName;
+import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
 import dev.casty.processor.generate.output.MethodModifiers;
 import dev.casty.processor.generate.output.SourceFile;
@@ -91,9 +92,24 @@ final class ViewWriter {
                                                 at))
                                         .collect(CodeBlock.joining(", ")))
                         .build());
+        if (!view.unaffectedBy().isEmpty()) {
+            descriptor.addMethod(isUnaffectedBy());
+        }
         dispatch.addField(FieldSpec.builder(type, "view", Modifier.FINAL)
                 .initializer("$L", descriptor.build())
                 .build());
+    }
+
+    // public boolean isUnaffectedBy(int stateVersion) { return stateVersion == 2 || stateVersion == 4; }
+    private MethodSpec isUnaffectedBy() {
+        return SourceFile.overriding("isUnaffectedBy", TypeName.BOOLEAN)
+                .addParameter(TypeName.INT, "stateVersion")
+                .addStatement(
+                        "return $L",
+                        view.unaffectedBy().stream()
+                                .map(each -> CodeBlock.of("stateVersion == $L", each))
+                                .collect(CodeBlock.joining(" || ")))
+                .build();
     }
 
     private static CodeBlock column(ViewModel.Column column) {

@@ -12,12 +12,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * A {@code @View} method and its row.
  *
+ * @param unaffectedBy the state versions whose migrations don't change the rows
  * @param row the row's class, or null if the method doesn't return a record or a Kotlin data class
  * @param isOptional whether the method wraps the row in an {@code Optional}
  */
 public record ViewModel(
         Method method,
         int version,
+        List<Integer> unaffectedBy,
         @Nullable ClassName row,
         Visibility rowVisibility,
         boolean isOptional,

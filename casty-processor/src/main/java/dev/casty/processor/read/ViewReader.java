@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
@@ -52,14 +53,21 @@ final class ViewReader {
                 .classOf(wrapped.orElse(returned))
                 .filter(each ->
                         each.getTypeParameters().isEmpty() && !components(each).isEmpty());
-        int version = member.declarations().stream()
+        var annotation = member.declarations().stream()
                 .flatMap(each -> Annotations.find(each, VIEW).stream())
-                .findFirst()
-                .flatMap(each -> MigrationReader.number(each, "version"))
-                .orElse(1);
+                .findFirst();
+        var unaffectedBy = annotation.stream()
+                .flatMap(each -> Annotations.values(each, "unaffectedBy").stream())
+                .map(AnnotationValue::getValue)
+                .filter(Integer.class::isInstance)
+                .map(Integer.class::cast)
+                .toList();
         return new ViewModel(
                 methods.read(member.method(), (type, erased) -> Parameter.Role.ARGUMENT),
-                version,
+                annotation
+                        .flatMap(each -> MigrationReader.number(each, "version"))
+                        .orElse(1),
+                unaffectedBy,
                 row.map(ClassName::get).orElse(null),
                 row.map(Declarations::effectiveVisibility).orElse(Visibility.PUBLIC),
                 wrapped.isPresent(),

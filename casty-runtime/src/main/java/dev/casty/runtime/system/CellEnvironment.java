@@ -30,7 +30,6 @@ import dev.casty.runtime.durable.effects.wakeup.WakeUpPoller;
 import dev.casty.runtime.durable.layout.StoredPaths;
 import dev.casty.runtime.durable.spec.TypeIndex;
 import dev.casty.runtime.operations.SystemOperations;
-import dev.casty.runtime.readmodel.keys.BlockingReads;
 import dev.casty.runtime.readmodel.projection.SystemProjections;
 import dev.casty.runtime.readmodel.query.SystemQueries;
 import dev.casty.runtime.storage.readmodel.LogStore;
@@ -120,7 +119,8 @@ final class CellEnvironment implements Environment {
         queries = new SystemQueries(
                 complete,
                 host == null ? "/" : "shared:/",
-                new BlockingReads(platform, config.askTimeout()),
+                platform,
+                config.askTimeout(),
                 config.provisions(),
                 this::surroundings);
         projections = new SystemProjections(logStore(), platform, effects, queries.decoding(), this::types);

@@ -4,14 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.casty.ActorSystem;
+import dev.casty.Health;
 import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.node.DefaultClusterSystem;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Slow;
+import dev.casty.journal.MemoryJournal;
 import dev.casty.query.ViewNotReadyException;
+import dev.casty.runtime.storage.readmodel.Omissions;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -32,9 +37,11 @@ class ViewDeploymentsTest {
         final class Member {
             record Move(String city) {}
             record Leave() {}
+            record Forget() {}
             String city;
             Member(int number) {}
             @On int move(Move move) { city = move.city(); return 0; }
+            @On int forget(Forget forget) { city = null; return 0; }
             @On int leave(Leave leave, MemberContext ctx) { ctx.deleteState(); return 0; }
             %s
         }
@@ -43,6 +50,7 @@ class ViewDeploymentsTest {
     private static final String COMMANDS = """
         case "move" -> MemberRef.of(system, Integer.parseInt(words[1])).ask(new Member.Move(words[2]), Duration.ofSeconds(30));
         case "leave" -> MemberRef.of(system, Integer.parseInt(words[1])).ask(new Member.Leave());
+        case "forget" -> MemberRef.of(system, Integer.parseInt(words[1])).ask(new Member.Forget());
         case "fill" -> java.util.stream.IntStream.range(0, Integer.parseInt(words[1]))
                 .mapToObj(each -> MemberRef.of(system, each).askAsync(new Member.Move("Rome"), Duration.ofMinutes(1)))
                 .toList().stream().mapToInt(each -> each.join()).sum();
@@ -56,6 +64,7 @@ class ViewDeploymentsTest {
     private static Application plain;
     private static Application first;
     private static Application second;
+    private static Application migrated;
 
     private final TestSchema schema = TestSchema.create();
 
@@ -63,10 +72,21 @@ class ViewDeploymentsTest {
     static void compile(@TempDir Path folder) throws IOException {
         TestSchema.assumeInstalled();
         plain = Application.compile(folder, MEMBER.formatted(""), COMMANDS);
-        first = Application.compile(folder, MEMBER.formatted("""
+        var view = """
             record Row(@Indexed String city, String upper) {}
-            @View Row row() { return new Row(city, city.toUpperCase(Locale.ROOT)); }
-            """), QUERIES);
+            @View%s Row row() { return new Row(city, city.toUpperCase(Locale.ROOT)); }
+            """;
+        first = Application.compile(folder, MEMBER.formatted(view.formatted("")), QUERIES);
+        migrated = Application.compile(
+                folder,
+                "@Queryable @StateVersion(3)" + MEMBER.formatted(view.formatted("(unaffectedBy = 3)") + """
+                    record City(String city) {}
+                    @Migrate(from = 1) static City mark(City old) { return new City(old.city() + "!"); }
+                    @Revert(to = 1) static City unmark(City now) { return new City(now.city().replace("!", "")); }
+                    @Migrate(from = 2) static City keep(City old) { return old; }
+                    @Revert(to = 2) static City keepAgain(City now) { return now; }
+                    """),
+                QUERIES);
         second = Application.compile(
                 folder,
                 MEMBER.formatted("""
@@ -160,14 +180,106 @@ class ViewDeploymentsTest {
     }
 
     @Test
-    void anActorWhoseRowCannotBeComputedIsNamedInsteadOfLeftOut() {
+    void aMigrationRewritesTheRowsAndSoDoesItsRollback() {
+        deploy(first, run -> run.apply("fill 5"));
+        deploy(migrated, run -> {
+            run.apply("move 0 Oslo!");
+            assertThat(run.apply("count Rome!")).isEqualTo("4");
+        });
+        deploy(first, run -> {
+            assertThat(run.apply("count Rome")).isEqualTo("4");
+            assertThat(run.apply("count Oslo")).isEqualTo("1");
+        });
+    }
+
+    @Test
+    void duringTheRolloutOfAMigrationNeitherReleaseAnswers() {
+        try (var old = node(first)) {
+            first.run(old, "fill 10");
+            try (var canary = node(migrated)) {
+                assertThatThrownBy(() -> migrated.run(canary, "count Rome!"))
+                        .hasMessageContaining("Finish the deployment");
+                assertThatThrownBy(() -> first.run(old, "count Rome")).hasMessageContaining("Finish the deployment");
+            }
+            eventually(() -> first.run(old, "count Rome"), "10");
+        }
+    }
+
+    private static List<String> warnings(ActorSystem system) {
+        return system.health().reasons().stream().map(Health.Reason::text).toList();
+    }
+
+    private void assertBadValuesAffectOnlyTheirActors(Supplier<ActorSystem> start) {
+        try (var system = plain.as(start)) {
+            List.of("move 1 Rome", "move 2 " + "x".repeat(2_000), "move 3 Rome", "forget 3")
+                    .forEach(each -> plain.run(system, each));
+        }
+        try (var system = first.as(start)) {
+            assertThat(first.run(system, "count Rome")).isEqualTo("1");
+        }
+        try (var system = first.as(start)) {
+            assertThat(first.run(system, "count Rome")).isEqualTo("1");
+            assertThat(warnings(system)).singleElement().asString().contains("leaves out", "/member-2", "/member-3");
+            List.of("move 2 Rome", "leave 3").forEach(each -> first.run(system, each));
+            assertThat(first.run(system, "count Rome")).isEqualTo("2");
+            await().atMost(TIMEOUT).until(() -> warnings(system).isEmpty());
+        }
+    }
+
+    @Test
+    void anActorWhoseRowCannotBeComputedIsLeftOutAndReportedUntilItChanges() {
+        assertBadValuesAffectOnlyTheirActors(schema::start);
+    }
+
+    @Test
+    void aJournalWithoutTablesLeavesOutAndReportsTheSameActors() {
+        var journal = new MemoryJournal();
+        assertBadValuesAffectOnlyTheirActors(
+                () -> ActorSystem.builder().journal(journal).build());
+    }
+
+    @Test
+    void anActorThatWasLeftOutIsTriedAgainAfterARestart() {
+        deploy(plain, run -> run.apply("fill 3"));
+        deploy(first, run -> {
+            schema.execute("ALTER TABLE casty_rows_member ADD CONSTRAINT refuses CHECK (key <> '/member-1') NOT VALID;"
+                    + " TRUNCATE casty_rows_member; UPDATE casty_view SET stale_since = '-infinity', epoch = epoch"
+                    + " + 1");
+            assertThat(run.apply("count Rome")).isEqualTo("2");
+        });
+        schema.execute("ALTER TABLE casty_rows_member DROP CONSTRAINT refuses;"
+                + " UPDATE casty_actor SET changed_at = changed_at - interval '1 hour'");
+        deploy(first, run -> assertThat(run.apply("count Rome")).isEqualTo("3"));
+    }
+
+    @Test
+    void aMethodThatFailsForManyActorsFailsTheQueries() {
         deploy(
                 plain,
-                run -> List.of("move 1 Rome", "move 2 " + "x".repeat(2_000)).forEach(run::apply));
+                run -> IntStream.rangeClosed(0, Omissions.MAX_ACTORS)
+                        .forEach(each -> run.apply("move " + each + " \0")));
         deploy(
                 first,
                 run -> assertThatThrownBy(() -> run.apply("count Rome"))
                         .isInstanceOf(ViewNotReadyException.class)
-                        .hasMessageContaining("/member-2"));
+                        .hasMessageContaining("more than 100 rows")
+                        .hasMessageContaining("/member-"));
+    }
+
+    @Test
+    void anIndexBuildThatWaitsForAReportDelaysNoBackfill() throws SQLException {
+        deploy(first, run -> run.apply("fill 3"));
+        try (var report = schema.connect();
+                var statement = report.createStatement()) {
+            statement.execute("BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1");
+            deploy(second, run -> {
+                await().atMost(TIMEOUT)
+                        .until(() -> !schema.strings("SELECT 1 FROM pg_index WHERE NOT indisvalid AND indrelid ="
+                                        + " 'casty_rows_member'::regclass")
+                                .isEmpty());
+                schema.execute("UPDATE casty_view SET stale_since = '-infinity', epoch = epoch + 1");
+                assertThat(run.apply("length 4")).isEqualTo("3");
+            });
+        }
     }
 }

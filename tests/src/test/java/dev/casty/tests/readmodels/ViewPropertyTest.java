@@ -75,6 +75,8 @@ class ViewPropertyTest {
             .toList();
     private static final List<Instant> TIMES = Arrays.asList(
             null,
+            Instant.MIN,
+            Instant.MAX,
             Instant.EPOCH,
             Instant.ofEpochSecond(0, 999),
             Instant.ofEpochSecond(-1, 1_500),
@@ -82,7 +84,13 @@ class ViewPropertyTest {
             Instant.parse("1582-10-10T12:00:00Z"),
             Instant.parse("9999-12-31T23:59:59.999999999Z"));
     private static final List<LocalDate> DAYS = Arrays.asList(
-            null, LocalDate.EPOCH, LocalDate.of(1, 1, 1), LocalDate.of(1582, 10, 10), LocalDate.of(9999, 12, 31));
+            null,
+            LocalDate.MIN,
+            LocalDate.MAX,
+            LocalDate.EPOCH,
+            LocalDate.of(1, 1, 1),
+            LocalDate.of(1582, 10, 10),
+            LocalDate.of(9999, 12, 31));
     private static final List<UUID> IDS =
             Arrays.asList(null, new UUID(0, 0), new UUID(-1, 0), new UUID(0, -1), new UUID(1, 1));
     private static final List<Item.Size> SIZES = Arrays.asList(null, Item.Size.SMALL, Item.Size.LARGE);

@@ -2,6 +2,7 @@ package dev.casty.tests.readmodels;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.casty.ActorFailedException;
 import dev.casty.ActorSystem;
@@ -12,6 +13,7 @@ import dev.casty.query.Listed;
 import dev.casty.query.Page;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.Simulation;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -75,7 +77,7 @@ class ViewsTest {
                     () -> TillRef.view(sim.system()).page(1, token),
                     () -> TillRef.of(sim.system(), 1).history().page(1, token),
                     () -> query.text("\0"),
-                    () -> query.timeAfter(Instant.MAX));
+                    () -> query.timeAfter(Instant.MAX.minusSeconds(1)));
             assertThat(uses)
                     .allSatisfy(each -> assertThatThrownBy(each::run).isInstanceOf(InvalidQueryException.class));
         });
@@ -121,6 +123,46 @@ class ViewsTest {
                 }
             }
         }
+    }
+
+    @Test
+    void aQueryIsAnsweredWhileBackgroundWorkIsHeld() {
+        var journal = TestSchema.create().journal();
+        try (var system =
+                ActorSystem.builder().journal(journal).holdBackgroundWork().build()) {
+            put(system, "a", "Rome", 1);
+            assertThat(ItemRef.view(system).count()).isOne();
+        }
+    }
+
+    /** With a generic plan, both values would be searched in the index of the order. */
+    @Test
+    void aRareAndACommonValueEachKeepTheirIndex() {
+        var schema = TestSchema.create();
+        try (var system = schema.start()) {
+            ItemRef.view(system).count();
+            schema.execute("""
+                INSERT INTO casty_actor (key, sequence, changed_at)
+                SELECT '/rm.item-' || n, 1, now() FROM generate_series(1, 5000) n;
+                INSERT INTO casty_rows_rm_item (key, changed_at, version, listed, text_text, large_int8)
+                SELECT '/rm.item-' || n, now(), 0, true, CASE WHEN n % 1000 = 0 THEN 'rare' ELSE 'common' END, n
+                FROM generate_series(1, 5000) n;
+                ANALYZE casty_rows_rm_item
+                """);
+            var query = ItemRef.view(system).orderByLarge();
+            for (int round = 0; round < 100; round++) {
+                assertThat(query.text("common").page(10).items()).hasSize(10);
+                assertThat(query.text("rare").page(10).items()).hasSize(5);
+            }
+        }
+        var statistics = " FROM pg_stat_user_tables WHERE relid = 'casty_rows_rm_item'::regclass";
+        // A backend reports its statistics when it ends, at the latest.
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> !schema.strings("SELECT 1" + statistics + " AND seq_scan + idx_scan >= 200")
+                        .isEmpty());
+        assertThat(Long.parseLong(schema.strings("SELECT seq_tup_read + idx_tup_fetch" + statistics)
+                        .getFirst()))
+                .isLessThan(5_000);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.casty.processor.validate.state;
 
 import dev.casty.processor.model.ActorModel;
+import dev.casty.processor.model.Durability;
 import dev.casty.processor.model.KeyModel;
 import dev.casty.processor.model.ViewModel;
 import dev.casty.processor.model.declaration.Visibility;
@@ -47,7 +48,19 @@ public final class ViewRule implements Rule<ActorModel> {
                     "it returns " + actor.formatter().label(method.returnType()),
                     "return a record that has components and is neither private nor generic, or an Optional of one");
         }
-        return Optional.empty();
+        return unknownStateVersion(actor, view);
+    }
+
+    /** A version that doesn't exist yet would exempt a migration before it is written. */
+    private static Optional<Violation> unknownStateVersion(ActorModel actor, ViewModel view) {
+        int current = actor.durability() instanceof Durability.Durable durable ? durable.version() : 1;
+        return view.unaffectedBy().stream()
+                .filter(each -> each < 2 || each > current)
+                .findFirst()
+                .flatMap(each -> invalid(
+                        view,
+                        "unaffectedBy has " + each + ", but no migration leads to that state version",
+                        "list only versions above 1, up to the class's @StateVersion"));
     }
 
     private static Optional<Violation> invalid(ViewModel view, String reason, String help) {

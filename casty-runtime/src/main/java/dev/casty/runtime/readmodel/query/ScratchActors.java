@@ -1,6 +1,5 @@
 package dev.casty.runtime.readmodel.query;
 
-import dev.casty.ActorSpec;
 import dev.casty.Provisions;
 import dev.casty.StateException;
 import dev.casty.codec.Surroundings;
@@ -10,6 +9,7 @@ import dev.casty.runtime.durable.fields.StateTracker;
 import dev.casty.runtime.durable.inspection.StoredState;
 import dev.casty.runtime.storage.journal.StateForms;
 import dev.casty.runtime.storage.readmodel.LogRecord;
+import dev.casty.runtime.storage.readmodel.RowFailure;
 import dev.casty.runtime.storage.readmodel.ViewStore;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.KeyType;
@@ -34,32 +34,40 @@ final class ScratchActors implements ViewStore.RowSource {
     @Override
     public @Nullable List<@Nullable Object> rowOf(KeyType<?> key, String journalKey, List<Entry> stored) {
         var spec = key.parse(LogRecord.emitterOf(journalKey));
+        var type = Objects.requireNonNull(key.type().state(), "state");
+        boolean dependsOnState = true;
         try {
             var entries = forms.unwrap(journalKey, stored);
-            return spec == null || !hasFields(key.type(), entries)
-                    ? null
-                    : rowOf(spec, Objects.requireNonNull(key.type().state(), "state"), journalKey, entries);
+            var state = StoredState.of(entries);
+            if (spec == null || !hasFields(key.type(), state)) {
+                return null;
+            }
+            dependsOnState = false;
+            var instance = spec.factory().create(provisions);
+            dependsOnState = state.version() <= type.version();
+            return rowOf(instance, type, journalKey, entries);
         } catch (Throwable e) { // from a codec, the constructor, a migration or the view method
-            throw new StateException(
-                    "the view row of " + journalKey + " can't be computed: " + Descriptions.withRootCause(e), e);
+            var message = "the view row of " + journalKey + " can't be computed: " + Descriptions.withRootCause(e);
+            throw dependsOnState && !(e instanceof VirtualMachineError || e instanceof LinkageError)
+                    ? new RowFailure(message, e)
+                    : new StateException(message, e);
         }
     }
 
-    private static boolean hasFields(ActorType<?, ?> type, List<Entry> entries) {
-        var state = StoredState.of(entries);
+    private static boolean hasFields(ActorType<?, ?> type, StoredState state) {
         return !state.isTombstone()
                 && state.type().equals(type.stableName())
                 && (!state.fields().isEmpty()
                         || Objects.requireNonNull(type.state(), "state").size() == 0);
     }
 
-    @SuppressWarnings("unchecked") // the spec and the state type belong to the same class
+    @SuppressWarnings("unchecked") // the instance and the state type belong to the same class
     private <A> @Nullable List<@Nullable Object> rowOf(
-            ActorSpec<?> spec, StateType<A> type, String path, List<Entry> entries) throws Throwable {
-        var instance = (A) spec.factory().create(provisions);
+            Object instance, StateType<A> type, String path, List<Entry> entries) {
+        var actor = (A) instance;
         var state = new StateTracker<>(type, surroundings.apply(path));
         entries.forEach(each -> state.load(each.payload()));
-        state.restore(instance);
-        return Objects.requireNonNull(type.view(), "view").values(instance);
+        state.restore(actor);
+        return Objects.requireNonNull(type.view(), "view").values(actor);
     }
 }

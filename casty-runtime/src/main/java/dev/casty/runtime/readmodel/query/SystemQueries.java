@@ -5,6 +5,7 @@ import dev.casty.Provisions;
 import dev.casty.codec.Surroundings;
 import dev.casty.journal.OpenJournal;
 import dev.casty.query.Page;
+import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.durable.spec.StorageSupport;
 import dev.casty.runtime.readmodel.keys.BlockingReads;
 import dev.casty.runtime.storage.readmodel.LogRecord;
@@ -17,6 +18,7 @@ import dev.casty.spi.QuerySource;
 import dev.casty.spi.ViewSelection;
 import dev.casty.spi.ViewType;
 import dev.casty.stream.History;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +32,7 @@ public final class SystemQueries implements QuerySource {
     private final StorageSupport support;
     private final ScratchActors rows;
     private final EventDecoding decoding;
+    private final Duration maxWait;
 
     /**
      * Creates the queries on a journal.
@@ -40,12 +43,16 @@ public final class SystemQueries implements QuerySource {
     public SystemQueries(
             @Nullable OpenJournal journal,
             String scope,
-            BlockingReads reads,
+            Platform platform,
+            Duration askTimeout,
             Provisions provisions,
             Function<String, Surroundings> surroundings) {
         this.journal = journal;
         var tables = ReadModels.viewsOf(journal);
-        views = tables != null || journal == null ? tables : new ViewScan(journal, scope, reads);
+        views = tables != null || journal == null
+                ? tables
+                : new ViewScan(journal, scope, new BlockingReads(platform, askTimeout), platform.clock());
+        maxWait = askTimeout.dividedBy(2);
         support = new StorageSupport(views != null, ReadModels.logOf(journal) != null);
         Function<String, Surroundings> byName = name -> surroundings.apply(scope + name);
         rows = new ScratchActors(provisions, byName.compose(LogRecord::emitterOf));
@@ -95,7 +102,7 @@ public final class SystemQueries implements QuerySource {
         PageToken.requireSize(size);
         var query = describe(view, selection);
         var after = token.isEmpty() ? null : PageToken.parse(query, token, parts -> cursor(view, selection, parts));
-        var found = views(key.type()).select(key, selection, after, size + 1, rows);
+        var found = views(key.type()).select(new ViewStore.Request(key, selection, rows, maxWait), after, size + 1);
         var items = new ArrayList<Map.Entry<String, T>>();
         for (var each : found.subList(0, Math.min(size, found.size()))) {
             if (each.values() != null) {
@@ -135,7 +142,7 @@ public final class SystemQueries implements QuerySource {
 
     @Override
     public long viewCount(KeyType<?> key, ViewSelection selection) {
-        return views(key.type()).count(key, selection, rows);
+        return views(key.type()).count(new ViewStore.Request(key, selection, rows, maxWait));
     }
 
     @Override

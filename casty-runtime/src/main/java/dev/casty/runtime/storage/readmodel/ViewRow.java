@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 public record ViewRow(ViewType<?, ?> view, @Nullable List<@Nullable Object> values) {
     private static final int VALUE_BYTES = 32;
 
-    long bytes() {
+    /** Estimates the size in memory. */
+    public long bytes() {
         long bytes = 0;
         if (values != null) {
             for (var each : values) {

@@ -5,6 +5,7 @@ import dev.casty.StateException;
 import dev.casty.journal.Entry;
 import dev.casty.spi.KeyType;
 import dev.casty.spi.ViewSelection;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,22 +23,30 @@ public interface ViewStore {
             @Nullable Object sortValue,
             @Nullable List<@Nullable Object> values) {}
 
+    /**
+     * A query on the view of a keyed class.
+     *
+     * @param maxWait how long the query may wait for a backfill
+     */
+    record Request(KeyType<?> key, ViewSelection selection, RowSource rows, Duration maxWait) {}
+
     /** Computes rows from stored states. */
     interface RowSource {
         /**
          * Returns the stored values of an actor's row, or null if it isn't listed, is deleted or has another class.
          *
          * @param entries the entries as the journal stores them under {@code journalKey}
-         * @throws StateException if the state can't be restored, or the view method fails
+         * @throws RowFailure if the state can't be restored, the view method fails, or a value can't be stored
+         * @throws StateException if the fault is this release's: it can't create the actor, or is older than the state
          */
         @Nullable
         List<@Nullable Object> rowOf(KeyType<?> key, String journalKey, List<Entry> entries);
     }
 
     /** Returns the first rows that follow a cursor. Fewer than {@code limit} mean that there are no more. */
-    List<Match> select(KeyType<?> key, ViewSelection selection, @Nullable Match after, int limit, RowSource rows);
+    List<Match> select(Request request, @Nullable Match after, int limit);
 
-    long count(KeyType<?> key, ViewSelection selection, RowSource rows);
+    long count(Request request);
 
     /** Begins to keep the stored rows complete, once the system is able to create actors. */
     default void startBackfill(RowSource rows) {}

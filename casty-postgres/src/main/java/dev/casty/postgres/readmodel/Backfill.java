@@ -1,0 +1,178 @@
+package dev.casty.postgres.readmodel;
+
+import dev.casty.journal.Stored;
+import dev.casty.postgres.database.DatabaseConnection;
+import dev.casty.postgres.database.SqlErrorKind;
+import dev.casty.postgres.journal.query.BatchStateRead;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rewrites rows that are derived from the actors' states, while systems may run. It stores no cursor, so after a kill the
+ * pass is repeated, and skips the rows that are done.
+ *
+ * @param <R> a computed row
+ */
+final class Backfill<R> {
+    /** The SQL timestamp that selects all actors. */
+    static final String EVER = "-infinity";
+
+    private static final String END = Character.toString(Character.MAX_CODE_POINT);
+    private static final int KEYS_PER_SCAN = 2_000;
+    private static final int ROWS_PER_WRITE = 200;
+
+    /** Rows are written early once they have this much text, of which the driver makes several copies. */
+    private static final int CHARS_PER_WRITE = 1 << 20;
+
+    /** Gives way to the journal's writer, which locks rows in another order. */
+    private static final String LOCK_TIMEOUT = "SET LOCAL lock_timeout = '50ms'";
+
+    private static final int MAX_TRIES = 400;
+
+    /** Returns the candidates among the next keys, and the last of those keys even if it is no candidate. */
+    @SuppressWarnings("InlineFormatString") // too long to inline
+    private static final String CANDIDATES = """
+        WITH page AS MATERIALIZED (
+            SELECT key, changed_at FROM {actor} WHERE key >= ? AND key <> ? AND key < ? ORDER BY key LIMIT %d
+        ), changed AS MATERIALIZED (SELECT * FROM page WHERE changed_at >= ?::timestamptz)
+        %s
+        UNION ALL SELECT max(key), NULL, NULL FROM page
+        """;
+
+    private final DatabaseConnection connection;
+    private final Target<R> target;
+    private final String candidates;
+    private long written;
+
+    /**
+     * An actor whose row may be missing or outdated.
+     *
+     * @param changedAt an SQL timestamp
+     * @param seen identifies the version of the row before the state was read, if the target needs that
+     */
+    record Candidate(String key, String changedAt, @Nullable String seen) {}
+
+    /** A table of derived rows. */
+    interface Target<R> {
+        /** Returns a query that selects a {@link Candidate} as text for some of the rows of {@code changed}. */
+        String candidates();
+
+        /** Computes a row, or returns null to leave the stored one as it is. */
+        @Nullable
+        R compute(Candidate candidate, Stored state);
+
+        long chars(R row);
+
+        /** Writes those rows that no actor has replaced meanwhile, and returns their number. Runs in a transaction. */
+        long write(List<R> rows) throws SQLException;
+
+        /** Returns a substitute for a row that the database has refused, or null to skip it. */
+        @Nullable
+        R refused(R row, SQLException error) throws SQLException;
+    }
+
+    private record Found(
+            @Nullable String key,
+            @Nullable String changedAt,
+            @Nullable String seen) {}
+
+    Backfill(DatabaseConnection connection, Target<R> target) {
+        this.connection = connection;
+        this.target = target;
+        candidates = CANDIDATES.formatted(KEYS_PER_SCAN, target.candidates());
+    }
+
+    /** Returns the number of rows that were missing, outdated or obsolete. */
+    long written() {
+        return written;
+    }
+
+    /** Checks the actors whose keys have a prefix, and that have changed since an SQL timestamp. */
+    void checkAll(String prefix, String since) throws SQLException {
+        check(prefix, prefix + END, since);
+    }
+
+    void checkOne(String key) throws SQLException {
+        check(key, key + '\1', EVER);
+    }
+
+    private void check(String first, String end, String since) throws SQLException {
+        String last = checkPage(first, "", end, since);
+        while (last != null) {
+            last = checkPage(last, last, end, since);
+        }
+    }
+
+    /** Returns the last key of the page, or null if it is empty. */
+    private @Nullable String checkPage(String first, String except, String end, String since) throws SQLException {
+        var page = new ArrayList<Candidate>();
+        String last = null;
+        for (var each : connection.query(
+                candidates,
+                row -> new Found(row.getString(1), row.getString(2), row.getString(3)),
+                first,
+                except,
+                end,
+                since)) {
+            var changedAt = each.changedAt();
+            if (changedAt == null) {
+                last = each.key();
+            } else {
+                page.add(new Candidate(Objects.requireNonNull(each.key(), "key"), changedAt, each.seen()));
+            }
+        }
+        for (int next = 0; next < page.size(); ) {
+            next += rewriteLeading(page.subList(next, Math.min(next + ROWS_PER_WRITE, page.size())));
+        }
+        return last;
+    }
+
+    /** Handles as many candidates as fit into memory, and returns their number. */
+    private int rewriteLeading(List<Candidate> batch) throws SQLException {
+        var states = BatchStateRead.leading(
+                connection, batch.stream().map(Candidate::key).toList());
+        var rows = new ArrayList<R>();
+        long chars = 0;
+        for (int at = 0; at < states.size(); at++) {
+            var row = target.compute(batch.get(at), states.get(at));
+            if (row != null) {
+                rows.add(row);
+                chars += target.chars(row);
+            }
+            if (!rows.isEmpty() && (chars >= CHARS_PER_WRITE || at == states.size() - 1)) {
+                write(rows, 1);
+                rows.clear();
+                chars = 0;
+            }
+        }
+        return states.size();
+    }
+
+    /** Halves a batch that is locked or refused, until only the row at fault is left. */
+    private void write(List<R> rows, int tries) throws SQLException {
+        try {
+            written += connection.inTransaction(() -> {
+                connection.execute(LOCK_TIMEOUT);
+                return target.write(rows);
+            });
+        } catch (SQLException e) {
+            boolean isLocked = SqlErrorKind.isLockConflict(e);
+            if (isLocked ? tries == MAX_TRIES : SqlErrorKind.of(e) != SqlErrorKind.REFUSED) {
+                throw e;
+            } else if (rows.size() > 1) {
+                write(rows.subList(0, rows.size() / 2), 1);
+                write(rows.subList(rows.size() / 2, rows.size()), 1);
+            } else if (isLocked) {
+                write(rows, tries + 1);
+            } else {
+                var substitute = target.refused(rows.getFirst(), e);
+                if (substitute != null) {
+                    write(List.of(substitute), 1);
+                }
+            }
+        }
+    }
+}
