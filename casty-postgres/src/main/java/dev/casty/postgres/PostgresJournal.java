@@ -214,8 +214,9 @@ public final class PostgresJournal implements SharedJournal {
 
     /**
      * Rewrites {@code casty_state} for the {@link dev.casty.annotation.Queryable} classes of this program, including
-     * actors that never change. Call it once after you have added or removed the annotation, or changed the fields.
-     * Systems may run meanwhile. Blocks; a million actors take a few minutes.
+     * actors that never change. A running system does this by itself after a deployment if it can use the table
+     * {@code casty_view}, so call it if that table is unavailable, or after rows were lost or refused. Systems may run
+     * meanwhile. Blocks; a million actors take a few minutes.
      *
      * @return the number of rows that were missing, outdated or obsolete
      * @throws dev.casty.journal.JournalException if the database can't be read or written. A retry is safe

@@ -89,6 +89,7 @@ class LargeStatesTest {
             }
         }
         sql.run("DELETE FROM $.casty_state");
+        sql.run("DROP TABLE IF EXISTS $.casty_view"); // so that no automatic backfill precedes the refresh
         var builder = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx40m",
@@ -114,7 +115,7 @@ class LargeStatesTest {
         /** Arguments: the database URL and the schema. */
         public static void main(String... args) {
             var journal = PostgresJournal.at(args[0]).schema(args[1]).timeout(Duration.ofMinutes(1));
-            try (var open = journal.readers(1).open()) {
+            try (var open = journal.readers(1).migrate(false).open()) {
                 var reads = open.keys().stream()
                         .map(key -> open.readAsync(key).thenApply(state -> bytes(state) >= STATE_BYTES))
                         .toList();

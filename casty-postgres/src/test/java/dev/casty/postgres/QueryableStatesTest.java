@@ -228,7 +228,9 @@ class QueryableStatesTest {
 
     @Test
     void existingStatesCanBeBackfilledWhileTheSystemRuns() {
-        try (var system = system()) {
+        journal.refreshStates(); // creates the tables, but not the one that an automatic backfill needs
+        var builder = ActorSystem.builder().askTimeout(Duration.ofMinutes(1));
+        try (var system = builder.journal(journal.migrate(false)).build()) {
             for (int i = 0; i < 120; i++) {
                 parcel(system, "p" + i).ask(new Parcel.Weigh(i + 1));
             }

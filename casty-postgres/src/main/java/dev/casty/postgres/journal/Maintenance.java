@@ -1,6 +1,7 @@
 package dev.casty.postgres.journal;
 
 import dev.casty.journal.JournalException;
+import dev.casty.postgres.database.ConnectionPool;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.journal.query.Query;
@@ -116,7 +117,8 @@ final class Maintenance implements AutoCloseable {
                 PURGE_WRITERS_AND_MEASURE, tables.name("actor"), tables.name("entry"), tables.name("state"));
     }
 
-    private <T> T await(Committer.Work<T> work) {
+    /** Runs short work on a read connection, and blocks until it is done. */
+    <T> T await(ConnectionPool.Use<T> work) {
         var query = new Query<T>(context) {
             @Override
             public T execute(DatabaseConnection connection) throws SQLException {

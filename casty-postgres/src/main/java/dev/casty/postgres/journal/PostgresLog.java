@@ -28,6 +28,8 @@ import dev.casty.postgres.journal.query.RangeFilter;
 import dev.casty.postgres.journal.query.ReaderPool;
 import dev.casty.postgres.journal.query.StateQuery;
 import dev.casty.postgres.readmodel.PostgresReadModels;
+import dev.casty.postgres.readmodel.StateUpkeep;
+import dev.casty.postgres.readmodel.ViewRegistry;
 import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.ReadModels;
 import dev.casty.runtime.storage.readmodel.StoredCopies;
@@ -63,6 +65,7 @@ public final class PostgresLog implements OpenJournal, ReadModels {
     private final GroupCommitWriter writer;
     private final Maintenance maintenance;
     private final PostgresReadModels readModels;
+    private final @Nullable StateUpkeep stateUpkeep;
 
     PostgresLog(JournalConnections connections, WriterSession first, DatabaseConnection reader, OpenOptions options) {
         this.connections = connections;
@@ -82,6 +85,14 @@ public final class PostgresLog implements OpenJournal, ReadModels {
                 timeout.dividedBy(RIDES_PER_TIMEOUT));
         maintenance = new Maintenance(readers, metrics, context);
         readModels = connections.readModels(lease);
+        stateUpkeep = options.isTool() || !connections.states().areWanted()
+                ? null
+                : new StateUpkeep(
+                        new ViewRegistry(lease.holder(), lease.isShared(), options.lease()),
+                        maintenance::await,
+                        () -> connections.connect(lease),
+                        timeout,
+                        options.migrates());
     }
 
     /** Opens the journal for this process alone. */
@@ -230,6 +241,9 @@ public final class PostgresLog implements OpenJournal, ReadModels {
     @Override
     public void close() {
         connections.close();
+        if (stateUpkeep != null) {
+            stateUpkeep.close();
+        }
         readModels.close();
         maintenance.close();
         writer.close();

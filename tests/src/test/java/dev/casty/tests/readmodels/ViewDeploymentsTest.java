@@ -282,4 +282,15 @@ class ViewDeploymentsTest {
             });
         }
     }
+
+    @Test
+    void queryableStatesAreBackfilledWithoutARequest() {
+        deploy(plain, run -> run.apply("fill 5"));
+        deploy(
+                migrated,
+                run -> await().atMost(TIMEOUT)
+                        .untilAsserted(() -> assertThat(schema.strings("SELECT state->>'city' FROM casty_state"))
+                                .hasSize(5)
+                                .containsOnly("Rome!")));
+    }
 }

@@ -94,6 +94,14 @@ public final class WriterLease {
         return new UUID((random.getMostSignificantBits() & ~0xF000L) | 0x8000L, random.getLeastSignificantBits());
     }
 
+    public UUID holder() {
+        return holder;
+    }
+
+    public boolean isShared() {
+        return id != EXCLUSIVE;
+    }
+
     private static String host() {
         try {
             return InetAddress.getLocalHost().getHostName();
