@@ -9,9 +9,9 @@ import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.CellRepairs;
 import dev.casty.runtime.durable.effects.repair.ActorRepair;
 import dev.casty.runtime.durable.effects.repair.ActorRepair.Outcome;
+import dev.casty.runtime.durable.effects.repair.RepairableEffects;
 import dev.casty.runtime.durable.inspection.CastyVersion;
 import dev.casty.runtime.operations.NodeStates.Ownership;
-import dev.casty.runtime.readmodel.projection.ProjectionRepairs;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -32,14 +32,14 @@ final class NodeOperations {
     private final NodeStates states;
     private final AsyncSteps steps;
     private final EffectIndex index;
-    private final ProjectionRepairs projections;
+    private final RepairableEffects projections;
     private final NodeSearch search;
     private final long startNanos;
     private final Scrubber scrubber;
     private volatile CompletableFuture<?> overdueRefresh = CompletableFuture.completedFuture(true);
 
     NodeOperations(
-            ActorAccess actors, EffectIndex index, ProjectionRepairs projections, Scrubber scrubber, long startNanos) {
+            ActorAccess actors, EffectIndex index, RepairableEffects projections, Scrubber scrubber, long startNanos) {
         this.projections = projections;
         this.scrubber = scrubber;
         this.actors = actors;

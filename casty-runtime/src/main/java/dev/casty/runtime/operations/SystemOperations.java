@@ -20,10 +20,10 @@ import dev.casty.runtime.actor.host.SystemHost;
 import dev.casty.runtime.cell.ActorTree;
 import dev.casty.runtime.cell.Environment;
 import dev.casty.runtime.durable.effects.repair.ActorClasses;
+import dev.casty.runtime.durable.effects.repair.RepairableEffects;
 import dev.casty.runtime.durable.inspection.StoredState;
 import dev.casty.runtime.durable.spec.TypeIndex;
 import dev.casty.runtime.operations.AdminWire.Call;
-import dev.casty.runtime.readmodel.projection.ProjectionRepairs;
 import dev.casty.runtime.storage.readmodel.LogRecord;
 import dev.casty.saga.Abort;
 import dev.casty.saga.Cancel;
@@ -69,7 +69,7 @@ public final class SystemOperations implements Operations {
             Supplier<TypeIndex> types,
             @Nullable OpenJournal journal,
             @Nullable SystemHost host,
-            ProjectionRepairs projections) {
+            RepairableEffects projections) {
         steps = new AsyncSteps(platform);
         blocking = platform.isProduction() ? Thread::startVirtualThread : platform.callbacks();
         states = new NodeStates(environment, journal, host);

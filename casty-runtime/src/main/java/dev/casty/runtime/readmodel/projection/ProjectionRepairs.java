@@ -8,6 +8,7 @@ import dev.casty.runtime.actor.event.EventBus;
 import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.durable.effects.repair.ActorRepair;
 import dev.casty.runtime.durable.effects.repair.ActorRepair.Outcome;
+import dev.casty.runtime.durable.effects.repair.RepairableEffects;
 import dev.casty.runtime.storage.readmodel.LogStore;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,7 @@ import java.util.concurrent.Executor;
  * Lists the events on which this process's projections fail, and retries or skips them. A projection appears as a local
  * actor, so every process lists its own attempts, and the first skip makes the others unnecessary. Thread-safe.
  */
-public final class ProjectionRepairs {
+final class ProjectionRepairs implements RepairableEffects {
     private static final String PATH_PREFIX = "/projection:";
     private static final Outcome REPAIRED = new Outcome(1, "");
     private static final Outcome UNNECESSARY = new Outcome(0, "");
@@ -37,11 +38,12 @@ public final class ProjectionRepairs {
         return PATH_PREFIX + projection;
     }
 
-    /** Returns whether a path is that of a projection in this process. */
+    @Override
     public boolean includes(String path) {
         return path.startsWith(PATH_PREFIX) && running.containsKey(path.substring(PATH_PREFIX.length()));
     }
 
+    @Override
     public List<EffectReport> list(String node) {
         return running.values().stream()
                 .flatMap(each -> each.failures().stream())
@@ -49,7 +51,7 @@ public final class ProjectionRepairs {
                 .toList();
     }
 
-    /** Makes one attempt at a repair. */
+    @Override
     public CompletableFuture<Outcome> repair(ActorRepair repair) {
         var projection = running.get(repair.path().substring(PATH_PREFIX.length()));
         return projection == null

@@ -5,6 +5,7 @@ import dev.casty.Health;
 import dev.casty.journal.JournalException;
 import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.durable.effects.context.SystemEffects;
+import dev.casty.runtime.durable.effects.repair.RepairableEffects;
 import dev.casty.runtime.durable.spec.TypeIndex;
 import dev.casty.runtime.readmodel.query.EventDecoding;
 import dev.casty.runtime.storage.readmodel.LogStore;
@@ -219,7 +220,7 @@ public final class SystemProjections implements Projections {
         return upkeep == null ? List.of() : upkeep.status();
     }
 
-    public ProjectionRepairs repairs() {
+    public RepairableEffects repairs() {
         return new ProjectionRepairs(running, platform, effects.events());
     }
 
