@@ -117,6 +117,13 @@ class RepairTest {
     }
 
     @Test
+    void anErasureSaysIfNothingIsStoredUnderTheName() throws Exception {
+        send(asOperator("{'action':'erase','actor':'parcel-typo','confirm':true}"));
+
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(get("repairs")).contains("nothing is stored"));
+    }
+
+    @Test
     void aRestartRunsTheStartHookAgain() throws Exception {
         repair("restart", "/order-bob");
 

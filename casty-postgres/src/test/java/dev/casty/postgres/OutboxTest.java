@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.ActorSystem;
 import dev.casty.depth.Slow;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -61,6 +63,22 @@ class OutboxTest {
         awaitCredits(WalletRef.of(system, user), 500);
         Eventually.holds(
                 () -> assertThat(sql.run("SELECT id FROM $.casty_outbox")).isEmpty());
+    }
+
+    @Test
+    void aDeliveredMessageLeavesTheRelaysEntries() throws SQLException {
+        var document = "a passport".getBytes(StandardCharsets.UTF_8);
+        outbox.deliverTo(connection, ada).send(new Wallet.Attach(ada, document));
+        connection.commit();
+        awaitCredits(ada, document.length);
+
+        var copies =
+                "SELECT 1 FROM $.%s t WHERE t::text LIKE '%%" + HexFormat.of().formatHex(document) + "%%'";
+        Eventually.holds(() -> {
+            for (var table : sql.run("SELECT tablename FROM pg_tables WHERE schemaname = '$'")) {
+                assertThat(sql.run(copies.formatted(table))).as(table).isEmpty();
+            }
+        });
     }
 
     @Test

@@ -46,6 +46,16 @@ class CodecsTest {
     }
 
     @Test
+    void aCodecThatIsOlderThanItsRecordFails() {
+        var line = new Line(1, 2, "three");
+        var stale = Codecs.ofRecord(Line.class, 2, new LineCodec());
+        var stored = Bytes.written(new LineCodec(), line);
+
+        assertThatThrownBy(() -> Bytes.written(stale, line)).hasMessageContaining("Line has 3 components");
+        assertThatThrownBy(() -> stale.read(Bytes.reader(stored))).hasMessageContaining("Compile the actors");
+    }
+
+    @Test
     void everyCodecHasASample() {
         var members = Stream.<Member>concat(
                         Arrays.stream(Codecs.class.getDeclaredFields()),

@@ -273,6 +273,7 @@ final class Samples {
                 Codecs.set(Codecs.set(Codecs.BIG_DECIMAL)),
                 new HashSet<>(List.of(new HashSet<>(List.of(BigDecimal.ONE)))));
         add("record", new LineCodec(), new Line(1, 2, "three"), new Line(-1, Long.MIN_VALUE, null));
+        add("ofRecord", Codecs.ofRecord(Line.class, 3, new LineCodec()), new Line(1, 2, "three"));
         add("checked", Codecs.checked(new LineCodec()), new Line(1, 2, "three"));
         add(
                 "tree",

@@ -67,6 +67,9 @@ final class RepairJob {
     }
 
     private void end(RepairResult result, @Nullable Throwable failure, AuditLog audit) {
+        if (result.skipped() > 0 && "erase".equals(request.get("action"))) {
+            note = () -> "nothing is stored under this name";
+        }
         Map<String, @Nullable Object> json;
         if (failure == null && result.equals(NOTHING) && request.containsKey("id")) {
             json = describe(

@@ -27,7 +27,8 @@ public final class CompiledPackage extends URLClassLoader {
         var all = compiled.folder();
         var own = Files.createTempDirectory(all.resolve(".."), name).normalize();
         try (var files = Files.walk(all)) {
-            for (var each : files.filter(Files::isRegularFile).map(all::relativize).toList()) {
+            for (var each :
+                    files.filter(Files::isRegularFile).map(all::relativize).toList()) {
                 if (each.startsWith(name) || each.getFileName().toString().startsWith(name + ".")) {
                     Files.createDirectories(own.resolve(each).getParent());
                     Files.copy(all.resolve(each), own.resolve(each));

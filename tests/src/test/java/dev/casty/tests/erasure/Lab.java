@@ -14,11 +14,33 @@ import dev.casty.annotation.Sensitive;
 final class Lab {
     record Marked(@Sensitive String name, int samples) {}
 
+    @Sensitive
     record Plain(String name) {}
 
-    int tests;
+    record Fee(long cents) {}
+
+    record Open() {}
+
+    boolean isOpen;
+    long fees;
 
     Lab(String id) {}
+
+    @On
+    @Retry(maxAttempts = 1)
+    void fee(Fee fee) {
+        if (!isOpen) {
+            throw new IllegalStateException("closed");
+        }
+        fees += fee.cents();
+    }
+
+    /** Returns the fees so far. */
+    @On
+    long open(Open open) {
+        isOpen = true;
+        return fees;
+    }
 
     @On
     @Retry(maxAttempts = 1)

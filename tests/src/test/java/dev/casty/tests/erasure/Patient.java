@@ -28,6 +28,8 @@ final class Patient {
 
     record Recall(String name) {}
 
+    record Pay(long cents) {}
+
     record Echo(String text) {}
 
     record Erase(boolean deletes) {}
@@ -70,6 +72,11 @@ final class Patient {
     @On
     void recall(Recall recall) {
         recalls++;
+    }
+
+    @On
+    void pay(Pay pay, PatientContext ctx) {
+        ctx.deliverTo(LabRef.of(ctx.system(), "paid")).send(new Lab.Fee(pay.cents()));
     }
 
     @On

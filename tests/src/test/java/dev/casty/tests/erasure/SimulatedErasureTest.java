@@ -9,11 +9,14 @@ import dev.casty.NoReplyException;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.inspect.EffectFilter;
+import dev.casty.inspect.RepairAction;
+import dev.casty.inspect.RepairResult;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.stream.Logged;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.Simulation;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SimulatedErasureTest {
@@ -110,6 +113,39 @@ class SimulatedErasureTest {
             var effects = sim.await(operations.effects(EffectFilter.all(), "", 10));
             assertThat(effects.toString()).contains("Marked", "Plain", "erased").doesNotContain(NAME);
         });
+    }
+
+    @Test
+    void aDeadLetterWithoutSensitiveComponentsCanStillBeResent() {
+        Simulation.run(1, new MemoryJournal(), sim -> {
+            var operations = sim.system().inspector().operations();
+            var lab = LabRef.of(sim.system(), "paid");
+            patient(sim.system()).ask(new Patient.Pay(500));
+            sim.advance(SETTLED);
+
+            assertThat(sim.await(operations.erase("erasure.patient-1")).problems())
+                    .singleElement()
+                    .asString()
+                    .contains("dead letters");
+
+            lab.ask(new Lab.Open());
+            sim.await(operations.repair(RepairAction.RESEND, EffectFilter.all(), progress -> {}));
+            sim.advance(SETTLED);
+
+            assertThat(lab.ask(new Lab.Open())).isEqualTo(500);
+            assertThat(sim.await(operations.erase("erasure.patient-1")))
+                    .isEqualTo(new RepairResult(1, 0, 0, List.of()));
+        });
+    }
+
+    @Test
+    void anUnknownNameIsSkipped() {
+        Simulation.run(
+                1,
+                new MemoryJournal(),
+                sim -> assertThat(
+                                sim.await(sim.system().inspector().operations().erase("erasure.patient-typo")))
+                        .isEqualTo(new RepairResult(0, 1, 0, List.of())));
     }
 
     @Test

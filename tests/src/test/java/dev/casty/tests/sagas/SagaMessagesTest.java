@@ -130,6 +130,19 @@ class SagaMessagesTest {
     }
 
     @Test
+    void anErasureRemovesTheReasonOfAFailure() {
+        Sales.simulate(sales -> {
+            sales.sale().send(new Cancel("Ada has moved"));
+            assertThat(sales.place().reason()).contains("Ada");
+
+            sales.sim().await(sales.sim().system().inspector().operations().erase("sagas.sale-1"));
+            sales.sim().crash();
+
+            assertThat(sales.settled().reason()).isEqualTo("erased");
+        });
+    }
+
+    @Test
     void anErasureIsIncompleteWhileAMessageIsStored() {
         Sales.simulate(sales -> {
             var operations = sales.sim().system().inspector().operations();

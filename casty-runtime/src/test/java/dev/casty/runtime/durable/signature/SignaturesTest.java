@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.casty.codec.CodecException;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -100,6 +101,31 @@ class SignaturesTest {
         assertThatThrownBy(() -> Signatures.end("[".repeat(1_000_000), 0)).isInstanceOf(CodecException.class);
         assertThatThrownBy(() -> Signatures.requireReadable(chain + "n:#99999;)", tree))
                 .isInstanceOf(CodecException.class);
+    }
+
+    @Test
+    void signaturesKeepTheirMarksWhenTheyAreJoined() {
+        var all = List.of("I|", "(cents:Iemail:T)|*0.email:", "T|*:", "[T|");
+        var joined = JoinedSignatures.of(all);
+
+        assertThat(joined.types()).isEqualTo("I(cents:Iemail:T)T[T");
+        assertThat(joined.split(all)).isEqualTo(all);
+        assertThat(joined.split(List.of(".", "T|", "T|", "[I|"))).isEqualTo(all);
+    }
+
+    @Test
+    void anyMarksAreParsedOrRejected() {
+        var letters = "|*!-?=~%0129.:a\\";
+        Seeds.forEach(Depth.scaled(20_000), seed -> {
+            var random = new Random(seed);
+            var text = new StringBuilder("(a:(a:I))|");
+            random.ints(random.nextInt(12), 0, letters.length()).forEach(each -> text.append(letters.charAt(each)));
+            try {
+                assertThat(MarkedType.parse(text.toString()).hasMarks()).isTrue();
+            } catch (CodecException refused) {
+                assertThat(refused).hasMessageContaining("signature");
+            }
+        });
     }
 
     @Test

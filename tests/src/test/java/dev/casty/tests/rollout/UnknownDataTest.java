@@ -1,0 +1,173 @@
+package dev.casty.tests.rollout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.casty.journal.MemoryJournal;
+import dev.casty.testkit.Simulation;
+import dev.casty.tests.readmodels.Application;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A release that is rolled back to keeps the fields and components that it lacks, or refuses to lose them. */
+class UnknownDataTest {
+    private static final String ACTORS = """
+        @Actor @Durable @Keyed("wallet") %s
+        final class Wallet {
+            %s
+            record Do(String what, String key) {}
+            record Get() {}
+            record Credit(long cents%s) {}
+            Map<String, Price> prices = new TreeMap<>();
+            List<Price> history = new ArrayList<>();
+            String padding = "";
+            boolean isOpen;
+            long credited;
+            Wallet(String id) {}
+            @On void on(Do order, WalletContext ctx) {
+                switch (order.what()) {
+                    case "price" -> { prices.put(order.key(), price(500)); history.add(price(500)); added(); }
+                    case "replace" -> prices.put(order.key(), price(700));
+                    case "remove" -> history.removeFirst();
+                    case "pad" -> padding = order.key().repeat(20_000);
+                    case "open" -> isOpen = true;
+                    case "pay" -> ctx.deliverTo(WalletRef.of(ctx.system(), "payee")).send(credit());
+                    case "delete" -> ctx.deleteState();
+                    default -> throw new IllegalArgumentException(order.what());
+                }
+            }
+            @On @Retry(maxAttempts = 1_000) void on(Credit credit) {
+                if (!isOpen) throw new IllegalStateException("closed");
+                credited += credit.cents();
+            }
+            @On String on(Get get) { return prices.values() + " " + history.size() + " " + credited + shown(); }
+        }
+        """;
+    private static final String EARLIER = """
+        %s record Price(long cents) {}
+        static Price price(long cents) { return new Price(cents); }
+        static Credit credit() { return new Credit(9); }
+        void added() {}
+        String shown() { return ""; }
+        """;
+    private static final String LATER = """
+        record Price(long cents, String currency) {}
+        long bonus;
+        List<String> tags = new ArrayList<>();
+        static Price price(long cents) { return new Price(cents, "JPY"); }
+        static Credit credit() { return new Credit(9, "JPY"); }
+        void added() { bonus += 5; tags.add("t"); }
+        String shown() { return " " + bonus + tags; }
+        """;
+    private static final String COMMANDS = """
+        case "get" -> WalletRef.of(system, words[1]).ask(new Wallet.Get());
+        case "do" -> { WalletRef.of(system, words[1]).ask(new Wallet.Do(words[2], words[words.length - 1])); yield ""; }
+        """;
+    private static final String WRITTEN =
+            "[Price[cents=500, currency=JPY], Price[cents=500, currency=JPY]] 2 0 10[t, t]";
+    private static final int PADDINGS = 40;
+
+    private static Application earlier;
+    private static Application later;
+    private static Application dropping;
+
+    private final MemoryJournal journal = new MemoryJournal();
+
+    @BeforeAll
+    static void compile(@TempDir Path folder) throws IOException {
+        earlier = Application.compile(folder, ACTORS.formatted("", EARLIER.formatted(""), ""), COMMANDS);
+        later = Application.compile(folder, ACTORS.formatted("", LATER, ", @Required String currency"), COMMANDS);
+        dropping = Application.compile(
+                folder,
+                ACTORS.formatted("@Dropped(\"bonus\")", EARLIER.formatted("@Dropped(\"currency\")"), ""),
+                COMMANDS);
+    }
+
+    /** Starts a release, runs the commands, and returns the result of the last one. */
+    private String run(Application release, String... commands) {
+        var result = new AtomicReference<>("");
+        release.as(() -> {
+            Simulation.run(1, journal, sim -> {
+                for (var each : commands) {
+                    result.set(release.run(sim.system(), each));
+                    sim.advance(Duration.ofSeconds(40));
+                }
+            });
+            return true;
+        });
+        return String.valueOf(result.get());
+    }
+
+    private void writeUntilASnapshot(Application release) {
+        var commands = new String[PADDINGS];
+        Arrays.setAll(commands, each -> "do a pad " + each);
+        run(release, commands);
+        try (var open = journal.open()) {
+            assertThat(open.read("/wallet-a").entries()).isNotEmpty().hasSizeLessThan(PADDINGS);
+        }
+    }
+
+    @Test
+    void unknownFieldsAndComponentsSurviveASnapshot() {
+        assertThat(run(later, "do a price x", "do a price y", "get a")).isEqualTo(WRITTEN);
+
+        writeUntilASnapshot(earlier);
+
+        assertThat(run(later, "get a")).isEqualTo(WRITTEN);
+    }
+
+    @Test
+    void aRecordCanBeAddedBesideOneWithAnUnknownComponent() {
+        run(later, "do a price x");
+
+        run(earlier, "do a price y");
+
+        assertThat(run(later, "get a"))
+                .isEqualTo("[Price[cents=500, currency=JPY], Price[cents=500, currency=null]] 2 0 5[t]");
+    }
+
+    @Test
+    void aChangeThatWouldLoseAComponentFailsByName() {
+        run(later, "do a price x", "do a price y");
+
+        assertThatThrownBy(() -> run(earlier, "do a replace x")).hasMessageContainingAll("prices", "currency");
+        assertThatThrownBy(() -> run(earlier, "do a remove")).hasMessageContainingAll("history", "currency");
+
+        assertThat(run(later, "get a")).isEqualTo(WRITTEN);
+    }
+
+    @Test
+    void droppedValuesAreDiscarded() {
+        run(later, "do a price x");
+
+        run(dropping, "do a replace x");
+        writeUntilASnapshot(dropping);
+
+        assertThat(run(later, "get a")).isEqualTo("[Price[cents=700, currency=null]] 1 0 0[t]");
+    }
+
+    @Test
+    void aDeletionEndsUnknownFieldsToo() {
+        run(later, "do a price x");
+
+        run(earlier, "do a delete", "do a open");
+        writeUntilASnapshot(earlier);
+
+        assertThat(run(later, "get a")).isEqualTo("[] 0 0 0[]");
+    }
+
+    @Test
+    void aStoredDeliveryWithARequiredComponentWaitsForAReleaseThatHasIt() {
+        run(later, "do a pay");
+
+        assertThat(run(earlier, "do payee open", "get a", "get a", "get payee")).isEqualTo("[] 0 0");
+
+        assertThat(run(later, "get a", "get a", "get payee")).isEqualTo("[] 0 9 0[]");
+    }
+}
