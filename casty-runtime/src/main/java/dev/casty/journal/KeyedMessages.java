@@ -7,7 +7,9 @@ import dev.casty.codec.CodecException;
 import dev.casty.codec.Packer;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.durable.parts.StoredMessage;
+import dev.casty.runtime.durable.signature.Signatures;
 import dev.casty.spi.GeneratedRef;
+import dev.casty.spi.MessageCodecs;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.Objects;
@@ -77,8 +79,25 @@ public final class KeyedMessages {
      */
     public void deliver(Encoded encoded, ActorContext<?> sender) {
         var receiver = addresses.resolve(encoded.receiverType(), encoded.receiver());
-        var message = new StoredMessage(encoded.messageType(), encoded.signature(), encoded.payload())
-                .decode(receiver.actorType(), addresses);
-        sender.deliverTo(receiver).tellUntyped(message);
+        var stored = new StoredMessage(encoded.messageType(), encoded.signature(), encoded.payload());
+        var message = stored.decode(receiver.actorType(), addresses);
+        var delivering = sender.deliverTo(receiver);
+        if (delivering.target() instanceof StoredMessage.Forwarder target && keepsItsForm(stored, receiver)) {
+            target.forward(message, stored);
+        } else {
+            delivering.tellUntyped(message);
+        }
+    }
+
+    /**
+     * Encoding another release's message again would lose the components and marks that this release lacks. A ref has
+     * another form in a state than here, so a message that may contain one has to be encoded again nonetheless.
+     */
+    private static boolean keepsItsForm(StoredMessage stored, GeneratedRef receiver) {
+        var type = receiver.actorType();
+        var current = type.codecs().signature(MessageCodecs.numberOfStored(type, stored.className()));
+        return !stored.signature().equals(current)
+                && Signatures.hasMarks(stored.signature())
+                && !Signatures.parse(stored.signature()).mayContainRefs();
     }
 }

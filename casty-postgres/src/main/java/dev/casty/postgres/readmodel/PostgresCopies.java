@@ -24,11 +24,20 @@ record PostgresCopies(ConnectionPool pool, LogStore eventLog, List<ViewTable> vi
 
     @Override
     public @Nullable LogStore log() {
+        return exists("event") ? eventLog : null;
+    }
+
+    @Override
+    public boolean hasOutbox() {
+        return exists("outbox");
+    }
+
+    private boolean exists(String table) {
         long tables = pool.run(
-                "looking for the event log",
+                "looking for the " + table + " table",
                 connection -> connection.queryLong(
-                        "SELECT count(to_regclass(?))", connection.tables().name("event")));
-        return tables > 0 ? eventLog : null;
+                        "SELECT count(to_regclass(?))", connection.tables().name(table)));
+        return tables > 0;
     }
 
     @Override

@@ -22,6 +22,7 @@ import dev.casty.runtime.durable.effects.context.EffectHost;
 import dev.casty.runtime.durable.effects.context.EffectMessage;
 import dev.casty.runtime.durable.effects.context.ReceiverLocator;
 import dev.casty.runtime.durable.effects.stream.EventReads;
+import dev.casty.runtime.durable.parts.StoredMessage;
 import dev.casty.runtime.storage.readmodel.StoredCopies;
 import dev.casty.spi.ActorPlan;
 import dev.casty.spi.GeneratedRef;
@@ -283,6 +284,11 @@ final class CellEffects implements EffectHost {
     }
 
     @Override
+    public CompletableFuture<List<String>> eraseInOutbox() {
+        return cell.environment().eraseInOutbox(cell.path());
+    }
+
+    @Override
     public String storedPath(String path) {
         return cell.environment().storedPath(path);
     }
@@ -392,7 +398,7 @@ final class CellEffects implements EffectHost {
     }
 
     /** The target of a {@code deliverTo} ref, which puts each message into the sender's outbox. */
-    private static final class DeliveryTarget implements Target, DeliveryBacklog.Source {
+    private static final class DeliveryTarget implements Target, DeliveryBacklog.Source, StoredMessage.Forwarder {
         private final Cell sender;
         private final GeneratedRef receiver;
         private final DeliveryTerms.Kind kind;
@@ -410,11 +416,20 @@ final class CellEffects implements EffectHost {
 
         @Override
         public void tell(Object message) {
+            inHandler().deliver(receiver, Objects.requireNonNull(message, "message"), kind);
+        }
+
+        @Override
+        public void forward(Object message, StoredMessage stored) {
+            inHandler().forward(receiver, message, stored, kind);
+        }
+
+        private ActorEffects inHandler() {
             var effects = forDelivery(sender);
             if (!sender.isHolding()) {
                 throw new IllegalStateException(sender.path() + " must use deliverTo only in its handlers and hooks");
             }
-            effects.deliver(receiver, Objects.requireNonNull(message, "message"), kind);
+            return effects;
         }
 
         @Override

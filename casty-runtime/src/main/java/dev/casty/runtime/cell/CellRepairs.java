@@ -4,6 +4,7 @@ import dev.casty.inspect.EffectReport;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.durable.Persistence;
+import dev.casty.runtime.durable.effects.ActorEffects;
 import dev.casty.runtime.durable.effects.erasure.Erasure;
 import dev.casty.runtime.durable.effects.repair.ActorRepair;
 import dev.casty.runtime.durable.effects.repair.EffectListing;
@@ -71,21 +72,40 @@ public final class CellRepairs {
             }
             var effects = CellEffects.of(cell, persistence);
             var erasure = erases ? effects.eraseAtEnd() : null;
-            var committed = new CompletableFuture<String>();
-            effects.commit(new DeferredEffect() {
-                @Override
-                public void release() {
-                    committed.complete("");
-                }
-
-                @Override
-                public void refuse(String reason, Throwable cause) {
-                    committed.complete(Descriptions.describe(cause));
-                }
-            });
+            var committed = commit(effects);
             var outcome = erasure == null ? "" : outcomeOf(erasure, persistence);
             committed.thenAccept(failure -> result.complete(failure.isEmpty() ? outcome : failure));
         });
+    }
+
+    /** Erases an actor's dead letters for one receiver. The result is as for {@link #rewrite}. */
+    public static CompletableFuture<String> eraseDeadLettersFor(Cell cell, String receiver) {
+        return inTurn(cell, result -> {
+            var persistence = loaded(cell);
+            if (persistence == null || !cell.isRunning() || cell.instanceIfAny() == null && persistence.exists()) {
+                result.complete("it is not running");
+                return;
+            }
+            var effects = CellEffects.of(cell, persistence);
+            effects.eraseDeadLettersFor(receiver);
+            commit(effects).thenAccept(result::complete);
+        });
+    }
+
+    private static CompletableFuture<String> commit(ActorEffects effects) {
+        var committed = new CompletableFuture<String>();
+        effects.commit(new DeferredEffect() {
+            @Override
+            public void release() {
+                committed.complete("");
+            }
+
+            @Override
+            public void refuse(String reason, Throwable cause) {
+                committed.complete(Descriptions.describe(cause));
+            }
+        });
+        return committed;
     }
 
     private static String outcomeOf(Erasure erasure, Persistence persistence) {

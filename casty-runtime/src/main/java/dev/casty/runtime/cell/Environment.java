@@ -13,6 +13,7 @@ import dev.casty.runtime.storage.readmodel.StoredCopies;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Target;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,11 @@ public interface Environment extends SenderSystem, SpawnRules.Resources {
     /** Returns what an erasure has to reach outside the states, or null if there is nothing. */
     default @Nullable StoredCopies storedCopies() {
         return null;
+    }
+
+    /** Has the relay of the transactional outbox erase its dead letters for an actor. The result lists any problem. */
+    default CompletableFuture<List<String>> eraseInOutbox(String receiver) {
+        return CompletableFuture.completedFuture(List.of());
     }
 
     /**

@@ -75,7 +75,7 @@ final class NodeOperations {
                 yield SagaOperations.answer(actors, in.unpackString());
             }
             case VERSIONS -> new NodeRewrites(actors).versions(in.unpackString(), in.unpackString());
-            case REWRITE -> new NodeRewrites(actors).rewrite(AdminWire.readStrings(in), in.unpackInt());
+            case REWRITE -> new NodeRewrites(actors).rewrite(in);
             case SCRUB -> CompletableFuture.completedFuture(scrubber.answer(Scrubber.Step.valueOf(in.unpackString())));
             case NODE -> encode(report(), ReportCodec::writeNode);
         };

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** One node's share of erasures and bulk migrations. Thread-safe. */
 record NodeRewrites(ActorAccess actors) {
@@ -86,21 +87,27 @@ record NodeRewrites(ActorAccess actors) {
 
     /**
      * Answers with a list for each path: empty if its actor is not in memory here, and otherwise with the reason for a failure or
-     * an empty string.
-     *
-     * @param version the version that the states must have afterward, or 0 for an erasure
+     * an empty string. The request is one that {@link Rewrites} has written.
      */
-    CompletableFuture<byte[]> rewrite(List<String> paths, int version) {
+    CompletableFuture<byte[]> rewrite(Unpacker request) {
+        var paths = AdminWire.readStrings(request);
+        int version = request.unpackInt();
+        if (!request.hasRemaining()) {
+            return forEach(paths, ActorAccess.JOURNAL_MILLIS, cell -> rewrite(cell, version));
+        }
+        var receiver = request.unpackString();
+        return forEach(paths, Rewrites.RELAY_MILLIS, cell -> CellRepairs.eraseDeadLettersFor(cell, receiver));
+    }
+
+    private CompletableFuture<byte[]> forEach(
+            List<String> paths, long timeoutMillis, Function<Cell, CompletableFuture<String>> rewrite) {
         return AsyncSteps.forAll(
                         paths,
                         path -> cell(path)
                                 .thenCompose(cell -> cell.isEmpty()
                                         ? CompletableFuture.completedFuture(List.<String>of())
                                         : actors.steps()
-                                                .within(
-                                                        ActorAccess.JOURNAL_MILLIS,
-                                                        "the actor",
-                                                        rewrite(cell.get(), version))
+                                                .within(timeoutMillis, "the actor", rewrite.apply(cell.get()))
                                                 .exceptionally(AsyncSteps::reason)
                                                 .thenApply(List::of)))
                 .thenApply(

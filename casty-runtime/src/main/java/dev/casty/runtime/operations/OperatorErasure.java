@@ -11,9 +11,6 @@ import java.util.stream.Stream;
 
 /** Erases an actor on an operator's request, scrubs the journals, and reports what is left. */
 record OperatorErasure(Operations operations, Rewrites rewrites) {
-    /** The name of the actor that delivers the messages of the transactional outbox. */
-    private static final String OUTBOX_RELAY = "casty_outbox";
-
     CompletableFuture<RepairResult> run(String name) {
         return rewrites.rewrite(List.of(name), 0)
                 .thenCompose(outcomes -> outboxProblems(name)
@@ -35,8 +32,8 @@ record OperatorErasure(Operations operations, Rewrites rewrites) {
     }
 
     private CompletableFuture<List<String>> outboxProblems(String name) {
-        var relay = rewrites.pathOf(OUTBOX_RELAY);
-        if (relay.equals(OUTBOX_RELAY)) {
+        var relay = rewrites.pathOf(Rewrites.OUTBOX_RELAY);
+        if (relay.equals(Rewrites.OUTBOX_RELAY)) {
             return CompletableFuture.completedFuture(List.of()); // the program has no outbox
         }
         var path = rewrites.pathOf(name);

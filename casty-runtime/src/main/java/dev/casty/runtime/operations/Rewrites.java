@@ -1,15 +1,25 @@
 package dev.casty.runtime.operations;
 
+import dev.casty.codec.Packer;
 import dev.casty.runtime.durable.spec.TypeIndex;
 import dev.casty.runtime.operations.AdminWire.Call;
 import dev.casty.runtime.storage.readmodel.LogRecord;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Activates actors wherever they belong, and has their nodes rewrite them. Thread-safe. */
 record Rewrites(NodeCalls calls, ActorAccess actors, Supplier<TypeIndex> types) {
+    /** The name of the actor that delivers the messages of the transactional outbox. */
+    static final String OUTBOX_RELAY = "casty_outbox";
+
+    private static final String RELAY_CLASS = "casty.OutboxRelay";
+
+    /** Generous, because the relay may have to recover a large backlog first, and a timeout fails a handler. */
+    static final long RELAY_MILLIS = 15_000;
 
     /**
      * Returns the problem of each actor whose state could not be rewritten.
@@ -18,14 +28,37 @@ record Rewrites(NodeCalls calls, ActorAccess actors, Supplier<TypeIndex> types) 
      */
     CompletableFuture<List<String>> rewrite(List<String> names, int version) {
         var paths = names.stream().map(this::pathOf).toList();
-        boolean isLocal = paths.stream().allMatch(each -> each.startsWith("/"));
-        return calls.send(isLocal ? List.of(calls.self()) : calls.all(), Call.REWRITE, out -> {
+        return calls.send(nodesOf(paths), Call.REWRITE, out -> {
                     AdminWire.writeStrings(out, paths);
                     out.packInt(version);
                 })
                 .thenApply(answers -> paths.stream()
                         .flatMap(path -> problem(path, answers).stream())
                         .toList());
+    }
+
+    /**
+     * Has the relay of the outbox erase its dead letters for one receiver, and returns the problem if that fails. A node
+     * of an older version ignores the receiver, and only commits the relay's state.
+     */
+    CompletableFuture<List<String>> eraseInOutbox(String receiver) {
+        // A lookup by name also finds the class where the listings can't be enumerated.
+        if (actors.classes().find(RELAY_CLASS) == null
+                || LogRecord.emitterOf(receiver).equals(OUTBOX_RELAY)) {
+            return CompletableFuture.completedFuture(List.of());
+        }
+        var relay = pathOf(OUTBOX_RELAY);
+        Consumer<Packer> arguments = out -> {
+            AdminWire.writeStrings(out, List.of(relay));
+            out.packInt(1);
+            out.packString(receiver);
+        };
+        return calls.send(nodesOf(List.of(relay)), Call.REWRITE, arguments, RELAY_MILLIS)
+                .thenApply(answers -> problem(relay, answers).stream().toList());
+    }
+
+    private Collection<String> nodesOf(List<String> paths) {
+        return paths.stream().allMatch(each -> each.startsWith("/")) ? List.of(calls.self()) : calls.all();
     }
 
     /** Consumes the next result of each node. */

@@ -228,6 +228,11 @@ public final class SystemOperations implements Operations {
         return steps.start(() -> new OperatorErasure(this, rewrites).run(path));
     }
 
+    /** Has the relay of the transactional outbox erase its dead letters for an actor. The result lists any problem. */
+    public CompletableFuture<List<String>> eraseInOutbox(String receiver) {
+        return steps.start(() -> rewrites.eraseInOutbox(receiver));
+    }
+
     @Override
     public CompletableFuture<RepairResult> scrub() {
         return Scrubber.scrub(calls, calls.all());

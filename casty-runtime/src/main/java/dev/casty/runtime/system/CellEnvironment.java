@@ -178,6 +178,11 @@ final class CellEnvironment implements Environment {
     }
 
     @Override
+    public CompletableFuture<List<String>> eraseInOutbox(String receiver) {
+        return operations.eraseInOutbox(receiver);
+    }
+
+    @Override
     public void admit(ActorType<?, ?> type) {
         queries.check(type);
         projections.maintain(type);

@@ -53,7 +53,10 @@ public final class Application extends URLClassLoader {
 
     @Override
     public Enumeration<URL> getResources(String name) throws IOException {
-        return name.startsWith("META-INF/casty/") ? findResources(name) : super.getResources(name);
+        // The relay of the outbox is an actor of casty-postgres, which a system activates by this name after a restart.
+        return name.startsWith("META-INF/casty/") && !name.endsWith("/casty.OutboxRelay")
+                ? findResources(name)
+                : super.getResources(name);
     }
 
     /** Starts a system, or does anything else, as this release. */

@@ -24,6 +24,7 @@ import dev.casty.runtime.durable.effects.repair.EffectListing;
 import dev.casty.runtime.durable.effects.saga.SagaSession;
 import dev.casty.runtime.durable.effects.wakeup.WakeUpPoller;
 import dev.casty.runtime.durable.parts.StateParts;
+import dev.casty.runtime.durable.parts.StoredMessage;
 import dev.casty.spi.GeneratedRef;
 import java.time.Duration;
 import java.time.Instant;
@@ -109,6 +110,15 @@ public final class ActorEffects {
         }
     }
 
+    /** Delivers a message that was decoded from {@code stored}, and keeps it in that form. */
+    public void forward(GeneratedRef to, Object message, StoredMessage stored, DeliveryTerms.Kind kind) {
+        if (saga == null) {
+            sender().deliver(to, message, stored, kind, 0);
+        } else {
+            deliver(to, message, kind);
+        }
+    }
+
     /** Returns the session of an actor that is a saga. */
     public SagaSession saga() {
         return Objects.requireNonNull(saga, "saga");
@@ -142,6 +152,11 @@ public final class ActorEffects {
         var erasure = new Erasure(activation, saga == null ? () -> {} : saga::erase);
         activation.host.persistence().eraseAtEnd(erasure);
         return erasure;
+    }
+
+    /** Erases the dead letters for one receiver, with the next commit. */
+    public void eraseDeadLettersFor(String receiver) {
+        Erasure.eraseDeadLettersFor(receiver, activation);
     }
 
     public ReminderSchedule reminderSchedule() {

@@ -39,6 +39,12 @@ public record StoredMessage(
 
     private static final int USUAL_TERMS_BYTES = 4;
 
+    /** The target of a {@code deliverTo} ref, which can store a message in the form that another release gave it. */
+    public interface Forwarder {
+        /** Delivers {@code message}, which was decoded from {@code stored}. */
+        void forward(Object message, StoredMessage stored);
+    }
+
     public StoredMessage(String type, String signature, byte[] bytes) {
         this(type, signature, bytes, null);
     }

@@ -16,6 +16,23 @@ public sealed interface TypeShape {
     /** Returns the type's name for error messages. */
     String label();
 
+    /** Whether a value may contain a ref, whose encoding depends on where the value is stored. */
+    default boolean mayContainRefs() {
+        return mayContainRefs(this, new HashSet<>());
+    }
+
+    private static boolean mayContainRefs(TypeShape type, Set<Composite> visited) {
+        return switch (type) {
+            case Scalar scalar -> scalar.letter() == 'R';
+            case Elements elements -> mayContainRefs(elements.element(), visited);
+            case Entries entries -> mayContainRefs(entries.key(), visited) || mayContainRefs(entries.value(), visited);
+            case Composite parts ->
+                visited.add(parts) && parts.byName().values().stream().anyMatch(each -> mayContainRefs(each, visited));
+            case Encoded custom -> true;
+            case Unknown any -> true;
+        };
+    }
+
     /** A type without a signature, which is compatible with every other. */
     record Unknown() implements TypeShape {
         @Override

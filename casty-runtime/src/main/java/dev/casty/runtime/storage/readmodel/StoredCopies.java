@@ -17,4 +17,9 @@ public interface StoredCopies {
      * @param ownView the name of a view whose row is left to the actor's next entry, or an empty string
      */
     default void deleteRows(String storedPath, String ownView) {}
+
+    /** Whether any release has used the transactional outbox, whose relay keeps the dead letters of its messages. */
+    default boolean hasOutbox() {
+        return false;
+    }
 }

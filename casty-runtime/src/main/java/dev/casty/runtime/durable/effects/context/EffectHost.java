@@ -11,6 +11,8 @@ import dev.casty.spi.ActorPlan;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.SagaProgress;
 import dev.casty.telemetry.MessageInfo;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** The view of a durable actor that its deliveries and reminders need. Called on its thread unless noted. */
@@ -42,6 +44,9 @@ public interface EffectHost {
     /** Returns null if the journal stores nothing but states. */
     @Nullable
     StoredCopies storedCopies();
+
+    /** Has the relay of the transactional outbox erase its dead letters for this actor. The result lists any problem. */
+    CompletableFuture<List<String>> eraseInOutbox();
 
     Surroundings surroundings();
 

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes old values from the parts of an actor's state, from its logged events and from its rows in former views.
- * Confined to the actor's thread.
+ * Removes old values from the parts of an actor's state, from its logged events, from its rows in former views and from
+ * the outbox's dead letters for it. Confined to the actor's thread.
  *
  * <p>The log is rewritten before the commit, because it may be too long for one transaction. If the commit then fails, the
  * erasure has not been acknowledged, and repeating it is harmless.
@@ -73,6 +73,13 @@ public final class Erasure implements Rewrite {
                 activation.host.persistence().awaitWrites();
             }
             eraseLogged(log);
+        }
+        if (activation.type().key() != null && copies.hasOutbox()) {
+            var problems = activation.host.eraseInOutbox().join();
+            if (!problems.isEmpty()) {
+                throw new IllegalStateException(activation.path + " can't erase the outbox's dead letters for it: "
+                        + problems.getFirst() + ". Repeat the erasure");
+            }
         }
     }
 
@@ -151,17 +158,37 @@ public final class Erasure implements Rewrite {
         }
     }
 
+    /** Erases a relay's dead letters for one receiver, with the next commit. */
+    public static void eraseDeadLettersFor(String receiverPath, EffectContext relay) {
+        var erasure = new Erasure(relay, () -> {});
+        var name = LogRecord.emitterOf(receiverPath);
+        for (var sequence : erasure.sequences()) {
+            var receiver = sequence.deadLetters().isEmpty() ? null : OutboxRecovery.receiverOf(sequence, relay);
+            if (receiver != null && LogRecord.emitterOf(receiver.path()).equals(name)) {
+                erasure.eraseDeadLetters(sequence, any -> true);
+                relay.host.persistence().snapshotAtEnd();
+            }
+        }
+    }
+
+    private List<DeliverySequence> sequences() {
+        return activation.parts.hasOutbox()
+                ? List.copyOf(activation.parts.outbox().sequences())
+                : List.of();
+    }
+
     private void eraseDeadLetters(Predicate<StoredMessage> filter) {
-        for (var sequence :
-                activation.parts.hasOutbox() ? activation.parts.outbox().sequences() : List.<DeliverySequence>of()) {
-            for (var dead : sequence.deadLetters()) {
-                if (filter.test(dead.entry().message())) {
-                    var receiver = OutboxRecovery.receiverOf(sequence, activation);
-                    sequence.rewrite(
-                            dead,
-                            messages.deadLetter(dead.entry().message(), receiver == null ? null : receiver.actorType()),
-                            DeadLetterNote.parse(dead.note()).erased().text());
-                }
+        sequences().forEach(each -> eraseDeadLetters(each, filter));
+    }
+
+    private void eraseDeadLetters(DeliverySequence sequence, Predicate<StoredMessage> filter) {
+        for (var dead : sequence.deadLetters()) {
+            if (filter.test(dead.entry().message())) {
+                var receiver = OutboxRecovery.receiverOf(sequence, activation);
+                sequence.rewrite(
+                        dead,
+                        messages.deadLetter(dead.entry().message(), receiver == null ? null : receiver.actorType()),
+                        DeadLetterNote.parse(dead.note()).erased().text());
             }
         }
     }

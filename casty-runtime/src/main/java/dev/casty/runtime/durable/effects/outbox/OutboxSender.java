@@ -136,6 +136,12 @@ public final class OutboxSender {
             throw new IllegalArgumentException(
                     Descriptions.name(message) + " can't be delivered to " + to + ": " + e.getMessage(), e);
         }
+        deliver(to, message, stored, kind, timeoutMillis);
+    }
+
+    /** Adds a delivery whose message is already encoded. */
+    public void deliver(
+            GeneratedRef to, Object message, StoredMessage stored, DeliveryTerms.Kind kind, long timeoutMillis) {
         var destination = destinationOf(to);
         var promised = timeoutMillis == 0
                 ? stored.withTerms(terms.ofDelivery(destination, message, kind))
