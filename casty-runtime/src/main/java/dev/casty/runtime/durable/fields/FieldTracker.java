@@ -5,6 +5,7 @@ import dev.casty.codec.CodecException;
 import dev.casty.runtime.durable.format.FieldChange;
 import dev.casty.runtime.durable.format.StateEncoder;
 import dev.casty.runtime.durable.raw.Placeholders;
+import dev.casty.runtime.durable.signature.ChangedComponents;
 import dev.casty.runtime.durable.signature.Signatures;
 import dev.casty.runtime.durable.tracked.EditRecorder;
 import dev.casty.runtime.durable.tracked.EditReplay;
@@ -129,8 +130,10 @@ abstract class FieldTracker<A> {
                 });
             }
         } catch (RuntimeException e) { // from a codec, or from the constructor of a decoded value
+            var changed = storedSignature == null ? "" : ChangedComponents.describe(storedSignature, signature());
             throw new StateException(
-                    label() + " of " + type.name() + " can't be read back: " + reason(e) + ". Has its type changed?",
+                    label() + " of " + type.name() + " can't be read back: " + reason(e)
+                            + (changed.isEmpty() ? ". Has its type changed?" : changed),
                     e);
         }
         try {

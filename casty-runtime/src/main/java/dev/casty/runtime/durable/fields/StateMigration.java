@@ -6,6 +6,7 @@ import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.runtime.durable.format.StateEncoder;
 import dev.casty.runtime.durable.raw.UnknownComponents;
+import dev.casty.runtime.durable.signature.ChangedComponents;
 import dev.casty.runtime.durable.signature.Signatures;
 import dev.casty.runtime.durable.tracked.EditReplay;
 import dev.casty.runtime.durable.tracked.RawEdits;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,9 @@ final class StateMigration implements StoredFields {
 
     /** The fields that migrations have asked for but not found, and for which they declare no default. */
     private final SortedSet<String> lacking = new TreeSet<>();
+
+    /** Explains a failure to decode the field that was taken last. */
+    private Supplier<String> changedComponents = () -> "";
 
     StateMigration(StateType<?> type, StateEncoder encoder) {
         this(type, encoder, new HashMap<>());
@@ -171,7 +176,7 @@ final class StateMigration implements StoredFields {
         } catch (Exception e) {
             throw new StateException(
                     "the migration of " + type.name() + " from version " + from + " failed: "
-                            + (e instanceof CodecException ? e.getMessage() : e.toString())
+                            + (e instanceof CodecException ? e.getMessage() + changedComponents.get() : e.toString())
                             + ". The stored state is unchanged",
                     e);
         }
@@ -207,8 +212,10 @@ final class StateMigration implements StoredFields {
         if (stored == null) {
             throw new IllegalArgumentException("the state has no field " + field);
         }
+        changedComponents = () -> "";
         try {
             Signatures.requireReadable(stored.signature, signature);
+            changedComponents = () -> ChangedComponents.describe(stored.signature, signature);
             requireKnown(stored, signature);
             return encoder.reader(stored.edits.isEmpty() ? stored.value : replay(stored, codecs));
         } catch (CodecException e) {
