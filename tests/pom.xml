@@ -20,6 +20,10 @@
     <!-- Most of these tests wait for failure detection or for processes. -->
     <forks.quick>3</forks.quick>
     <forks.deep>4</forks.deep>
+    <!-- The versions that the starter's Spring Boot manages. -->
+    <spring.version>7.1.0</spring.version>
+    <hibernate.version>7.4.15.Final</hibernate.version>
+    <hikaricp.version>7.1.0</hikaricp.version>
     <!-- msgpack-core warns about Unsafe unless told otherwise. -->
     <argLine>${test.jvm} -Dmsgpack.universal-buffer=true</argLine>
   </properties>
@@ -120,6 +124,31 @@
       <artifactId>fastcsv</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- For projections that use JPA. -->
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-context</artifactId>
+      <version>${spring.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-orm</artifactId>
+      <version>${spring.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.hibernate.orm</groupId>
+      <artifactId>hibernate-core</artifactId>
+      <version>${hibernate.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.zaxxer</groupId>
+      <artifactId>HikariCP</artifactId>
+      <version>${hikaricp.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -141,8 +170,8 @@
   </build>
 
   <profiles>
-    <!-- Only @Slow tests need the journal tool. Without it, a quick build tests this module in parallel with
-         the tool instead of after it. Either of two properties enables slow tests, and a profile can check only one. -->
+    <!-- Only @Slow tests need the journal tool and the starter. Without them, a quick build tests this module in parallel
+         with them instead of after them. Either of two properties enables slow tests, and a profile can check only one. -->
     <profile>
       <id>slow-by-depth</id>
       <activation>
@@ -154,6 +183,11 @@
         <dependency>
           <groupId>dev.casty</groupId>
           <artifactId>casty-journal</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.casty</groupId>
+          <artifactId>casty-spring-boot-starter</artifactId>
           <scope>test</scope>
         </dependency>
       </dependencies>
@@ -169,6 +203,11 @@
         <dependency>
           <groupId>dev.casty</groupId>
           <artifactId>casty-journal</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.casty</groupId>
+          <artifactId>casty-spring-boot-starter</artifactId>
           <scope>test</scope>
         </dependency>
       </dependencies>

@@ -58,6 +58,7 @@ public final class PgBouncer implements AutoCloseable {
             unix_socket_dir =
             auth_type = any
             pool_mode = transaction
+            max_client_conn = 500
             default_pool_size = %d
             server_round_robin = 1
             server_login_retry = 1
