@@ -4,6 +4,7 @@ import dev.casty.journal.Stored;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.journal.query.BatchStateRead;
+import dev.casty.spi.KeyType;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,6 +73,11 @@ final class Backfill<R> {
         /** Returns a substitute for a row that the database has refused, or null to skip it. */
         @Nullable
         R refused(R row, SQLException error) throws SQLException;
+
+        /** Returns whether the pass should end before it has seen all actors. */
+        default boolean isDone() {
+            return false;
+        }
     }
 
     private record Found(
@@ -95,13 +101,19 @@ final class Backfill<R> {
         check(prefix, prefix + END, since);
     }
 
+    /** Checks the actors of a keyed class that have changed since an SQL timestamp. */
+    void checkClass(KeyType<?> key, String since) throws SQLException {
+        checkAll("/" + key.prefix(), since);
+        checkAll("shared:/" + key.prefix(), since);
+    }
+
     void checkOne(String key) throws SQLException {
         check(key, key + '\1', EVER);
     }
 
     private void check(String first, String end, String since) throws SQLException {
         String last = checkPage(first, "", end, since);
-        while (last != null) {
+        while (last != null && !target.isDone()) {
             last = checkPage(last, last, end, since);
         }
     }
@@ -124,7 +136,7 @@ final class Backfill<R> {
                 page.add(new Candidate(Objects.requireNonNull(each.key(), "key"), changedAt, each.seen()));
             }
         }
-        for (int next = 0; next < page.size(); ) {
+        for (int next = 0; next < page.size() && !target.isDone(); ) {
             next += rewriteLeading(page.subList(next, Math.min(next + ROWS_PER_WRITE, page.size())));
         }
         return last;

@@ -48,7 +48,7 @@ final class PostgresViews implements ViewStore, AutoCloseable {
     private final Duration startupWait;
 
     /** The rows of a query, and the condition of the view just before it ran. */
-    private record Answer<T>(List<T> rows, List<ViewRegistry.Part> parts) {}
+    private record Answer<T>(List<T> rows, List<ViewRegistry.Part> parts, boolean isValid) {}
 
     PostgresViews(
             Map<KeyType<?>, ViewTable> tables,
@@ -160,14 +160,13 @@ final class PostgresViews implements ViewStore, AutoCloseable {
         }
         long begin = System.nanoTime();
         awaitColumns(view, request, begin);
-        var answer = query(view, sql, parameters, mapper);
-        while (!isReady(view, request, answer.parts())) {
-            var status = answer.parts();
+        var answer = query(view, request, sql, parameters, mapper);
+        while (!answer.isValid()) {
             do {
-                pause(view, request, status, Duration.ofNanos(System.nanoTime() - begin));
-                status = query(view, NO_ROWS, List.of(), mapper).parts();
-            } while (!isReady(view, request, status));
-            answer = query(view, sql, parameters, mapper);
+                pause(view, request, answer.parts(), Duration.ofNanos(System.nanoTime() - begin));
+                answer = query(view, request, NO_ROWS, List.of(), mapper);
+            } while (!answer.isValid());
+            answer = query(view, request, sql, parameters, mapper);
         }
         return answer;
     }
@@ -183,14 +182,19 @@ final class PostgresViews implements ViewStore, AutoCloseable {
         }
     }
 
-    private static boolean isReady(TrackedView view, Request request, List<ViewRegistry.Part> status) {
-        return view.parts().suffice(status, request.selection(), ViewRegistry.Part::isReady);
+    /** Returns whether waiting for a backfill can't help, because of another release that is running. */
+    private static boolean needsDeployment(TrackedView view, Request request, List<ViewRegistry.Part> status) {
+        var parts = view.parts();
+        // The meaning of the values is judged only once their columns are complete.
+        return parts.exist(status, request.selection(), ViewRegistry.Part::isReady)
+                ? !parts.suffice(status, request.selection(), each -> !each.hasForeignWriter())
+                : !parts.exist(status, request.selection(), each -> !each.hasForeignWriter());
     }
 
     /** Waits before the next look at an incomplete view, or throws if waiting is pointless or has taken too long. */
     private void pause(TrackedView view, Request request, List<ViewRegistry.Part> status, Duration waited) {
         var failure = view.failure();
-        if (!view.parts().suffice(status, request.selection(), each -> !each.hasForeignWriter())) {
+        if (needsDeployment(view, request, status)) {
             throw notReady(
                     view,
                     "a running process doesn't write the view or one of the query's columns, or has another view"
@@ -208,17 +212,39 @@ final class PostgresViews implements ViewStore, AutoCloseable {
         return new ViewNotReadyException("the view " + view.name() + " can't answer this query, because " + reason);
     }
 
+    /**
+     * Runs a query, and decides whether its rows are valid. If complete columns lack a registered meaning and no other one is
+     * known, an earlier release of Casty has written them, and the audit decides.
+     */
     private <T> Answer<T> query(
-            TrackedView view, String sql, List<Object> parameters, DatabaseConnection.RowMapper<T> mapper) {
-        return pool.run("a query on the view " + view.name(), connection -> {
+            TrackedView view,
+            Request request,
+            String sql,
+            List<Object> parameters,
+            DatabaseConnection.RowMapper<T> mapper) {
+        var what = "a query on the view " + view.name();
+        var selection = request.selection();
+        boolean hadSample = view.audit().hasSample();
+        var answer = pool.run(what, connection -> {
             var query = new RowQuery<>(sql, parameters, mapper, new ArrayList<>());
             var parts = connection.queryWith(
                     query,
                     statusQuery,
                     ViewRegistry::part,
                     List.of(view.name(), view.parts().subject().sorted()));
-            return new Answer<>(query.rows(), parts);
+            return new Answer<>(
+                    query.rows(), parts, view.parts().suffice(parts, selection, ViewRegistry.Part::isReady));
         });
+        if (answer.isValid()
+                || !view.parts().exist(answer.parts(), selection, ViewRegistry.Part::isReady)
+                || !pool.run(what, connection -> view.knowsOneMeaning(connection, selection))) {
+            return answer;
+        } else if (hadSample) {
+            return new Answer<>(answer.rows(), answer.parts(), view.audit().confirms(ViewParts.columns(selection)));
+        }
+        // A sample can't vouch for rows that were read before it, because a backfill may have repaired them in between.
+        view.audit().sample(pool, request.rows());
+        return view.audit().hasSample() ? query(view, request, sql, parameters, mapper) : answer;
     }
 
     private record RowQuery<T>(

@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -97,16 +98,16 @@ public final class StateUpkeep implements AutoCloseable {
 
     private final class StateTable implements Upkeep.Derived {
         @Override
-        public Upkeep.Need check() {
+        public Set<Upkeep.Need> check() {
             if (isUnavailable) {
-                return Upkeep.Need.NONE;
+                return Set.of();
             }
-            var need = readers.run(this::checkWithoutBreaking);
-            return System.nanoTime() - beginsAtNanos < 0 ? Upkeep.Need.NONE : need;
+            var needs = readers.run(this::checkWithoutBreaking);
+            return System.nanoTime() - beginsAtNanos < 0 ? Set.of() : needs;
         }
 
         /** A table that was dropped, or a lost privilege, must not cost the readers their connection. */
-        private Upkeep.Need checkWithoutBreaking(DatabaseConnection connection) throws SQLException {
+        private Set<Upkeep.Need> checkWithoutBreaking(DatabaseConnection connection) throws SQLException {
             try {
                 return check(connection);
             } catch (SQLException e) {
@@ -119,21 +120,19 @@ public final class StateUpkeep implements AutoCloseable {
             }
         }
 
-        private Upkeep.Need check(DatabaseConnection connection) throws SQLException {
+        private Set<Upkeep.Need> check(DatabaseConnection connection) throws SQLException {
             var registered = subject;
             if (registered == null) {
                 return register(connection);
             }
             var status = registry.check(connection, registered, WITHOUT_WAITING);
-            return status.stream().anyMatch(ViewRegistry.Part::hasForeignWriter)
-                    ? Upkeep.Need.NONE
-                    : Upkeep.Need.of(status);
+            return status.stream().anyMatch(ViewRegistry.Part::hasForeignWriter) ? Set.of() : Upkeep.Need.of(status);
         }
 
-        private Upkeep.Need register(DatabaseConnection connection) throws SQLException {
+        private Set<Upkeep.Need> register(DatabaseConnection connection) throws SQLException {
             var access = RegistryTable.access(connection);
             if (access == RegistryTable.Access.MISSING && mayCreateTable) {
-                return Upkeep.Need.ALL_ACTORS;
+                return Set.of(Upkeep.Need.ALL_ACTORS);
             } else if (access == RegistryTable.Access.GRANTED) {
                 var fingerprint = "#" + classes + (KeyColumn.isWritten(connection, states) ? " with keys" : "");
                 var own = new ViewRegistry.Subject(NAME, List.of(ViewRegistry.ROWS, fingerprint));
@@ -147,17 +146,17 @@ public final class StateUpkeep implements AutoCloseable {
                                 + " refreshStates() after deployments",
                         connection.tables().name("view"));
             }
-            return Upkeep.Need.NONE;
+            return Set.of();
         }
 
         @Override
-        public void backfill(DatabaseConnection connection) throws SQLException {
+        public void backfill(DatabaseConnection connection, Upkeep.Need need) throws SQLException {
             var registered = subject;
             if (registered == null) {
                 mayCreateTable = RegistryTable.create(connection);
                 return;
             }
-            registry.backfill(connection, registered, since -> {
+            registry.backfill(connection, registered, need, since -> {
                 long written = since == null ? 0 : StateBackfill.catchUp(connection, states, since);
                 if (written > 0) {
                     LOG.info("The backfill of @Queryable states has rewritten {} rows", written);

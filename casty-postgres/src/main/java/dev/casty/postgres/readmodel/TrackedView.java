@@ -9,11 +9,15 @@ import dev.casty.postgres.database.ViewTable;
 import dev.casty.runtime.storage.readmodel.Omissions;
 import dev.casty.runtime.storage.readmodel.ViewStore;
 import dev.casty.spi.KeyType;
+import dev.casty.spi.ViewSelection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,13 +36,14 @@ final class TrackedView implements Upkeep.Derived {
     private final Catalog catalog;
     private final ConnectionPool checks;
     private final Omissions omissions;
+    private final ViewAudit audit;
+    private final Map<Upkeep.Need, String> failures = new ConcurrentHashMap<>();
 
     /** Null until the system can create actors. */
     private volatile ViewStore.@Nullable RowSource source;
 
     private volatile long startedAtNanos;
     private volatile long retryAtNanos = System.nanoTime();
-    private volatile @Nullable String failure;
 
     /** Whether this release has tried the actors that an earlier one has left out. */
     private volatile boolean hasRetriedOmissions;
@@ -53,6 +58,7 @@ final class TrackedView implements Upkeep.Derived {
         this.catalog = catalog;
         this.checks = checks;
         parts = new ViewParts(table);
+        audit = new ViewAudit(key, table);
         omissions = new Omissions(name(), InstantSource.system());
     }
 
@@ -75,7 +81,16 @@ final class TrackedView implements Upkeep.Derived {
     /** Returns why this process's last backfill has failed, or null. */
     @Nullable
     String failure() {
-        return failure;
+        return failures.values().stream().findAny().orElse(null);
+    }
+
+    ViewAudit audit() {
+        return audit;
+    }
+
+    /** Returns whether no process has ever registered another meaning for the values that a query depends on. */
+    boolean knowsOneMeaning(DatabaseConnection connection, ViewSelection selection) throws SQLException {
+        return !parts.areContradicted(registry.allParts(connection, parts.subject()), selection);
     }
 
     boolean isStarted() {
@@ -93,55 +108,63 @@ final class TrackedView implements Upkeep.Derived {
             startedAtNanos = System.nanoTime();
         }
         source = rows;
-        failure = null;
+        failures.clear();
         retryAtNanos = System.nanoTime();
     }
 
     @Override
-    public Upkeep.Need check() {
+    public Set<Upkeep.Need> check() {
         return checks.run("the check of the view " + name(), this::check);
     }
 
-    private Upkeep.Need check(DatabaseConnection connection) throws SQLException {
+    private Set<Upkeep.Need> check(DatabaseConnection connection) throws SQLException {
         var status = registry.check(connection, parts.subject(), "");
         var omitted = ViewBackfill.omitted(connection, table);
         boolean isComplete = parts.isComplete(status);
         omissions.addKnown(omitted);
         staleSince = isComplete ? null : Objects.requireNonNullElseGet(staleSince, Instant::now);
         if (isComplete) {
-            failure = null;
+            failures.clear();
             omissions.retain(omitted);
         }
         if (source == null || table.lacksColumns() || System.nanoTime() - retryAtNanos < 0) {
-            return Upkeep.Need.NONE;
+            return Set.of();
         }
-        var need = Upkeep.Need.of(status);
-        return need == Upkeep.Need.NONE && isComplete && !omitted.isEmpty() && !hasRetriedOmissions
-                ? Upkeep.Need.RECENT_CHANGES
-                : need;
+        var needs = Upkeep.Need.of(status);
+        if (needs.isEmpty() && isComplete && !omitted.isEmpty() && !hasRetriedOmissions) {
+            needs.add(Upkeep.Need.RECENT_CHANGES);
+        }
+        if (audit.isDue()) {
+            needs.add(Upkeep.Need.AUDIT);
+        }
+        return needs;
     }
 
     @Override
-    public void backfill(DatabaseConnection connection) throws SQLException {
+    public void backfill(DatabaseConnection connection, Upkeep.Need need) throws SQLException {
+        if (need == Upkeep.Need.AUDIT) {
+            audit.compareAll(connection, Objects.requireNonNull(source, "source"));
+            return;
+        }
         // A withdrawn release may have left its SQL view behind, whose columns the backfill empties.
         catalog.checkDefinitions(connection);
         if (table.lacksColumns()) {
             return;
         }
         try {
-            if (registry.backfill(connection, parts.subject(), since -> rewrite(connection, since))) {
+            if (registry.backfill(connection, parts.subject(), need, since -> rewrite(connection, since))) {
                 hasRetriedOmissions = true;
-                failure = null;
+                failures.remove(need);
             }
         } catch (StateException e) {
-            if (failure == null) {
+            if (failures.isEmpty()) {
                 LOG.warn(
                         "The view {} is incomplete, so its queries fail. Deploy a release that can read the states and"
                                 + " compute their rows",
                         name(),
                         e);
             }
-            failure = e.getMessage();
+            failures.put(need, String.valueOf(e.getMessage()));
             retryAtNanos = System.nanoTime() + RETRY_INTERVAL.toNanos();
         }
     }
@@ -156,7 +179,7 @@ final class TrackedView implements Upkeep.Derived {
 
     Stream<Health.Reason> health() {
         var since = staleSince;
-        boolean fails = failure != null;
+        boolean fails = !failures.isEmpty();
         if (since == null || (!fails && since.plus(WARN_AFTER).isAfter(Instant.now()))) {
             return omissions.health().stream();
         }

@@ -5,17 +5,21 @@ import dev.casty.postgres.database.SqlErrorKind;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps tables that are derived from the states complete. One thread renews their {@link ViewRegistry} entries, and starts a
- * second one with a connection of its own for the backfills, which may take long. Thread-safe.
+ * Keeps tables that are derived from the states complete. One thread renews their {@link ViewRegistry} entries, and starts
+ * another for each kind of {@link Need}, so that a short pass never waits for a long one. Thread-safe.
  */
 final class Upkeep implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Upkeep.class);
@@ -24,36 +28,40 @@ final class Upkeep implements AutoCloseable {
     private final DatabaseConnection.Work<DatabaseConnection> connector;
     private final Duration retryInterval;
     private final Semaphore wakeUps = new Semaphore(0);
+    private final Map<Need, Thread> fillers = new EnumMap<>(Need.class);
+    private final Map<Need, DatabaseConnection> fillerConnections = new ConcurrentHashMap<>();
 
-    private volatile @Nullable DatabaseConnection fillerConnection;
     private volatile long retryAtNanos = System.nanoTime();
     private volatile boolean isClosed;
-    private @Nullable Thread filler;
 
-    /** The backfill that a table needs. Short ones run first, because queries at startup wait for them. */
+    /** A pass that a table needs. */
     enum Need {
-        NONE,
         RECENT_CHANGES,
-        ALL_ACTORS;
+        ALL_ACTORS,
+        /** The full comparison of a {@link ViewAudit}. */
+        AUDIT;
 
-        static Need of(List<ViewRegistry.Part> status) {
+        static Set<Need> of(List<ViewRegistry.Part> status) {
             return status.stream()
                     .filter(ViewRegistry.Part::needsBackfill)
                     .map(each -> Backfill.EVER.equals(each.staleSince()) ? ALL_ACTORS : RECENT_CHANGES)
-                    .max(Comparator.naturalOrder())
-                    .orElse(NONE);
+                    .collect(Collectors.toCollection(() -> EnumSet.noneOf(Need.class)));
+        }
+
+        /** Returns whether this pass completes a part. */
+        boolean covers(ViewRegistry.Part part) {
+            return part.needsBackfill() && (this == ALL_ACTORS || !Backfill.EVER.equals(part.staleSince()));
         }
     }
 
     /** A derived table. */
     interface Derived {
         /** Renews this process's entries in the registry. */
-        Need check();
+        Set<Need> check();
 
-        void backfill(DatabaseConnection connection) throws SQLException;
+        /** Runs a pass, possibly at the same time as a pass for another need. */
+        void backfill(DatabaseConnection connection, Need need) throws SQLException;
     }
-
-    private record Due(Derived table, Need need) {}
 
     Upkeep(List<? extends Derived> tables, DatabaseConnection.Work<DatabaseConnection> connector, Duration timeout) {
         this.tables = tables;
@@ -83,31 +91,34 @@ final class Upkeep implements AutoCloseable {
     }
 
     private void check() {
-        var due = new ArrayList<Due>();
+        var due = new EnumMap<Need, List<Derived>>(Need.class);
         for (var each : tables) {
             try {
-                due.add(new Due(each, each.check()));
+                each.check()
+                        .forEach(need -> due.computeIfAbsent(need, any -> new ArrayList<>())
+                                .add(each));
             } catch (RuntimeException e) { // the writer reports an outage
                 LOG.debug("The registry of views could not be checked", e);
             }
         }
-        due.removeIf(each -> each.need() == Need.NONE);
-        due.sort(Comparator.comparing(Due::need));
-        if (!due.isEmpty()
-                && !isClosed
-                && System.nanoTime() - retryAtNanos >= 0
-                && (filler == null || !filler.isAlive())) {
-            filler =
-                    Thread.ofPlatform().name("casty-postgres-backfill").daemon().start(() -> fill(due));
+        due.forEach(this::startFiller);
+    }
+
+    private void startFiller(Need need, List<Derived> due) {
+        var filler = fillers.get(need);
+        if (!isClosed && System.nanoTime() - retryAtNanos >= 0 && (filler == null || !filler.isAlive())) {
+            fillers.put(
+                    need,
+                    Thread.ofPlatform().name("casty-postgres-backfill").daemon().start(() -> fill(need, due)));
         }
     }
 
-    private void fill(List<Due> due) {
+    private void fill(Need need, List<Derived> due) {
         try (var connection = connector.run()) {
-            fillerConnection = connection;
+            fillerConnections.put(need, connection);
             for (var each : due) {
                 if (!isClosed) {
-                    each.table().backfill(connection);
+                    each.backfill(connection, need);
                 }
             }
         } catch (SQLException | RuntimeException e) {
@@ -118,7 +129,7 @@ final class Upkeep implements AutoCloseable {
             }
             retryAtNanos = System.nanoTime() + retryInterval.toNanos();
         } finally {
-            fillerConnection = null;
+            fillerConnections.remove(need);
         }
     }
 
@@ -126,9 +137,6 @@ final class Upkeep implements AutoCloseable {
     public void close() {
         isClosed = true;
         wakeUps.release();
-        var busy = fillerConnection;
-        if (busy != null) {
-            busy.abandon();
-        }
+        fillerConnections.values().forEach(DatabaseConnection::abandon);
     }
 }

@@ -40,7 +40,7 @@ final class ViewBackfill implements Backfill.Target<ViewBackfill.Row> {
     @SuppressWarnings("InlineFormatString") // too long to inline
     private static final String WRITE = """
         WITH given AS MATERIALIZED (
-            SELECT %s, unnest(?::text[]) AS changed_at, unnest(?::text[]) AS seen
+            SELECT %s, unnest(?::text[]) AS seen, unnest(?::text[]) AS changed_at
         ), gone AS (
             DELETE FROM %s r USING given s WHERE r.key = ANY (ARRAY [s.key]) AND r.xmin::text = s.seen RETURNING r.key
         )
@@ -104,8 +104,7 @@ final class ViewBackfill implements Backfill.Target<ViewBackfill.Row> {
             pass.checkOne(each);
         }
         if (since != null) {
-            pass.checkAll("/" + key.prefix(), since);
-            pass.checkAll("shared:/" + key.prefix(), since);
+            pass.checkClass(key, since);
         }
         // Only now is it certain that the failures are few.
         for (var each : failed.values()) {
@@ -150,15 +149,21 @@ final class ViewBackfill implements Backfill.Target<ViewBackfill.Row> {
 
     @Override
     public long write(List<Row> rows) throws SQLException {
+        var parameters = parameters(rows);
+        parameters.add(rows.stream().map(each -> each.actor().changedAt()).toArray(String[]::new));
+        return connection.update(
+                WRITE.formatted(table.arrays(), table.placeholder(), table.insert("s.changed_at::timestamptz")),
+                parameters.toArray());
+    }
+
+    /** Returns the parameters of {@link ViewTable#arrays}, followed by an array of the row versions that were seen. */
+    List<Object> parameters(List<Row> rows) {
         var actors = rows.stream().map(Row::actor).toList();
         var values = new ArrayList<@Nullable List<@Nullable Object>>();
         rows.forEach(each -> values.add(each.row().values()));
         var parameters = table.parameters(actors.stream().map(Candidate::key).toList(), values);
-        parameters.add(actors.stream().map(Candidate::changedAt).toArray(String[]::new));
         parameters.add(actors.stream().map(Candidate::seen).toArray(String[]::new));
-        return connection.update(
-                WRITE.formatted(table.arrays(), table.placeholder(), table.insert("s.changed_at::timestamptz")),
-                parameters.toArray());
+        return parameters;
     }
 
     @Override

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * <p>A query needs the rows and its columns to exist, and their values to mean what they mean in this release. That is so if
  * all rows have this release's fingerprint ({@code #HASH}). While a release with another record runs, it is enough that both
  * agree on the view and state versions ({@code =VIEW.STATE}), and on the enum constants of the query's columns
- * ({@code COLUMN=HASH}). Earlier releases of Casty register only the fingerprint.
+ * ({@code COLUMN=HASH}). Earlier releases of Casty register no meanings, so a {@link ViewAudit} judges their rows.
  */
 final class ViewParts {
     private final ViewTable table;
@@ -81,14 +81,32 @@ final class ViewParts {
 
     /** Returns whether the parts that a query's filters and order depend on meet a condition. */
     boolean suffice(List<Part> status, ViewSelection selection, Predicate<Part> condition) {
-        int[] columns = IntStream.concat(
+        return exist(status, selection, condition)
+                && (all(status, List.of(fingerprint), condition)
+                        || all(status, meanings(columns(selection)), condition));
+    }
+
+    /** Like {@link #suffice}, but whatever the values mean. */
+    boolean exist(List<Part> status, ViewSelection selection, Predicate<Part> condition) {
+        return all(status, existence(columns(selection)), condition);
+    }
+
+    /** Returns whether a registered part gives the values that a query depends on another meaning. */
+    boolean areContradicted(List<String> registered, ViewSelection selection) {
+        return meanings(columns(selection)).stream().anyMatch(own -> {
+            var kind = own.substring(0, own.indexOf('=') + 1);
+            return registered.stream().anyMatch(each -> each.startsWith(kind) && !each.equals(own));
+        });
+    }
+
+    /** Returns the columns of a query's filters and order. */
+    static int[] columns(ViewSelection selection) {
+        return IntStream.concat(
                         IntStream.of(selection.sortColumn()),
                         selection.filters().stream().mapToInt(ViewSelection.Filter::column))
                 .filter(each -> each >= 0)
                 .distinct()
                 .toArray();
-        return all(status, existence(columns), condition)
-                && (all(status, List.of(fingerprint), condition) || all(status, meanings(columns), condition));
     }
 
     /** A part that is not registered counts as one that has never been backfilled. */

@@ -6,7 +6,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +57,9 @@ public final class ViewRegistry {
     private final String foreign;
     private final String gap;
     private final boolean isShared;
+
+    /** The number of this process's running passes by subject, which share its claim. */
+    private final Map<String, Integer> passes = new ConcurrentHashMap<>();
 
     /** A view, or the queryable states, with the parts that this release writes. */
     record Subject(String name, List<String> parts) {
@@ -138,6 +143,11 @@ public final class ViewRegistry {
                 + furtherColumns + " FROM {view} v WHERE name = ? AND part = ANY (?::text[]) ORDER BY stale_since";
     }
 
+    /** Returns the names of the parts that any release has ever registered for a subject. */
+    List<String> allParts(DatabaseConnection connection, Subject subject) throws SQLException {
+        return connection.query("SELECT part FROM {view} WHERE name = ?", row -> row.getString(1), subject.name());
+    }
+
     static Part part(ResultSet row) throws SQLException {
         return new Part(row.getString(1), row.getString(2), row.getLong(3), row.getBoolean(4));
     }
@@ -147,27 +157,35 @@ public final class ViewRegistry {
      *
      * @return whether the pass has run
      */
-    boolean backfill(DatabaseConnection connection, Subject subject, Pass pass) throws SQLException {
+    boolean backfill(DatabaseConnection connection, Subject subject, Upkeep.Need need, Pass pass) throws SQLException {
         if (!claim(connection, subject)) {
             return false;
         }
-        var stale = connection.query(statusQuery(""), ViewRegistry::part, subject.name(), subject.sorted()).stream()
-                .filter(Part::needsBackfill)
-                .toList();
-        if (!stale.isEmpty()) {
-            invalidateOtherParts(connection, subject);
-        }
+        passes.merge(subject.name(), 1, Integer::sum);
         try {
-            pass.run(stale.isEmpty() ? null : stale.getFirst().staleSince());
+            run(connection, subject, need, pass);
+        } catch (SQLException e) { // the connection may be broken, so the claim stays until the retry
+            passes.merge(subject.name(), -1, Integer::sum);
+            throw e;
         } catch (RuntimeException e) {
             release(connection, subject);
             throw e;
         }
+        release(connection, subject);
+        return true;
+    }
+
+    private void run(DatabaseConnection connection, Subject subject, Upkeep.Need need, Pass pass) throws SQLException {
+        var stale = connection.query(statusQuery(""), ViewRegistry::part, subject.name(), subject.sorted()).stream()
+                .filter(need::covers)
+                .toList();
+        if (!stale.isEmpty()) {
+            invalidateOtherParts(connection, subject);
+        }
+        pass.run(stale.isEmpty() ? null : stale.getFirst().staleSince());
         for (var each : stale) {
             complete(connection, subject, each);
         }
-        release(connection, subject);
-        return true;
     }
 
     /** Makes this process the one that works on a subject, unless another live process is. */
@@ -182,8 +200,12 @@ public final class ViewRegistry {
     }
 
     private void release(DatabaseConnection connection, Subject subject) throws SQLException {
-        connection.update(
-                "UPDATE {view} SET filler = NULL WHERE name = ? AND part = '' AND filler = ?", subject.name(), holder);
+        if (passes.merge(subject.name(), -1, Integer::sum) == 0) {
+            connection.update(
+                    "UPDATE {view} SET filler = NULL WHERE name = ? AND part = '' AND filler = ?",
+                    subject.name(),
+                    holder);
+        }
     }
 
     /** Called before a backfill, whose rows lack the parts of other releases however long ago their actors have changed. */
