@@ -74,7 +74,7 @@ public final class CellRepairs {
             var erasure = erases ? effects.eraseAtEnd() : null;
             var committed = commit(effects);
             var outcome = erasure == null ? "" : outcomeOf(erasure, persistence);
-            committed.thenAccept(failure -> result.complete(failure.isEmpty() ? outcome : failure));
+            var unused = committed.thenAccept(failure -> result.complete(failure.isEmpty() ? outcome : failure));
         });
     }
 
@@ -88,7 +88,7 @@ public final class CellRepairs {
             }
             var effects = CellEffects.of(cell, persistence);
             effects.eraseDeadLettersFor(receiver);
-            commit(effects).thenAccept(result::complete);
+            var unused = commit(effects).thenAccept(result::complete);
         });
     }
 

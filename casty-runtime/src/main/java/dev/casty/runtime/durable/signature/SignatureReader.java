@@ -119,7 +119,8 @@ final class SignatureReader {
 
     private Composite composite(String digits) {
         int number = 0;
-        for (char digit : digits.toCharArray()) {
+        for (int i = 0; i < digits.length(); i++) {
+            char digit = digits.charAt(i);
             number = 10 * number + digit - '0';
             if (digit < '0' || digit > '9' || number >= composites.size()) {
                 throw malformed();
