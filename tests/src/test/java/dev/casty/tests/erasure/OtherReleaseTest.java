@@ -19,8 +19,9 @@ class OtherReleaseTest {
         final class Client {
             @Sensitive interface Personal {}
             record Address(String street) implements Personal {}
-            record Guest(@Sensitive String alias) { Guest { Objects.requireNonNull(alias); } }
-            record Invoiced(long cents, long tax, Address address, Set<Guest> guests) {}
+            record Guest(@Sensitive String alias) { Guest { if (alias.isBlank()) throw new IllegalArgumentException(); } }
+            record Share<T>(T owner, long cents) {}
+            record Invoiced(long cents, long tax, Address address, Set<Guest> guests, Map<Address, Long> fees, Share<Address> share) {}
             record Invoice(String name) {}
             record Forget() {}
             record Get() {}
@@ -33,7 +34,10 @@ class OtherReleaseTest {
             @On void on(Invoice invoice, ClientContext ctx) {
                 name = email = invoice.name();
                 taxes += 190;
-                ctx.emit(new Invoiced(1000, 190, new Address(name), Set.of(new Guest(name), new Guest(name + "2"))));
+                var home = new Address(name);
+                var guests = Set.of(new Guest(name), new Guest(name + "2"));
+                var fees = Map.of(home, 3L, new Address(name + "2"), 4L);
+                ctx.emit(new Invoiced(1000, 190, home, guests, fees, new Share<>(home, 50)));
             }
             @On void on(Forget forget, ClientContext ctx) { name = email = ""; ctx.erase(); }
             @On String on(Get get) { return taxes + "/" + email; }
@@ -57,7 +61,8 @@ class OtherReleaseTest {
         case "get" -> {
             var client = ClientRef.of(system, "1");
             var event = client.history().page(1).items().getFirst().event();
-            yield client.ask(new Client.Get()) + " " + event.cents() + " " + event.tax() + " " + event.guests().size();
+            yield client.ask(new Client.Get()) + " " + event.cents() + " " + event.tax() + " " + event.guests().size()
+                    + " " + new TreeSet<>(event.fees().values()) + " " + event.share().cents();
         }
         """;
 
@@ -87,7 +92,7 @@ class OtherReleaseTest {
         run(release, "forget");
 
         assertThat(Markers.in(schema)).isEmpty();
-        assertThat(run(later, "get")).isEqualTo("190/ 1000 190 2");
+        assertThat(run(later, "get")).isEqualTo("190/ 1000 190 2 [3, 4] 50");
     }
 
     @Test

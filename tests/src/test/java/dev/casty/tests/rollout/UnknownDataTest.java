@@ -23,10 +23,14 @@ class UnknownDataTest {
             %s
             record Do(String what, String key) {}
             record Get() {}
+            record History() {}
+            record Quote() {}
             record Credit(long cents%s) {}
             Map<String, Price> prices = new TreeMap<>();
             List<Price> history = new ArrayList<>();
             String padding = "";
+            Credit voucher;
+            boolean isStashing;
             boolean isOpen;
             long credited;
             Wallet(String id) {}
@@ -35,6 +39,11 @@ class UnknownDataTest {
                     case "price" -> { prices.put(order.key(), price(500)); history.add(price(500)); added(); }
                     case "replace" -> prices.put(order.key(), price(700));
                     case "remove" -> history.removeFirst();
+                    case "rotate" -> { history.removeFirst(); history.add(price(500)); }
+                    case "append" -> history.add(price(700));
+                    case "prepend" -> history.addFirst(price(500));
+                    case "voucher" -> voucher = credit();
+                    case "stash" -> isStashing = !isStashing;
                     case "pad" -> padding = order.key().repeat(20_000);
                     case "open" -> isOpen = true;
                     case "pay" -> ctx.deliverTo(WalletRef.of(ctx.system(), "payee")).send(credit());
@@ -42,7 +51,10 @@ class UnknownDataTest {
                     default -> throw new IllegalArgumentException(order.what());
                 }
             }
-            @On @Retry(maxAttempts = 1_000) void on(Credit credit) {
+            @On String on(History history) { return this.history.toString(); }
+            @On Credit on(Quote quote) { return credit(); }
+            @On @Retry(maxAttempts = 12) void on(Credit credit, WalletContext ctx) {
+                if (isStashing) { ctx.stash(); return; }
                 if (!isOpen) throw new IllegalStateException("closed");
                 credited += credit.cents();
             }
@@ -67,6 +79,8 @@ class UnknownDataTest {
         """;
     private static final String COMMANDS = """
         case "get" -> WalletRef.of(system, words[1]).ask(new Wallet.Get());
+        case "history" -> WalletRef.of(system, words[1]).ask(new Wallet.History());
+        case "quote" -> WalletRef.of(system, words[1]).once("quote").ask(new Wallet.Quote());
         case "do" -> { WalletRef.of(system, words[1]).ask(new Wallet.Do(words[2], words[words.length - 1])); yield ""; }
         """;
     private static final String WRITTEN =
@@ -140,6 +154,43 @@ class UnknownDataTest {
         assertThatThrownBy(() -> run(earlier, "do a remove")).hasMessageContainingAll("history", "currency");
 
         assertThat(run(later, "get a")).isEqualTo(WRITTEN);
+    }
+
+    @Test
+    void anEqualElementInAnotherPlaceOfAListDoesNotInheritTheComponent() {
+        run(later, "do a price x", "do a append");
+
+        assertThatThrownBy(() -> run(earlier, "do a rotate")).hasMessageContaining("currency");
+        run(earlier, "do a prepend");
+
+        assertThat(run(later, "history a"))
+                .isEqualTo("[Price[cents=500, currency=null], Price[cents=500, currency=JPY], Price[cents=700,"
+                        + " currency=JPY]]");
+    }
+
+    @Test
+    void aStateWithARequiredComponentIsRefused() {
+        run(later, "do a voucher");
+
+        assertThatThrownBy(() -> run(earlier, "get a")).hasStackTraceContaining("required component currency");
+    }
+
+    @Test
+    void aStoredReplyWithARequiredComponentIsRefused() {
+        run(later, "quote a");
+
+        assertThatThrownBy(() -> run(earlier, "quote a")).hasStackTraceContaining("required component currency");
+        assertThat(run(later, "quote a")).isEqualTo("Credit[cents=9, currency=JPY]");
+    }
+
+    @Test
+    void aStashedDeliveryWithARequiredComponentWaitsToo() {
+        run(later, "do payee open", "do payee stash", "do a pay");
+
+        assertThat(run(earlier, "do payee stash", "get a", "get a", "get a", "get a", "get a", "get a", "get payee"))
+                .isEqualTo("[] 0 0");
+
+        assertThat(run(later, "get payee", "get payee")).isEqualTo("[] 0 9 0[]");
     }
 
     @Test

@@ -25,6 +25,7 @@ import dev.casty.processor.model.type.TypeShape.Singleton;
 import dev.casty.processor.model.type.TypeShape.Sum;
 import dev.casty.processor.model.type.TypeShape.TypedRecipient;
 import dev.casty.processor.model.type.TypeTable;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +43,7 @@ public final class SignatureWriter {
     /** A signature must fit into a string constant of a class file. */
     private static final int MAX_CHARS = 16_000;
 
-    private static final int MAX_MARK_CHARS = 5_000;
+    private static final int MAX_BYTES_WITH_MARKS = 60_000;
 
     private static final char SENSITIVE = '*';
     private static final char REQUIRED = '!';
@@ -169,7 +170,8 @@ public final class SignatureWriter {
         if (text.length() > MAX_CHARS) {
             return UNKNOWN;
         }
-        return marks.length() > MAX_MARK_CHARS ? text.toString() : text.toString() + marks;
+        var marked = text.toString() + marks;
+        return marked.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES_WITH_MARKS ? text.toString() : marked;
     }
 
     private void markComponents(int group, TypeName type, List<Component> components) {

@@ -154,7 +154,8 @@ final class MigrationWriter {
                 method, Stream.concat(inputs.stream(), outputs.stream()).map(Component::type));
         var names = new NameAllocator();
         List.of("fields", "in", "out", "recorder", "migrated", "restored").forEach(names::newName);
-        if (!inputs.isEmpty()) {
+        if (!inputs.stream()
+                .allMatch(each -> undone == null && migration.defaulted().contains(each.stableName()))) {
             var absent = inputs.stream().map(each -> CodeBlock.of("!fields.has($S)", each.stableName()));
             returnIf(absent.collect(CodeBlock.joining(" && ")), method);
         }

@@ -215,13 +215,13 @@ final class DataClassReader {
             return;
         }
         types.recordUse(reader);
+        var resolved = table.typeSeenThrough(reader, type);
         var component = MarkReader.component(
                 field.<Element>map(each -> each).orElse(reader),
                 property.name(),
                 field.map(each -> StableNames.of(each, property.name())).orElse(property.name()),
-                table.add(
-                        table.typeSeenThrough(reader, type),
-                        field.map(Element.class::cast).orElse(holder.element())));
+                resolved,
+                table.add(resolved, field.map(Element.class::cast).orElse(holder.element())));
         properties.add(new KotlinType.Property(
                 component,
                 ExceptionParts.access(reader),

@@ -2,6 +2,7 @@ package dev.casty.processor.read.type;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
+import dev.casty.processor.model.type.JdkTypes;
 import dev.casty.processor.model.type.TypeMarks;
 import dev.casty.processor.model.type.TypeShape;
 import dev.casty.processor.read.element.Annotations;
@@ -27,6 +28,7 @@ import javax.lang.model.type.WildcardType;
 /** Reads the annotations that are stored with a value: {@code @Sensitive}, {@code @Required} and {@code @Dropped}. */
 public final class MarkReader {
     private static final ClassName REQUIRED = KnownTypes.annotation("Required");
+    private static final ClassName ENCODED_BY = KnownTypes.annotation("EncodedBy");
     private static final ClassName DROPPED = KnownTypes.annotation("Dropped");
 
     /** The packages of Casty's own records, which never gain components. */
@@ -43,16 +45,22 @@ public final class MarkReader {
         this.actor = actor;
     }
 
-    /** Reads a component of a record or a Kotlin data class. */
-    static TypeShape.Component component(Element declaration, String name, String stableName, TypeName type) {
+    /** Reads a component of a record or a Kotlin data class, whose type has the arguments of its owner's use. */
+    static TypeShape.Component component(
+            Element declaration, String name, String stableName, TypeMirror resolved, TypeName type) {
         var owner = (TypeElement) Objects.requireNonNull(declaration.getEnclosingElement(), "owner");
-        boolean isSensitive = isSensitiveClass(owner) || isSensitive(declaration);
+        boolean isSensitive = isSensitiveClass(owner) || isSensitive(declaration, resolved);
         return new TypeShape.Component(name, stableName, type, isSensitive, Annotations.has(declaration, REQUIRED));
     }
 
     /** Returns whether a field or component is annotated, or has a sensitive type. */
     public static boolean isSensitive(Element variable) {
-        return Annotations.has(variable, KnownTypes.SENSITIVE) || mentionsSensitive(variable.asType());
+        return isSensitive(variable, variable.asType());
+    }
+
+    private static boolean isSensitive(Element variable, TypeMirror type) {
+        return Annotations.has(variable, KnownTypes.SENSITIVE)
+                || mentionsSensitive(type, Annotations.has(variable, ENCODED_BY));
     }
 
     /** Returns whether a class or one of its supertypes is annotated. */
@@ -61,16 +69,36 @@ public final class MarkReader {
                 .anyMatch(each -> Annotations.has(each, KnownTypes.SENSITIVE));
     }
 
-    private static boolean mentionsSensitive(TypeMirror type) {
+    /** With {@code isOpaque}, a value can't be taken apart, so a sensitive part makes all of it sensitive. */
+    private static boolean mentionsSensitive(TypeMirror type, boolean isOpaque) {
         return switch (type.getKind()) {
             case DECLARED ->
                 isSensitiveClass((TypeElement) ((DeclaredType) type).asElement())
-                        || ((DeclaredType) type).getTypeArguments().stream().anyMatch(MarkReader::mentionsSensitive);
-            case ARRAY -> mentionsSensitive(((ArrayType) type).getComponentType());
+                        || hasSensitiveArgument((DeclaredType) type, isOpaque);
+            case ARRAY -> mentionsSensitive(((ArrayType) type).getComponentType(), isOpaque);
             case WILDCARD ->
-                Stream.ofNullable(((WildcardType) type).getExtendsBound()).anyMatch(MarkReader::mentionsSensitive);
+                Stream.ofNullable(((WildcardType) type).getExtendsBound())
+                        .anyMatch(each -> mentionsSensitive(each, isOpaque));
             default -> false;
         };
+    }
+
+    /** A generic record, and a map with records as keys, lose only their sensitive parts, and keep the amounts beside them. */
+    private static boolean hasSensitiveArgument(DeclaredType type, boolean isOpaque) {
+        var arguments = type.getTypeArguments();
+        if (!isOpaque && isPlainRecord(type)) {
+            return false;
+        }
+        boolean isMap = JdkTypes.isMap(ClassName.get((TypeElement) type.asElement()));
+        boolean hasRecordKey = !isOpaque && isMap && !arguments.isEmpty() && isPlainRecord(arguments.getFirst());
+        boolean hasCodec = isOpaque || Annotations.has(type.asElement(), ENCODED_BY);
+        return arguments.stream().skip(hasRecordKey ? 1 : 0).anyMatch(each -> mentionsSensitive(each, hasCodec));
+    }
+
+    private static boolean isPlainRecord(TypeMirror type) {
+        return type instanceof DeclaredType declared
+                && declared.asElement().getKind() == ElementKind.RECORD
+                && !Annotations.has(declared.asElement(), ENCODED_BY);
     }
 
     /** Reads a class whose values are stored, or the actor itself. */

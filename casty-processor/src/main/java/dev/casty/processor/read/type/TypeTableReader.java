@@ -320,8 +320,10 @@ public final class TypeTableReader {
     private List<Component> components(DeclaredType type, TypeElement element) {
         var components = new ArrayList<Component>();
         for (var each : element.getRecordComponents()) {
-            var use = add(componentType(type, each), each);
-            components.add(MarkReader.component(each, each.getSimpleName().toString(), StableNames.of(each), use));
+            var resolved = componentType(type, each);
+            var use = add(resolved, each);
+            components.add(
+                    MarkReader.component(each, each.getSimpleName().toString(), StableNames.of(each), resolved, use));
             if (isSensitive(element)) {
                 sensitive.add(StableNames.of(each));
             }

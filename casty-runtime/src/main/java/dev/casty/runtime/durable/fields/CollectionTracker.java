@@ -68,6 +68,11 @@ final class CollectionTracker<A> extends MutableValueTracker<A> {
     }
 
     @Override
+    boolean holdsSequence() {
+        return collection instanceof List || collection instanceof Deque;
+    }
+
+    @Override
     Copy copy(A actor) {
         if (collection instanceof TrackedCollection tracked && !hasForeignCodec) {
             var copy = tracked.copy();

@@ -72,6 +72,11 @@ abstract class FieldTracker<A> {
         }
     }
 
+    /** Whether the field is known to have held a list or a deque before the running handler. */
+    boolean holdsSequence() {
+        return false;
+    }
+
     final String signature() {
         return type.signature(field);
     }

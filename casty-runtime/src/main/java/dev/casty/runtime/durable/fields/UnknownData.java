@@ -3,6 +3,7 @@ package dev.casty.runtime.durable.fields;
 import dev.casty.StateException;
 import dev.casty.codec.CodecException;
 import dev.casty.runtime.durable.format.EntryWriter;
+import dev.casty.runtime.durable.raw.RequiredComponentException;
 import dev.casty.runtime.durable.raw.SensitiveComponents;
 import dev.casty.runtime.durable.raw.UnknownComponents;
 import dev.casty.runtime.durable.signature.Mark;
@@ -16,6 +17,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +45,10 @@ record UnknownData(SortedMap<String, StoredField> fields) {
         }
         var components = UnknownComponents.between(field.signature, current);
         try {
+            var required = components == null ? null : components.findRequired(field.whole());
+            if (required != null) {
+                throw new RequiredComponentException("it", required);
+            }
             return components != null && components.find(field.whole()) != null;
         } catch (CodecException e) {
             throw new StateException(label(name, type) + " can't be read back: " + e.getMessage(), e);
@@ -71,13 +77,16 @@ record UnknownData(SortedMap<String, StoredField> fields) {
      * Returns the data after a handler.
      *
      * @param changed returns the new value of a field that the class has, or null if it is unchanged
+     * @param isOrdered whether such a field holds a list or a deque
      * @throws StateException if that value has no place for an unknown component
      */
-    UnknownData after(Function<String, byte @Nullable []> changed, StateType<?> type) {
+    UnknownData after(Function<String, byte @Nullable []> changed, Predicate<String> isOrdered, StateType<?> type) {
         var next = new TreeMap<>(fields);
         next.replaceAll((name, field) -> {
             var value = signature(name, type) == null ? null : changed.apply(name);
-            return value == null ? field : carried(name, components(name, field, type), field, value, type);
+            return value == null
+                    ? field
+                    : carried(name, components(name, field, type), field, value, isOrdered.test(name), type);
         });
         return next.equals(fields) ? this : new UnknownData(next);
     }
@@ -93,7 +102,8 @@ record UnknownData(SortedMap<String, StoredField> fields) {
         next.replaceAll((name, field) -> {
             var value = signature(name, type) == null
                     ? SensitiveComponents.erase(field.whole(), field.signature, Signatures.UNKNOWN)
-                    : carried(name, components(name, field, type).erasing(), field, current.apply(name), type).value;
+                    : carried(name, components(name, field, type).erasing(), field, current.apply(name), false, type)
+                            .value;
             return new StoredField(value, Signatures.with(Mark.ERASED, field.signature));
         });
         return among(next, type);
@@ -110,10 +120,15 @@ record UnknownData(SortedMap<String, StoredField> fields) {
     }
 
     private static StoredField carried(
-            String name, UnknownComponents components, StoredField field, byte[] next, StateType<?> type) {
+            String name,
+            UnknownComponents components,
+            StoredField field,
+            byte[] next,
+            boolean isOrdered,
+            StateType<?> type) {
         try {
             var stored = field.whole();
-            var value = components.carry(stored, next);
+            var value = components.carry(stored, next, isOrdered);
             return field.edits.isEmpty() && Arrays.equals(value, stored)
                     ? field
                     : new StoredField(value, field.signature);

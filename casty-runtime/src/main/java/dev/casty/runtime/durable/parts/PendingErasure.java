@@ -1,8 +1,7 @@
 package dev.casty.runtime.durable.parts;
 
 import dev.casty.journal.WakeTime;
-import dev.casty.runtime.durable.signature.Mark;
-import dev.casty.runtime.durable.signature.MarkedType;
+import dev.casty.runtime.durable.signature.Signatures;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -88,8 +87,7 @@ public record PendingErasure(StateParts parts) {
                         .flatMap(each -> each.deadLetters().stream())
                         .filter(each -> DeadLetterNote.parse(each.note()).isErased())
                         .map(each -> each.entry().message())
-                        .filter(each -> each.bytes().length > 1
-                                && !MarkedType.parse(each.signature()).is(Mark.ERASED))
+                        .filter(each -> each.bytes().length > 1 && !Signatures.isErased(each.signature()))
                         .toList();
     }
 

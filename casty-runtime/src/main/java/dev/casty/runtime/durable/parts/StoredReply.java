@@ -8,7 +8,7 @@ import dev.casty.codec.Unpacker;
 import dev.casty.runtime.actor.delivery.RequestStatus;
 import dev.casty.runtime.actor.failure.DeclaredRefusal;
 import dev.casty.runtime.actor.failure.ExceptionChains;
-import dev.casty.runtime.durable.signature.Signatures;
+import dev.casty.runtime.durable.raw.MessageReader;
 import dev.casty.spi.MessageCodecs;
 import io.netty.buffer.Unpooled;
 import java.util.Map;
@@ -125,14 +125,17 @@ public record StoredReply(State state, StoredMessage value, String reason) {
     /**
      * Decodes the reply to the message with the given number.
      *
-     * @throws CodecException if its type has changed incompatibly
+     * @throws CodecException if its type has changed incompatibly, or it has a required component that this release lacks
      */
     public @Nullable Object reply(MessageCodecs codecs, int message, Surroundings surroundings) {
         if (value.bytes().length == 0) {
             return null;
         }
-        Signatures.requireReadable(value.signature(), codecs.replySignature(message));
-        return codecs.reply(message).read(reader(surroundings));
+        var signature = codecs.replySignature(message);
+        return signature.equals(value.signature())
+                ? codecs.reply(message).read(reader(surroundings))
+                : new MessageReader("reply", codecs.reply(message), signature, surroundings)
+                        .read(value.bytes(), value.signature());
     }
 
     /** Like {@link #knownException}, but returns a substitute that names the class instead of null. */

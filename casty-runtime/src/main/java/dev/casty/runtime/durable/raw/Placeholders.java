@@ -2,6 +2,7 @@ package dev.casty.runtime.durable.raw;
 
 import dev.casty.runtime.durable.signature.Mark;
 import dev.casty.runtime.durable.signature.MarkedType;
+import dev.casty.runtime.durable.signature.Signatures;
 import dev.casty.runtime.durable.signature.TypeShape;
 import dev.casty.runtime.durable.signature.TypeShape.Composite;
 import java.nio.ByteBuffer;
@@ -9,7 +10,9 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Reads an erased value that its classes reject as it is: a constructor doesn't accept null, or the elements of a set
@@ -22,30 +25,42 @@ public final class Placeholders {
 
     private static final int UUID_BYTES = 16;
 
-    private final boolean separatesEquals;
-    private int lastNumber;
+    /** The last one passes a constructor's check for an email address. */
+    private static final List<String> TEXTS = List.of("", "erased%s", "erased%s@erased.invalid");
 
-    private Placeholders(boolean separatesEquals) {
+    private final boolean separatesEquals;
+    private final String text;
+    private int lastNumber;
+    private boolean hasEqualKeys;
+
+    private Placeholders(boolean separatesEquals, String text) {
         this.separatesEquals = separatesEquals;
+        this.text = text;
     }
 
-    /** Decodes a value. If that fails and it has been erased, tries empty placeholders, and then distinct ones. */
+    /** Decodes a value. If it has been erased and is rejected, tries empty placeholders, distinct ones, and then texts. */
     public static <T> T read(byte[] value, String stored, String current, Function<byte[], T> decoder) {
-        try {
+        if (!Signatures.isErased(stored)) {
             return decoder.apply(value);
-        } catch (RuntimeException rejected) { // by a codec, or by a constructor
-            var type = MarkedType.parse(stored);
-            var types = new TypePair(type.shape(), MarkedType.parse(current).shape());
-            for (boolean separatesEquals : type.is(Mark.ERASED) ? List.of(false, true) : List.<Boolean>of()) {
-                try {
-                    var filled = new Placeholders(separatesEquals).fill(types, RawValue.parse(value), 0);
-                    return decoder.apply(filled.toBytes());
-                } catch (RuntimeException again) {
-                    // The first exception describes the problem.
-                }
-            }
-            throw rejected;
         }
+        var types = new TypePair(
+                MarkedType.parse(stored).shape(), MarkedType.parse(current).shape());
+        var erased = RawValue.parse(value);
+        var empty = new Placeholders(false, "");
+        var filled = empty.fill(types, erased, 0);
+        // A map's codec would accept equal keys, and keep only the last of their values.
+        var candidates =
+                new ArrayList<Supplier<RawValue>>(empty.hasEqualKeys ? List.of() : List.of(() -> erased, () -> filled));
+        TEXTS.forEach(text -> candidates.add(() -> new Placeholders(true, text).fill(types, erased, 0)));
+        RuntimeException first = null;
+        for (var each : candidates) {
+            try {
+                return decoder.apply(each.get().toBytes());
+            } catch (RuntimeException rejected) { // by a codec, or by a constructor
+                first = first == null ? rejected : first;
+            }
+        }
+        throw Objects.requireNonNull(first, "first");
     }
 
     /** The number makes the placeholders distinct; with 0 they are empty. */
@@ -72,13 +87,14 @@ public final class Placeholders {
             var child = type.child(children.size());
             var filled = fill(child, each, number);
             boolean isKey = type.stored() instanceof TypeShape.Elements || children.size() % 2 == 0;
-            boolean collides = separatesEquals && isKey && !seen.add(filled.toBuffer());
-            children.add(collides ? fill(child, each, ++lastNumber) : filled);
+            boolean collides = isKey && !seen.add(filled.toBuffer());
+            hasEqualKeys |= collides && type.stored() instanceof TypeShape.Entries;
+            children.add(collides && separatesEquals ? fill(child, each, ++lastNumber) : filled);
         }
         return value.with(children);
     }
 
-    private static RawValue placeholder(TypeShape type, int number, int depth) {
+    private RawValue placeholder(TypeShape type, int number, int depth) {
         return switch (type) {
             case TypeShape.Scalar scalar -> scalar(scalar.letter(), number);
             case TypeShape.Elements elements
@@ -101,10 +117,10 @@ public final class Placeholders {
         };
     }
 
-    private static RawValue scalar(char letter, int number) {
+    private RawValue scalar(char letter, int number) {
         return RawValue.of(out -> {
             switch (letter) {
-                case 'T', 'A' -> out.packString(number == 0 ? "" : "erased-" + number);
+                case 'T', 'A' -> out.packString(text(number));
                 case 'Z' -> out.packBoolean(number > 0);
                 case 'B', 'S', 'C', 'I', 'J', 'F', 'D', 'N', 'E', 'd', 't', 'y' -> out.packInt(number);
                 case 'X' -> out.packBinary(number == 0 ? new byte[0] : bytes(number));
@@ -117,6 +133,10 @@ public final class Placeholders {
                 default -> out.packNil();
             }
         });
+    }
+
+    private String text(int number) {
+        return number == 0 ? text.formatted("") : (text.isEmpty() ? TEXTS.get(1) : text).formatted("-" + number);
     }
 
     private static byte[] bytes(int number) {

@@ -3,7 +3,6 @@ package dev.casty.runtime.durable.raw;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.codec.ValueType;
-import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
@@ -15,94 +14,100 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * A MessagePack value as a tree, which is written back byte for byte.
- *
- * @param head the header of an array or map, whose length can mark a sorted collection, or else the whole value
- * @param children the elements of an array, or the alternating keys and values of a map
+ * A MessagePack value in its encoded form. It is taken apart one level at a time, so a large value costs little more than its
+ * bytes.
  */
 @SuppressWarnings("ArrayRecordComponent") // compared through toBuffer()
-record RawValue(ValueType type, byte[] head, List<RawValue> children) {
+record RawValue(ValueType type, byte[] bytes, int start, int length) {
     static final RawValue NIL = of(Packer::packNil);
 
     /** Throws a {@link dev.casty.codec.CodecException} if the bytes don't start with a value. */
     static RawValue parse(byte[] bytes) {
-        return read(reader(bytes), bytes);
+        return next(new Unpacker(Unpooled.wrappedBuffer(bytes)), bytes, 0);
     }
 
-    private static RawValue read(Unpacker in, byte[] bytes) {
+    private static RawValue next(Unpacker in, byte[] bytes, int base) {
         int start = in.offset();
         var type = in.nextType();
-        if (type != ValueType.ARRAY && type != ValueType.MAP) {
-            in.skip();
-            return new RawValue(type, Arrays.copyOfRange(bytes, start, in.offset()), List.of());
-        }
-        int count = type == ValueType.ARRAY ? in.unpackArrayHeader() : 2 * in.unpackMapHeader();
-        var head = Arrays.copyOfRange(bytes, start, in.offset());
-        var children = new ArrayList<RawValue>();
-        in.enter();
-        for (int i = 0; i < count; i++) {
-            children.add(read(in, bytes));
-        }
-        in.leave();
-        return new RawValue(type, head, children);
+        in.skip();
+        return new RawValue(type, bytes, base + start, in.offset() - start);
     }
 
     static RawValue of(Consumer<Packer> writer) {
-        return parse(encode(writer));
+        var out = Unpooled.buffer(Long.BYTES);
+        writer.accept(new Packer(out));
+        return parse(ByteBufUtil.getBytes(out));
     }
 
     /** Returns a record or a value of a sealed type. */
     static RawValue ofParts(Map<String, RawValue> parts) {
+        return of(out -> {
+            out.packMapHeader(parts.size());
+            parts.forEach((name, value) -> {
+                out.packString(name);
+                value.writeTo(out);
+            });
+        });
+    }
+
+    /** Returns the elements of an array, or the alternating keys and values of a map, in a new list. */
+    List<RawValue> children() {
+        var in = reader();
         var children = new ArrayList<RawValue>();
-        parts.forEach((name, value) -> children.addAll(List.of(of(out -> out.packString(name)), value)));
-        return new RawValue(ValueType.MAP, encode(out -> out.packMapHeader(parts.size())), children);
+        for (int left = readHeader(in); left > 0; left--) {
+            children.add(next(in, bytes, start));
+        }
+        return children;
+    }
+
+    private int readHeader(Unpacker in) {
+        return type == ValueType.ARRAY ? in.unpackArrayHeader() : type == ValueType.MAP ? 2 * in.unpackMapHeader() : 0;
     }
 
     /** Returns the components of a record, or the only entry of a sealed type's value, in a new map. */
     Map<String, RawValue> parts() {
+        var in = reader();
         var parts = new LinkedHashMap<String, RawValue>();
-        for (int i = 0; i < children.size(); i += 2) {
-            parts.put(reader(children.get(i).head).unpackString(), children.get(i + 1));
+        for (int left = in.unpackMapHeader(); left > 0; left--) {
+            parts.put(in.unpackString(), next(in, bytes, start));
         }
         return parts;
     }
 
-    /** Returns this array or map with as many other children. */
+    /** Returns this array or map with as many other children. The header is kept, because it can mark a sorted collection. */
     RawValue with(List<RawValue> others) {
-        return new RawValue(type, head, others);
+        var in = reader();
+        readHeader(in);
+        return of(out -> {
+            out.buffer().writeBytes(bytes, start, in.offset());
+            others.forEach(each -> each.writeTo(out));
+        });
     }
 
     /** Whether this is false, or a number whose bits are all zero. */
     boolean isZero() {
         return switch (type) {
-            case BOOLEAN -> !reader(head).unpackBoolean();
-            case INTEGER -> head.length == 1 && head[0] == 0;
-            case FLOAT, DOUBLE -> Double.doubleToRawLongBits(reader(head).unpackDouble()) == 0;
+            case BOOLEAN -> !reader().unpackBoolean();
+            case INTEGER -> length == 1 && bytes[start] == 0;
+            case FLOAT, DOUBLE -> Double.doubleToRawLongBits(reader().unpackDouble()) == 0;
             default -> false;
         };
     }
 
     byte[] toBytes() {
-        return encode(out -> writeTo(out.buffer()));
+        return Arrays.copyOfRange(bytes, start, start + length);
     }
 
     /** Returns the bytes in a form that can be compared and hashed. */
     ByteBuffer toBuffer() {
-        return ByteBuffer.wrap(toBytes());
+        return ByteBuffer.wrap(bytes, start, length);
     }
 
-    private void writeTo(ByteBuf out) {
-        out.writeBytes(head);
-        children.forEach(each -> each.writeTo(out));
+    private void writeTo(Packer out) {
+        out.buffer().writeBytes(bytes, start, length);
     }
 
-    private static byte[] encode(Consumer<Packer> writer) {
-        var out = Unpooled.buffer(Long.BYTES);
-        writer.accept(new Packer(out));
-        return ByteBufUtil.getBytes(out);
-    }
-
-    private static Unpacker reader(byte[] bytes) {
-        return new Unpacker(Unpooled.wrappedBuffer(bytes));
+    private Unpacker reader() {
+        return new Unpacker(Unpooled.wrappedBuffer(bytes, start, length));
     }
 }

@@ -8,6 +8,7 @@ import dev.casty.runtime.durable.signature.TypeShape.Elements;
 import dev.casty.runtime.durable.signature.TypeShape.Entries;
 import dev.casty.runtime.durable.signature.TypeShape.Scalar;
 import java.util.ArrayList;
+import java.util.Set;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +68,19 @@ record TypePair(TypeShape stored, TypeShape current) {
     /** Whether this release reads the value, but would skip this part of it. */
     boolean lacks(String name) {
         return current instanceof Composite && find(stored, name) != null && find(current, name) == null;
+    }
+
+    /** Whether the stored type has a part, at any depth, that this release lacks and has not dropped. */
+    boolean lacksAny(Set<TypePair> visited) {
+        if (stored instanceof Composite parts) {
+            return visited.add(this)
+                    && parts.byName().keySet().stream()
+                            .anyMatch(name -> lacks(name)
+                                    ? !isNow(name, Mark.DROPPED)
+                                    : part(name).lacksAny(visited));
+        }
+        return stored instanceof Elements && child(0).lacksAny(visited)
+                || stored instanceof Entries && (child(0).lacksAny(visited) || child(1).lacksAny(visited));
     }
 
     /** Whether a component is read as the same value if it is left out. */

@@ -7,10 +7,12 @@ import dev.casty.runtime.durable.signature.Signatures;
 import dev.casty.runtime.durable.signature.TypeShape;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Queue;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,11 +43,13 @@ public final class UnknownComponents {
      * when a component that a class lacked counted as removed.
      */
     public static @Nullable UnknownComponents between(String stored, String current) {
-        return !stored.equals(current)
-                        && Signatures.hasMarks(stored)
-                        && !Signatures.withoutMarks(stored).equals(Signatures.withoutMarks(current))
-                ? new UnknownComponents(stored, current, false)
-                : null;
+        if (stored.equals(current)
+                || !Signatures.hasMarks(stored)
+                || Signatures.withoutMarks(stored).equals(Signatures.withoutMarks(current))) {
+            return null;
+        }
+        var components = new UnknownComponents(stored, current, false);
+        return components.types.lacksAny(new HashSet<>()) ? components : null;
     }
 
     /** Returns a variant for an erasure, which drops sensitive components and lets the known ones among them change. */
@@ -75,8 +79,9 @@ public final class UnknownComponents {
                 }
             }
         } else if (type.hasElements(value)) {
-            for (int i = 0; found == null && i < value.children().size(); i++) {
-                found = find(type.child(i), value.children().get(i), mark);
+            var children = value.children();
+            for (int i = 0; found == null && i < children.size(); i++) {
+                found = find(type.child(i), children.get(i), mark);
             }
         }
         return found;
@@ -96,15 +101,38 @@ public final class UnknownComponents {
     /**
      * Returns the next value with the unknown components of the stored one. It has the stored signature.
      *
+     * @param isOrdered whether the value is a list or a deque, which its signature doesn't say
      * @throws CodecException if one of them would be lost; the message names it
      */
-    public byte[] carry(byte[] stored, byte[] next) {
+    public byte[] carry(byte[] stored, byte[] next, boolean isOrdered) {
         var before = RawValue.parse(stored);
         var after = RawValue.parse(next);
         if (!fitsStoredType(after)) {
             requireNone(types, before);
         }
-        return carry(types, before, after).toBytes();
+        boolean isList = isOrdered && types.hasElements(before) && types.hasElements(after);
+        return (isList ? carryInOrder(before, after) : carry(types, before, after)).toBytes();
+    }
+
+    private RawValue carryInOrder(RawValue stored, RawValue next) {
+        var element = types.child(0);
+        var before = stored.children();
+        var after = next.children();
+        var wanted = before.stream()
+                .filter(each -> find(element, each, null) != null)
+                .map(each -> identity(element, each))
+                .collect(Collectors.toSet());
+        var indexes = ListAlignment.find(identities(element, before), identities(element, after), wanted);
+        if (indexes == null) {
+            requireNone(types, stored);
+        } else {
+            indexes.forEach((old, index) -> after.set(index, carry(element, before.get(old), after.get(index))));
+        }
+        return next.with(after);
+    }
+
+    private List<ByteBuffer> identities(TypePair type, List<RawValue> values) {
+        return values.stream().map(each -> identity(type, each)).toList();
     }
 
     /** A value can mix the records of two releases only if one signature describes them all. */
@@ -153,7 +181,7 @@ public final class UnknownComponents {
             unpaired.computeIfAbsent(position(type, before.get(i)), any -> new ArrayDeque<>())
                     .add(i);
         }
-        var children = new ArrayList<>(next.children());
+        var children = next.children();
         for (int i = 0; i < children.size(); i += width) {
             var equal = unpaired.get(position(type, children.get(i)));
             var partner = equal == null ? null : equal.poll();

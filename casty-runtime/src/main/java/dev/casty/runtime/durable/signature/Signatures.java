@@ -28,6 +28,12 @@ public final class Signatures {
         return endOfType(signature) < signature.length();
     }
 
+    /** Returns whether an erasure has removed components from the value. */
+    public static boolean isErased(String signature) {
+        return signature.indexOf(Mark.ERASED.symbol()) >= 0
+                && MarkedType.parse(signature).is(Mark.ERASED);
+    }
+
     public static String withoutMarks(String signature) {
         return signature.substring(0, endOfType(signature));
     }

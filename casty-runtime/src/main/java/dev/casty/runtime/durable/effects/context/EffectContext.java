@@ -13,6 +13,7 @@ import dev.casty.runtime.durable.parts.DeadLetterNote;
 import dev.casty.runtime.durable.parts.DeliverySequence;
 import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.durable.parts.StoredMessage;
+import dev.casty.runtime.durable.raw.RequiredComponentException;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Addresses;
 import dev.casty.spi.GeneratedRef;
@@ -209,6 +210,9 @@ public final class EffectContext {
     /** Records a failure of this actor's handler for a reply or a stashed message. */
     public AttemptHistory handlerFailed(
             FailureTracker.Subject subject, DeliveryTerms terms, Object message, Throwable cause) {
+        if (cause instanceof RequiredComponentException) {
+            return failures.missed(subject, cause); // a release with the component will handle it
+        }
         boolean isLast = !terms.kind().isNeverGivenUp() && RetryPolicy.aborts(message, type(), cause);
         return failures.failed(subject, RetryPolicy.of(terms), isLast, cause);
     }

@@ -38,7 +38,8 @@ record ErasedMessages(String path, Surroundings surroundings) {
                     ? event
                     : byClass(event, event.decodeEvent(emitter, surroundings), codecs(emitter), number);
             var erased = byMarks(marked, codecs(emitter).signature(number));
-            if (!Arrays.equals(erased.bytes(), event.bytes()) && isReadable(event, emitter)) {
+            if (!Arrays.equals(erased.bytes(), event.bytes())
+                    && isReadable(() -> event.decodeEvent(emitter, surroundings))) {
                 erased.decodeEvent(emitter, surroundings);
             }
             return erased;
@@ -51,7 +52,7 @@ record ErasedMessages(String path, Surroundings surroundings) {
         }
     }
 
-    /** Erases a dead letter, or returns it unchanged if it has no sensitive components. */
+    /** Erases a dead letter, or returns it unchanged if it has no sensitive components or its class needs them. */
     StoredMessage deadLetter(StoredMessage message, @Nullable ActorType<?, ?> receiver) {
         int number = receiver == null ? -1 : MessageCodecs.numberOfStored(receiver, message.className());
         try {
@@ -59,9 +60,12 @@ record ErasedMessages(String path, Surroundings surroundings) {
                 return byMarks(message, Signatures.UNKNOWN);
             }
             var current = receiver.codecs().signature(number);
-            return Signatures.hasMarks(message.signature())
+            var erased = Signatures.hasMarks(message.signature())
                     ? byMarks(message, current)
                     : byClass(message, message.decode(receiver, surroundings), receiver.codecs(), number);
+            boolean isDestroyed = isReadable(() -> message.decode(receiver, surroundings))
+                    && !isReadable(() -> erased.decode(receiver, surroundings));
+            return isDestroyed ? message : erased;
         } catch (RuntimeException undecodable) {
             return message; // nothing is known about its content
         }
@@ -71,11 +75,11 @@ record ErasedMessages(String path, Surroundings surroundings) {
         return Objects.requireNonNull(emitter.events(), "events").protocol().codecs();
     }
 
-    private boolean isReadable(StoredMessage event, ActorType<?, ?> emitter) {
+    private static boolean isReadable(Runnable decoding) {
         try {
-            event.decodeEvent(emitter, surroundings);
+            decoding.run();
             return true;
-        } catch (RuntimeException ofAnotherRelease) {
+        } catch (RuntimeException rejected) {
             return false;
         }
     }
