@@ -6,7 +6,7 @@ import java.util.function.Function;
 
 /**
  * One page of a query's result. Pages are not a snapshot: together they contain every item that matches and keeps its sort
- * value throughout, exactly once.
+ * value throughout, exactly once. An item whose sort value changes may be repeated or missed.
  *
  * @param items the items in the query's order; may be fewer than requested even if more pages follow
  * @param next the token for the next page of the same query, or an empty string if this page is the last. It is safe in a

@@ -9,7 +9,9 @@ import dev.casty.query.ViewNotReadyException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -91,17 +93,15 @@ public abstract class ViewQuery<R extends ActorRef, T> {
     }
 
     /**
-     * Returns the page that a token refers to, or the first one if the token is empty.
+     * Returns the page that a token refers to, or the first one if the token is empty. A token is only a position in the order,
+     * so an actor whose sort value changes between two pages may be on both or on neither. To change the actors that a query
+     * finds, use {@link #stream} or no order.
      *
      * @throws InvalidQueryException if the size is not from 1 to {@value Page#MAX_SIZE}, or the token is not from a query with
      *     the same filters and order
      */
     public final Page<Listed<R, T>> page(int size, String token) {
-        return source().viewPage(key, view, selection, size, Objects.requireNonNull(token, "token"))
-                .map(each -> new Listed<>(
-                        key.ref(system, each.getKey()),
-                        String.join(",", Objects.requireNonNull(key.parts(each.getKey()), "key")),
-                        each.getValue()));
+        return entries(size, Objects.requireNonNull(token, "token")).map(this::listed);
     }
 
     /** Returns the number of matching rows, in time that grows with that number. */
@@ -109,13 +109,48 @@ public abstract class ViewQuery<R extends ActorRef, T> {
         return source().viewCount(key, selection);
     }
 
-    /** Returns all matching rows. The stream blocks while it loads the next page. */
+    /**
+     * Returns the matching rows, and each actor at most once. The stream blocks while it loads the next page, so it is not a
+     * snapshot, and a row may have changed since it was loaded.
+     *
+     * <p>Without an order, every actor that matches throughout is returned. With an order, the stream misses an actor whose
+     * sort value moves from the unread part to the part that was already loaded. To process every actor while they change, use
+     * no order.
+     *
+     * <p>A sorted stream needs up to 43 bytes for each actor that it has returned, and throws an
+     * {@link IllegalStateException} after ten million rows. A stream without an order has no limit.
+     */
     public final Stream<Listed<R, T>> stream() {
+        // A changed row can move ahead of the cursor, unless the order is by name.
+        Predicate<String> isNew = selection.sortColumn() < 0 ? name -> true : new SeenNames(SeenNames.MAX_NAMES)::add;
+        // Pages are loaded one at a time even in a parallel stream, unlike the stages that follow.
         return Stream.<@Nullable Page<Listed<R, T>>>iterate(
-                        page(Page.MAX_SIZE),
+                        newRows("", isNew),
                         Objects::nonNull,
-                        last -> last == null || last.isLast() ? null : page(Page.MAX_SIZE, last.next()))
+                        last -> last == null || last.isLast() ? null : newRows(last.next(), isNew))
                 .flatMap(each -> Objects.requireNonNull(each, "page").items().stream());
+    }
+
+    private Page<Listed<R, T>> newRows(String token, Predicate<String> isNew) {
+        var page = entries(Page.MAX_SIZE, token);
+        return new Page<>(
+                page.items().stream()
+                        .filter(each -> isNew.test(each.getKey()))
+                        .map(this::listed)
+                        .toList(),
+                page.next());
+    }
+
+    /** Returns a page of rows with the names of their actors. */
+    private Page<Map.Entry<String, T>> entries(int size, String token) {
+        return source().viewPage(key, view, selection, size, token);
+    }
+
+    private Listed<R, T> listed(Map.Entry<String, T> entry) {
+        return new Listed<>(
+                key.ref(system, entry.getKey()),
+                String.join(",", Objects.requireNonNull(key.parts(entry.getKey()), "key")),
+                entry.getValue());
     }
 
     private QuerySource source() {

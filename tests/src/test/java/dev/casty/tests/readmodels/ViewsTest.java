@@ -15,9 +15,11 @@ import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.Simulation;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ViewsTest {
@@ -41,6 +43,26 @@ class ViewsTest {
                             new Listed<>(ItemRef.of(sim.system(), "c"), "c", Item.Row.of("Rome", 1)),
                             new Listed<>(ItemRef.of(sim.system(), "a"), "a", Item.Row.of("Rome", 3)));
             assertThat(page.isLast()).isTrue();
+        });
+    }
+
+    @Test
+    void aSortedStreamReturnsAnActorOnceAlthoughItsRowMovesAheadOfTheCursor() {
+        simulate(sim -> {
+            var names = IntStream.rangeClosed(0, Page.MAX_SIZE)
+                    .mapToObj(each -> "item" + each)
+                    .toList();
+            for (int i = 0; i < names.size(); i++) {
+                put(sim.system(), names.get(i), "Rome", i);
+            }
+            var returned = new ArrayList<String>();
+            ItemRef.view(sim.system()).orderByLarge().stream()
+                    .limit(2L * names.size())
+                    .forEach(each -> {
+                        returned.add(each.key());
+                        put(sim.system(), each.key(), "Rome", each.row().large() + names.size());
+                    });
+            assertThat(returned).isEqualTo(names);
         });
     }
 
