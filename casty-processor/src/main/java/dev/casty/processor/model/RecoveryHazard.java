@@ -44,6 +44,13 @@ public sealed interface RecoveryHazard {
      */
     record ConstructorUsesActor(String behavior, String field, Origin origin) implements RecoveryHazard {}
 
+    /**
+     * The {@code @View} method reads a field that recovery doesn't restore.
+     *
+     * @param method a handler, hook or helper that changes the field
+     */
+    record UnpersistedInView(String field, String method, Origin origin) implements RecoveryHazard {}
+
     /** An anonymous or local class extends a behavior, but only the behavior's own name is stored. */
     record BehaviorSubclass(String behavior, Origin origin) implements RecoveryHazard {}
 

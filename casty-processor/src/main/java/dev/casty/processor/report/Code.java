@@ -123,6 +123,7 @@ public enum Code {
     INVALID_PROJECTION("0763", "A projection or one of its methods is invalid"),
     UNPROJECTED_EVENT("0764", "An event doesn't have exactly one handler in a projection"),
     CHANGED_PROJECTION("0765", "A projection was renamed or has lost an emitter"),
+    UNPERSISTED_IN_VIEW("0766", "A @View method reads a field that is not persisted"),
     INVALID_PARTITION_KEY("0768", "An event lacks the partition key of a projection"),
     UNUSED_PARTITIONS("0769", "A projection of several classes has partitions but no key"),
 

@@ -9,6 +9,7 @@ import dev.casty.processor.model.RecoveryHazard.RecomputedComponent;
 import dev.casty.processor.model.RecoveryHazard.RecomputedField;
 import dev.casty.processor.model.RecoveryHazard.StaleHolder;
 import dev.casty.processor.model.RecoveryHazard.StoredTwice;
+import dev.casty.processor.model.RecoveryHazard.UnpersistedInView;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
 
@@ -67,6 +68,16 @@ public final class RecoveryWarnings {
                                         + " would change at every recovery, because the constructor computes it")
                         .because("recovery calls the constructor with the stored value of the field")
                         .help("store the parameter unchanged, and compute the value where " + behavior + " is created");
+            case UnpersistedInView(var field, var method, var origin) ->
+                Violation.of(
+                                Code.UNPERSISTED_IN_VIEW,
+                                origin,
+                                "the @View method reads " + field + ", which " + method
+                                        + " changes but which is not persisted")
+                        .because(
+                                "rows are also computed from the stored state alone, without running hooks or handlers")
+                        .help("persist " + field
+                                + ", or compute its value from the persisted fields in the @View method");
         };
     }
 

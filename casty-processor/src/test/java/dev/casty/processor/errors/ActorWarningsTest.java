@@ -28,6 +28,7 @@ class ActorWarningsTest {
                 Files.readString(FOLDER.resolve("LostChanges.java")),
                 Files.readString(FOLDER.resolve("Recovery.java")),
                 Files.readString(FOLDER.resolve("Unerasable.java")),
+                Files.readString(FOLDER.resolve("Views.java")),
                 Files.readString(FOLDER.resolve("Orderings.java"))));
     }
 

@@ -52,7 +52,8 @@ public final class RecoveryAnalysis {
                         orders.hazardsOfLoading(),
                         new InitializerCheck(code, provided(actor), holders::holdsFromConstruction).hazards(),
                         new RecordCheck(code).hazards(),
-                        new BehaviorCheck(code).hazards())
+                        new BehaviorCheck(code).hazards(),
+                        new ViewCheck(code).hazards())
                 .flatMap(each -> each)
                 .toList();
         return durable.with(holders::sharing, dependents(code), hazards);

@@ -69,6 +69,18 @@ public record FieldUses(String name, Shape shape) {
                                 && code.at(each - 2).matches("[A-Z]\\w+(Map|Set|List|Deque)"));
     }
 
+    /** Returns whether a method compares the field with null. */
+    public boolean isComparedWithNullIn(Tokens method) {
+        return uses(method, isDeclaredIn(name, method))
+                .anyMatch(each -> (method.is(each + 1, "==", "!=") && method.is(each + 2, "null"))
+                        || (method.is(each - 1, "==", "!=") && method.is(each - 2, "null")));
+    }
+
+    /** Returns whether a method uses the field's value. */
+    public boolean isReadIn(Tokens method) {
+        return isReadIn(method, isDeclaredIn(name, method));
+    }
+
     /** Returns whether an expression uses the field's value, other than to bind a method reference. */
     public boolean isReadIn(Tokens expression, boolean isShadowed) {
         return uses(expression, isShadowed).anyMatch(each -> !expression.is(each + 1, "::", "("));
