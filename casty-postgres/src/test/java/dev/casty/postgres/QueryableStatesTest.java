@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import dev.casty.ActorSystem;
 import dev.casty.AskException;
 import dev.casty.cluster.ClusterScope;
@@ -12,6 +15,7 @@ import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.JournalException;
+import dev.casty.postgres.journal.batch.NullStateLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
@@ -25,6 +29,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /** Tests that the table of queryable states matches the actors' state. */
 class QueryableStatesTest {
@@ -208,6 +213,29 @@ class QueryableStatesTest {
             assertThat(query("SELECT length(state->'notes'->>'large') FROM $")).containsExactly("1000");
         }
         assertUpToDate();
+    }
+
+    @Test
+    void theWriterAndABackfillEachWarnOfTheFirstStateThatIsTooLarge() {
+        journal.refreshStates(); // creates the tables, but not the one that an automatic backfill needs
+        var logger = (Logger) LoggerFactory.getLogger(NullStateLog.class);
+        var log = new ListAppender<ILoggingEvent>();
+        log.start();
+        logger.addAppender(log);
+        var builder = ActorSystem.builder().askTimeout(Duration.ofMinutes(1));
+        try (var system = builder.journal(journal.migrate(false)).build()) {
+            parcel(system, "small").ask(new Parcel.Write("x", "large"));
+            parcel(system, "heavy1").ask(new Parcel.Write("x".repeat(1 << 20), "large"));
+            parcel(system, "heavy2").ask(new Parcel.Write("x".repeat(1 << 20), "large"));
+            assertUpToDate();
+        } finally {
+            logger.detachAppender(log);
+        }
+        assertThat(log.list)
+                .map(ILoggingEvent::getFormattedMessage)
+                .filteredOn(each -> each.contains("/heavy") || each.contains("/small"))
+                .hasSize(2)
+                .allSatisfy(each -> assertThat(each).contains("/heavy1", "shop.Parcel"));
     }
 
     @Test

@@ -10,6 +10,7 @@ import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.database.ViewTable;
 import dev.casty.postgres.journal.batch.BatchWrite;
 import dev.casty.postgres.journal.batch.EntryRun;
+import dev.casty.postgres.journal.batch.NullStateLog;
 import dev.casty.postgres.journal.lease.LeaseLostException;
 import dev.casty.postgres.journal.lease.WriterLease;
 import dev.casty.postgres.journal.lease.WriterSession;
@@ -43,6 +44,7 @@ final class Committer implements AutoCloseable {
     private final String tables;
     private final QueryableStates states;
     private final Collection<ViewTable> views;
+    private final NullStateLog nullStates = new NullStateLog();
 
     /** The last session that has resolved the outcome of its predecessors. */
     private WriterSession resolved;
@@ -146,6 +148,11 @@ final class Committer implements AutoCloseable {
 
     /** Writes the runs that can be written, and marks the others as refused. */
     void write(List<EntryRun> runs, LoadBatch loads) {
+        runs.forEach(nullStates::check);
+        commit(runs, loads);
+    }
+
+    private void commit(List<EntryRun> runs, LoadBatch loads) {
         long startNanos = System.nanoTime();
         var remaining = runs;
         while (terminalFailure == null && !remaining.isEmpty()) {
@@ -171,7 +178,7 @@ final class Committer implements AutoCloseable {
     }
 
     private void write(List<EntryRun> runs) {
-        write(runs, new LoadBatch(List.of()));
+        commit(runs, new LoadBatch(List.of()));
     }
 
     private long deadline(long startNanos) {

@@ -7,6 +7,7 @@ import dev.casty.journal.Stored;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.journal.batch.KeyColumn;
+import dev.casty.postgres.journal.batch.NullStateLog;
 import dev.casty.postgres.journal.batch.StateRows;
 import java.sql.SQLException;
 import java.util.List;
@@ -45,6 +46,7 @@ public final class StateBackfill implements Backfill.Target<StateBackfill.Row> {
     private final QueryableStates states;
     private final String statement;
     private final boolean skipsRefused;
+    private final NullStateLog nullStates = new NullStateLog();
     private boolean hasWarned;
 
     /** The state to write if the actor still has this sequence number. */
@@ -84,7 +86,9 @@ public final class StateBackfill implements Backfill.Target<StateBackfill.Row> {
     @Override
     public @Nullable Row compute(Backfill.Candidate actor, Stored stored) {
         try {
-            return new Row(actor.key(), stored.sequence(), states.of(actor.key(), stored));
+            var state = states.of(actor.key(), stored);
+            nullStates.check(actor.key(), state);
+            return new Row(actor.key(), stored.sequence(), state);
         } catch (CodecException e) {
             return null; // the class belongs to another program, or the state to a later release
         }
