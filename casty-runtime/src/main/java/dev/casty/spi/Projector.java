@@ -4,6 +4,7 @@ import dev.casty.stream.Logged;
 import java.sql.Connection;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The base class of the class that is generated for a {@code @Projection}. It passes events to the projection's handlers.
@@ -35,6 +36,11 @@ public abstract class Projector {
     /** Returns the stable names of the emitters' classes. */
     public final List<String> emitters() {
         return emitters;
+    }
+
+    /** Returns the stable names of the event classes that have a handler, or null if an earlier release generated this class. */
+    public @Nullable List<String> handledEvents() {
+        return null;
     }
 
     /** Returns the declared partition key, or an empty string. */

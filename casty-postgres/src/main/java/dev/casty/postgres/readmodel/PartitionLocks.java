@@ -25,7 +25,8 @@ record PartitionLocks(Projector projection) {
     static final String OF_WORKER = "name = ? AND partition % ? = ? AND position < (SELECT max(id) FROM {event})";
 
     private static final String KEY_PREFIX = "(partitioned by ";
-    private static final String SELECT = "SELECT partition, partitions, position, emitters FROM {projection} WHERE ";
+    private static final String SELECT = "SELECT partition, partitions, position, emitters, "
+            + HandledEvents.OF_POSITION + " FROM {projection} p WHERE ";
     private static final String LOCK_ONE = SELECT + OF_WORKER + " ORDER BY position LIMIT 1 FOR UPDATE SKIP LOCKED";
     private static final String LOCK_FIRST = SELECT + "name = ? AND partition = 0 FOR UPDATE SKIP LOCKED";
     private static final String LOCK_REST = SELECT + "name = ? AND partition > 0 ORDER BY partition FOR UPDATE";
@@ -34,10 +35,14 @@ record PartitionLocks(Projector projection) {
     static final String LOCK_LISTED = SELECT + "name = ? AND partition = ANY (?::int[]) FOR UPDATE SKIP LOCKED";
 
     /** A row of the table. */
-    record Partition(int number, int count, long position, List<String> emitters) {
+    record Partition(int number, int count, long position, List<String> emitters, List<String> handledEvents) {
         static Partition read(ResultSet row) throws SQLException {
-            return new Partition(row.getInt(1), row.getInt(2), row.getLong(3), List.of((String[])
-                    row.getArray(4).getArray()));
+            return new Partition(
+                    row.getInt(1),
+                    row.getInt(2),
+                    row.getLong(3),
+                    ProjectionRegistry.strings(row, 4),
+                    ProjectionRegistry.strings(row, 5));
         }
 
         String key() {
@@ -88,7 +93,8 @@ record PartitionLocks(Projector projection) {
                 new LockedPartitions(
                         first.count(),
                         isAll ? settleKey(session, rows) : first.key(),
-                        rows.stream().collect(Collectors.toMap(Partition::number, Partition::position))),
+                        rows.stream().collect(Collectors.toMap(Partition::number, Partition::position)),
+                        first.handledEvents()),
                 first.emitters());
     }
 

@@ -347,6 +347,8 @@ final class ProjectionCursor implements LogStore.Cursor {
                     projection.name(),
                     projection.partitions());
             session.update(RESET, projection.name(), projection.partitions(), emitters, projection.partitions());
+            session.update(HandledEvents.CLEAR, projection.name());
+            session.update(HandledEvents.ADD, projection.name(), HandledEvents.of(projection));
             return true;
         });
     }

@@ -71,7 +71,7 @@ record ProjectionRegistry(DatabaseConnection connection) {
                                 : Suspension.EARLIER_OUTPUT));
     }
 
-    private static List<String> strings(ResultSet row, int column) throws SQLException {
+    static List<String> strings(ResultSet row, int column) throws SQLException {
         return List.of((String[]) row.getArray(column).getArray());
     }
 
@@ -99,6 +99,7 @@ record ProjectionRegistry(DatabaseConnection connection) {
                 suspend(name, Suspension.EARLIER_OUTPUT);
             }
         }
+        connection.update(HandledEvents.ADD, name, HandledEvents.of(projection));
         recordStart(projection);
     }
 
@@ -148,6 +149,7 @@ record ProjectionRegistry(DatabaseConnection connection) {
     /** Returns false if there is no such projection. Must run in a transaction. */
     boolean remove(String name) throws SQLException {
         boolean hadPosition = connection.update("DELETE FROM {projection} WHERE name = ?", name) > 0;
+        connection.update(HandledEvents.CLEAR, name);
         boolean wasKnown =
                 connection.update("UPDATE {retention} SET is_purged = true WHERE NOT is_purged AND " + OF_NAME, name)
                         > 0;

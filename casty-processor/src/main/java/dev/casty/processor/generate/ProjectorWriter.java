@@ -10,6 +10,7 @@ import dev.casty.processor.generate.output.RuntimeTypes;
 import dev.casty.processor.generate.output.SourceFile;
 import dev.casty.processor.model.ProjectionModel;
 import dev.casty.processor.model.declaration.Method;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -53,6 +54,7 @@ public final class ProjectorWriter {
                                 ParameterizedTypeName.get(ClassName.get(Class.class), RuntimeTypes.any()))
                         .addStatement("return $T.class", owner)
                         .build())
+                .addMethod(handledEvents(projection))
                 .addMethod(handle(projection));
         if (!projection.partitionBy().isEmpty()) {
             type.addMethod(SourceFile.overriding("partitionBy", STRING)
@@ -76,6 +78,17 @@ public final class ProjectorWriter {
                         .addStatement("return true")
                         .build()));
         return new GeneratedFile.Source(file.build(type));
+    }
+
+    // return List.of("shop.Account$Paid");
+    private static MethodSpec handledEvents(ProjectionModel projection) {
+        var names = projection.events().stream()
+                .filter(each -> !each.handlers().isEmpty())
+                .map(each -> CodeBlock.of("$S", each.stableName()))
+                .collect(CodeBlock.joining(",$W"));
+        return SourceFile.overriding("handledEvents", ParameterizedTypeName.get(List.class, String.class))
+                .addStatement("return $T.of($L)", List.class, names)
+                .build();
     }
 
     // if (logged.event() instanceof Paid event) { projection.paid(narrow(logged, event), connection.get()); return; }

@@ -53,7 +53,8 @@ public record ProjectionModel(
      * @param handlers the most specific handlers that take it
      * @param key what it offers as the partition key
      */
-    public record Event(ClassName name, List<Handler> handlers, boolean isIgnored, boolean isVisible, Key key) {}
+    public record Event(
+            ClassName name, String stableName, List<Handler> handlers, boolean isIgnored, boolean isVisible, Key key) {}
 
     /** Where the partition key of an event comes from, or why it has none. */
     public enum Key {

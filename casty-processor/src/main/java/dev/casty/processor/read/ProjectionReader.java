@@ -181,6 +181,7 @@ public final class ProjectionReader {
                 .toList();
         return new ProjectionModel.Event(
                 ClassName.get(event),
+                Sagas.stableName(event),
                 specific,
                 ignored.stream().anyMatch(each -> isSubtype(event.asType(), each.asType())),
                 compilation.isTypeVisible(event, type),

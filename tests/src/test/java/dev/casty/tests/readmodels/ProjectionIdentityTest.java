@@ -215,6 +215,37 @@ class ProjectionIdentityTest {
     }
 
     @Test
+    void afterTheRollbackOfAnAddedHandlerItsEventsHoldTheProjectionUpUntilARebuild() {
+        onEachJournal(system -> {
+            var ignoring = new SalesInMemoryProjector(new SalesInMemory());
+            var handling = new Release(ignoring.name(), TILL) {
+                @Override
+                public List<String> handledEvents() {
+                    return List.of(Till.Sold.class.getName(), Till.Closed.class.getName());
+                }
+            };
+            table.clear();
+            runToTheEnd(system, handling);
+            TillRef.of(system, 1).ask(new Till.Sell(1));
+            runToTheEnd(system, ignoring);
+
+            TillRef.of(system, 1).ask(new Till.Close());
+            var rolledBack = system.projections().start(ignoring);
+            await().pollInSameThread()
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() -> !system.projections().await(ignoring.name(), Duration.ofMillis(10))
+                            && system.projections().status().getFirst().error().contains("ignores that event"));
+            rolledBack.cancel();
+            runToTheEnd(system, handling);
+            assertThat(table).containsExactly(new Till.Closed());
+
+            system.projections().start(ignoring);
+            system.projections().rebuild(ignoring.name());
+            catchUp(system, ignoring.name());
+        });
+    }
+
+    @Test
     void healthMentionsARemovalOnlyForAProjectionThatDoesNotRun() {
         Simulation.run(1, new MemoryJournal(), sim -> {
             var sales = new SalesInMemory();

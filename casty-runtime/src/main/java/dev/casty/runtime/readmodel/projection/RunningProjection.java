@@ -69,6 +69,7 @@ final class RunningProjection {
             throw ProjectionChecks.unknownEmitter(projection, record.emitterType());
         }
         var logged = decoding.decode(emitter, record);
+        ProjectionChecks.requireHandler(projection, emitter, record.type(), partitions.handledEvents());
         if (!partitions.key().isEmpty() && !partitions.includes(record.id(), keyHash(emitter, logged))) {
             return false;
         }

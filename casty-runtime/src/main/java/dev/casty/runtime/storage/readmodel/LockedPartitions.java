@@ -1,6 +1,7 @@
 package dev.casty.runtime.storage.readmodel;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.function.IntToLongFunction;
 
@@ -10,8 +11,9 @@ import java.util.function.IntToLongFunction;
  * @param count the number of all partitions
  * @param key the name of the partition key, or an empty string if an event's emitter selects its partition
  * @param positions the id of the last event that each locked partition has passed, by its number; never empty
+ * @param handledEvents the stable names of the event classes that any release has had a handler for since the last rebuild
  */
-public record LockedPartitions(int count, String key, Map<Integer, Long> positions) {
+public record LockedPartitions(int count, String key, Map<Integer, Long> positions, List<String> handledEvents) {
     /** Returns the position of the slowest locked partition. */
     public long start() {
         return Collections.min(positions.values());

@@ -34,12 +34,14 @@ public final class MemoryLog implements LogStore {
 
     private static final class Positions {
         private final Set<String> emitters;
+        private final Set<String> handledEvents;
         private final long[] ids;
         private final long target;
         private String error = "";
 
-        Positions(Collection<String> emitters, long[] ids, long target) {
+        Positions(Collection<String> emitters, Collection<String> handledEvents, long[] ids, long target) {
             this.emitters = new TreeSet<>(emitters);
+            this.handledEvents = new TreeSet<>(handledEvents);
             this.ids = ids;
             this.target = target;
         }
@@ -78,8 +80,8 @@ public final class MemoryLog implements LogStore {
         classes.clear();
         classes.putAll(source.classes);
         projections.clear();
-        source.projections.forEach(
-                (name, each) -> projections.put(name, new Positions(each.emitters, each.ids.clone(), each.target)));
+        source.projections.forEach((name, each) ->
+                projections.put(name, new Positions(each.emitters, each.handledEvents, each.ids.clone(), each.target)));
         lastId = source.lastId;
         listeners.forEach(Runnable::run);
     }
@@ -158,6 +160,7 @@ public final class MemoryLog implements LogStore {
             }
         } else {
             known.emitters.addAll(projection.emitters());
+            known.handledEvents.addAll(ProjectionChecks.handledEvents(projection));
         }
         classes.put(projection.name(), projection.projectionClass().getName());
         return new MemoryCursor(projection);
@@ -168,7 +171,11 @@ public final class MemoryLog implements LogStore {
     }
 
     private Positions restart(Projector projection) {
-        var positions = new Positions(projection.emitters(), new long[projection.partitions()], end());
+        var positions = new Positions(
+                projection.emitters(),
+                ProjectionChecks.handledEvents(projection),
+                new long[projection.partitions()],
+                end());
         projections.put(projection.name(), positions);
         return positions;
     }
@@ -214,7 +221,8 @@ public final class MemoryLog implements LogStore {
             var locked = new LockedPartitions(
                     positions.ids.length,
                     "",
-                    numbers.stream().collect(Collectors.toMap(each -> each, each -> positions.ids[each])));
+                    numbers.stream().collect(Collectors.toMap(each -> each, each -> positions.ids[each])),
+                    List.copyOf(positions.handledEvents));
             var next = records.tailMap(locked.start(), false).values().stream()
                     .limit(limit)
                     .toList();

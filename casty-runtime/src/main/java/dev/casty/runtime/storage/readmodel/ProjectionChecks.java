@@ -1,11 +1,15 @@
 package dev.casty.runtime.storage.readmodel;
 
+import dev.casty.spi.ActorType;
+import dev.casty.spi.MessageCodecs;
 import dev.casty.spi.Projector;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The rules for a projection's identity and emitters that every {@link LogStore} applies. */
@@ -25,6 +29,28 @@ public final class ProjectionChecks {
                 + emitterType + ", but has only " + projection.emitters()
                 + " in this release. Run a release that has it,"
                 + " rebuild the projection, or remove the emitter from the column emitters of its position");
+    }
+
+    /** Returns the event classes to record for a projection. */
+    public static List<String> handledEvents(Projector projection) {
+        return Objects.requireNonNullElse(projection.handledEvents(), List.of());
+    }
+
+    /** Fails for an event that this release would ignore, although another release has a handler for it. */
+    public static void requireHandler(
+            Projector projection, ActorType<?, ?> emitter, String eventType, List<String> recorded) {
+        var own = projection.handledEvents();
+        if (own == null || own.contains(eventType)) {
+            return;
+        }
+        int number = MessageCodecs.numberOfStoredEvent(emitter, eventType);
+        Predicate<String> isSameClass = name -> MessageCodecs.numberOfStoredEvent(emitter, name) == number;
+        if (recorded.stream().anyMatch(isSameClass) && own.stream().noneMatch(isSameClass)) {
+            throw new IllegalStateException("the projection " + projection.name()
+                    + " has been running with a handler for " + eventType
+                    + ", but ignores that event in this release. Run a release that handles it, rebuild the"
+                    + " projection, or skip the event");
+        }
     }
 
     /**
