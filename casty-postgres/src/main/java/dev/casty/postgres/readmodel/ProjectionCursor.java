@@ -26,6 +26,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -34,11 +35,14 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Ids are assigned before the commit, so a gap may be an event that is still in flight. Its transaction has locked the
  * table before it took the id. Once all transactions that hold that lock now have ended, the remaining gaps below a visible
- * id are therefore permanent. Transactions that don't write the log are never waited for.
+ * id are therefore permanent. Transactions that don't write the log are never waited for. A transaction with
+ * a single snapshot can't see what it has waited for, so it leaves the events up to that id to a second transaction.
  */
 final class ProjectionCursor implements LogStore.Cursor {
     private static final long MAX_GAP_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long GAP_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    private static final String SERIALIZATION_FAILURE = "40001";
 
     /** Ends with an incomplete conflict clause. */
     static final String CREATE = """
@@ -55,7 +59,8 @@ final class ProjectionCursor implements LogStore.Cursor {
     private static final String MOVE = "UPDATE {projection} SET position = greatest(position, ?), error = NULL"
             + " WHERE name = ? AND partition = ANY (?::int[])";
     private static final String WINDOW =
-            "SELECT coalesce(max(id), 0), count(*) FROM (SELECT id FROM {event} WHERE id > ? ORDER BY id LIMIT ?) page";
+            "SELECT coalesce(max(id), 0), count(*) FROM (SELECT id FROM {event} WHERE id > ? AND id <= ?"
+                    + " ORDER BY id LIMIT ?) page";
     private static final String EVENTS = PostgresEventLog.read(
             "id > ? AND id <= ? AND id > (?::bigint[])[hash % ? + 1] AND emitter_type = ANY (?::text[])", false);
 
@@ -92,7 +97,21 @@ final class ProjectionCursor implements LogStore.Cursor {
         private static final long serialVersionUID = 1;
     }
 
+    /** Rolls back a transaction whose partition another one has advanced since its snapshot. */
+    private static final class Overtaken extends Exception {
+        private static final long serialVersionUID = 1;
+    }
+
     private record Window(long end, long count) {}
+
+    /** The id up to which all gaps are permanent, once a transaction has waited for the log's writers. */
+    private static final class Horizon {
+        private long id = Long.MAX_VALUE;
+
+        boolean isKnown() {
+            return id < Long.MAX_VALUE;
+        }
+    }
 
     ProjectionCursor(
             Projector projection,
@@ -115,13 +134,19 @@ final class ProjectionCursor implements LogStore.Cursor {
         }
         Advance outcome;
         try {
-            var own = advanceIfKeyIsKnown(worker, limit, handler);
+            var horizon = new Horizon();
+            var own = advanceIfKeyIsKnown(worker, limit, horizon, handler);
+            if (horizon.isKnown()) {
+                own = advanceIfKeyIsKnown(worker, limit, horizon, handler);
+            }
             outcome = own.isPresent()
                     ? own.get()
-                    : advanceIfKeyIsKnown(LogStore.ALL_PARTITIONS, limit, handler)
+                    : advanceIfKeyIsKnown(LogStore.ALL_PARTITIONS, limit, horizon, handler)
                             .orElseThrow();
         } catch (UnsafeBatch rolledBack) {
             outcome = Advance.CUT_SHORT;
+        } catch (Overtaken rolledBack) {
+            outcome = Advance.LOCKED;
         }
         if (outcome == Advance.MOVED || outcome == Advance.CUT_SHORT) {
             busy.add(worker);
@@ -130,31 +155,43 @@ final class ProjectionCursor implements LogStore.Cursor {
     }
 
     /** Returns nothing if the partition key has changed, which only a transaction on all partitions can settle. */
-    private Optional<Advance> advanceIfKeyIsKnown(int worker, int limit, LogStore.Handler handler) throws Exception {
-        return inTransaction((session, connection) -> {
-            var locked = locks.lock(session, worker);
+    private Optional<Advance> advanceIfKeyIsKnown(int worker, int limit, Horizon horizon, LogStore.Handler handler)
+            throws Exception {
+        return inTransaction(worker != LogStore.ALL_PARTITIONS, (session, connection) -> {
+            var locked = lock(session, worker);
             if (locked == null) {
                 return Optional.of(Advance.LOCKED);
             }
             return worker == LogStore.ALL_PARTITIONS || locks.hasOwnKey(locked.partitions())
-                    ? Optional.of(advance(session, connection, locked, limit, handler))
+                    ? Optional.of(advance(session, connection, locked, limit, horizon, handler))
                     : Optional.empty();
         });
     }
 
-    /** A framework's commit may miss the connection, so the first one is tried before any handler has run. */
-    private <T> T inTransaction(Body<T> body) throws Exception {
-        if (!isCommitProven && !(transactions instanceof OwnTransactions)) {
-            commit((session, connection) -> true);
+    private PartitionLocks.@Nullable Locked lock(ProjectionSession session, int worker) throws SQLException, Overtaken {
+        try {
+            return locks.lock(session, worker);
+        } catch (SQLException e) {
+            if (SERIALIZATION_FAILURE.equals(e.getSQLState())) {
+                throw new Overtaken();
+            }
+            throw e;
         }
-        return commit(body);
     }
 
-    private <T> T commit(Body<T> body) throws Exception {
+    /** A framework's commit may miss the connection, so the first one is tried before any handler has run. */
+    private <T> T inTransaction(boolean isParallel, Body<T> body) throws Exception {
+        if (!isCommitProven && !(transactions instanceof OwnTransactions)) {
+            commit(false, (session, connection) -> true);
+        }
+        return commit(isParallel, body);
+    }
+
+    private <T> T commit(boolean isParallel, Body<T> body) throws Exception {
         var result = new AtomicReference<T>();
         var id = new AtomicLong();
         transactions.run(connection -> {
-            var session = new ProjectionSession(connection, tables, database, projection.name());
+            var session = new ProjectionSession(connection, tables, database, projection.name(), isParallel);
             result.set(body.run(session, connection));
             session.end();
             if (!(transactions instanceof OwnTransactions)) {
@@ -202,17 +239,27 @@ final class ProjectionCursor implements LogStore.Cursor {
             Connection connection,
             PartitionLocks.Locked locked,
             int limit,
+            Horizon horizon,
             LogStore.Handler handler)
             throws Exception {
         var partitions = locked.partitions();
         int windowSize = limit * partitions.count() / partitions.positions().size();
         var window = session.query(
-                        WINDOW, row -> new Window(row.getLong(1), row.getLong(2)), partitions.start(), windowSize)
+                        WINDOW,
+                        row -> new Window(row.getLong(1), row.getLong(2)),
+                        partitions.start(),
+                        horizon.id,
+                        windowSize)
                 .getFirst();
         if (window.count() == 0) {
             return Advance.IDLE;
-        } else if (window.end() - partitions.start() > window.count() && !awaitWriters(session)) {
-            return Advance.UNCOMMITTED_EVENT;
+        } else if (window.end() - partitions.start() > window.count() && !horizon.isKnown()) {
+            if (!awaitWriters(session)) {
+                return Advance.UNCOMMITTED_EVENT;
+            } else if (session.isParallel()) {
+                horizon.id = window.end();
+                return Advance.IDLE;
+            }
         }
         var events = read(session, locked, window, windowSize);
         boolean mayHaveMore = events.size() == windowSize
@@ -230,6 +277,9 @@ final class ProjectionCursor implements LogStore.Cursor {
                     break;
                 }
             }
+        }
+        if (applied > 0 && session.isParallel()) {
+            requireNoLocks(session);
         }
         if (applied > 1) {
             requireIndependentOfCommit(session);
@@ -259,6 +309,18 @@ final class ProjectionCursor implements LogStore.Cursor {
         return partitions.positions().keySet().stream()
                 .mapToInt(Integer::intValue)
                 .toArray();
+    }
+
+    /**
+     * A handler that takes a lock expects to read what the previous holder has committed, which a single snapshot hides. A
+     * foreign key's row lock looks the same, so row locks don't count if a declared key keeps the partitions' rows apart.
+     */
+    private void requireNoLocks(ProjectionSession session) throws SQLException {
+        if (session.hasLocks(projection.partitionBy().isEmpty())) {
+            throw new SQLException(
+                    "a handler takes a lock, or writes a foreign key while partitionBy is not set",
+                    SERIALIZATION_FAILURE);
+        }
     }
 
     private void requireIndependentOfCommit(ProjectionSession session) throws SQLException, UnsafeBatch {
@@ -331,7 +393,7 @@ final class ProjectionCursor implements LogStore.Cursor {
     @Override
     public void rebuild(boolean acceptsPurged, LogStore.Reset reset) throws Exception {
         var emitters = projection.emitters().toArray(String[]::new);
-        inTransaction((session, connection) -> {
+        inTransaction(false, (session, connection) -> {
             var purged =
                     session
                             .query(PostgresEventLog.LOCK_RETENTION, PostgresEventLog::purgedType, (Object) emitters)

@@ -15,7 +15,7 @@ import org.postgresql.PGConnection;
 /** Casty's statements within one transaction of a projection, on a connection that the application may own. */
 final class ProjectionSession {
     /**
-     * The log must be read with a new snapshot for each statement. The timeouts free the position's lock if the process is
+     * The timeouts free the position's lock if the process is
      * paused, and before the network timeout leaves a waiting backend behind. PostgreSQL evaluates a held cursor at the commit,
      * so this one makes any commit fail until it is closed.
      */
@@ -46,20 +46,37 @@ final class ProjectionSession {
         LIMIT 1
         """;
 
+    /** Finds the locks of this transaction that go beyond reading and writing. Row locks show as a lock on their table. */
+    private static final String HAS_LOCKS = """
+        SELECT EXISTS (
+            SELECT FROM pg_locks l LEFT JOIN pg_class c ON c.oid = l.relation
+            WHERE pid = pg_backend_pid() AND (locktype = 'advisory'
+                OR relkind IN ('r', 'p') AND relpersistence <> 't' AND c.oid <> to_regclass(?)
+                    AND mode NOT IN ('AccessShareLock', 'RowExclusiveLock') AND (mode <> 'RowShareLock' OR ?)))
+        """;
+
     private static final String NO_SUCH_CURSOR = "34000";
     private static final String ABORTED = "25P02";
 
     private final Connection connection;
     private final Tables tables;
+    private final boolean isParallel;
 
     /** Null if {@link #MARKER} can't be relied on. */
     private final @Nullable PGConnection marked;
 
-    /** Begins to use a transaction, and checks that it is in the journal's database. */
-    ProjectionSession(Connection connection, Tables tables, DatabaseCheck database, String projection)
+    /**
+     * Begins to use a transaction, and checks that it is in the journal's database.
+     *
+     * @param isParallel whether other partitions may run meanwhile. The transaction then has a single snapshot, so that it
+     *     fails instead of overwriting their changes
+     */
+    ProjectionSession(
+            Connection connection, Tables tables, DatabaseCheck database, String projection, boolean isParallel)
             throws SQLException {
         this.connection = connection;
         this.tables = tables;
+        this.isParallel = isParallel;
         if (connection.getAutoCommit()) {
             throw new IllegalStateException("the projection " + projection
                     + " needs a transaction, but its connection is in auto-commit mode. Use a transaction"
@@ -77,7 +94,8 @@ final class ProjectionSession {
         boolean isReadOnly = driver instanceof Connection jdbc && jdbc.isReadOnly();
         try (var statement = connection.createStatement()) {
             boolean hasRows = statement.execute(
-                    "SET TRANSACTION ISOLATION LEVEL READ COMMITTED" + (isReadOnly ? ", READ WRITE;" : ";") + BEGIN);
+                    "SET TRANSACTION ISOLATION LEVEL " + (isParallel ? "REPEATABLE READ" : "READ COMMITTED")
+                            + (isReadOnly ? ", READ WRITE;" : ";") + BEGIN);
             while (!hasRows && statement.getUpdateCount() >= 0) {
                 hasRows = statement.getMoreResults();
             }
@@ -103,6 +121,16 @@ final class ProjectionSession {
     /** Returns a table that this transaction has used, and that has a deferrable constraint or is temporary. */
     Optional<String> commitDependentTable() throws SQLException {
         return query(COMMIT_DEPENDENT, row -> row.getString(1)).stream().findFirst();
+    }
+
+    boolean isParallel() {
+        return isParallel;
+    }
+
+    /** Returns whether the handlers have taken an advisory lock, a table lock or, if those count, a row lock. */
+    boolean hasLocks(boolean countsRowLocks) throws SQLException {
+        return query(HAS_LOCKS, row -> row.getBoolean(1), tables.name("projection"), countsRowLocks)
+                .getFirst();
     }
 
     /** Allows the commit. It fails like {@link #requireOpen}. */

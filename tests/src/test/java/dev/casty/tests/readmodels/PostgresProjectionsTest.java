@@ -19,6 +19,7 @@ import dev.casty.inspect.RepairResult;
 import dev.casty.stream.Logged;
 import dev.casty.stream.ProjectionStatus;
 import dev.casty.testkit.postgres.PostgresServer;
+import dev.casty.tests.outage.CapturedLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -262,6 +263,51 @@ class PostgresProjectionsTest {
         }
         assertThat(schema.strings("SELECT count(*) || ' in ' || count(DISTINCT xmin::text) FROM sale"))
                 .containsExactly("10 in 1");
+    }
+
+    /** Each statement counts an event. Its parameter is the count that the handler has read before. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "UPDATE total SET n = %d + 1",
+                "INSERT INTO total VALUES (0, 1) ON CONFLICT (id) DO UPDATE SET n = total.n + 1",
+                "SELECT FROM total WHERE id = 0 FOR UPDATE; INSERT INTO total (n) SELECT max(n) + 1 FROM total",
+                "SELECT pg_advisory_xact_lock(1); INSERT INTO total (n) SELECT max(n) + 1 FROM total"
+            })
+    void partitionsThatShareRowsLoseNoUpdate(String counting) {
+        schema.execute("CREATE TABLE total (id int UNIQUE, n int); INSERT INTO total VALUES (0, 0)");
+        var readers = new AtomicLong();
+        var bothHaveRead = new CompletableFuture<Boolean>();
+        sales.hook = (serial, connection) -> {
+            Receipts.execute(connection, "SET LOCAL search_path = " + schema.name());
+            try (var statement = connection.createStatement();
+                    var row = statement.executeQuery("SELECT max(n) FROM total")) {
+                row.next();
+                if (readers.incrementAndGet() == 2) {
+                    bothHaveRead.complete(true);
+                }
+                bothHaveRead.join();
+                Receipts.execute(connection, counting.formatted(row.getInt(1)));
+            }
+        };
+        try (var system = schema.start();
+                var log = new CapturedLog()) {
+            IntStream.range(0, 10).forEach(till -> TillRef.of(system, till).ask(new Till.Sell(1)));
+            system.projections().start(new SalesInSqlProjector(sales));
+            catchUp(system);
+            assertThat(log.lines()).noneMatch(line -> line.matches("(WARN|ERROR) .*projection.*"));
+        }
+        assertThat(schema.strings("SELECT max(n) FROM total")).containsExactly("10");
+    }
+
+    @Test
+    void partitionsThatShareNoRowsKeepTheirOwnTransactions() {
+        try (var system = schema.start()) {
+            IntStream.range(0, 10).forEach(till -> TillRef.of(system, till).ask(new Till.Sell(1)));
+            system.projections().start(new SalesInSqlProjector(sales));
+            catchUp(system);
+        }
+        assertThat(schema.strings("SELECT DISTINCT xmin::text FROM sale")).hasSize(2);
     }
 
     @Test

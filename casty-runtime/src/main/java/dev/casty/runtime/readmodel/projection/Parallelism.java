@@ -5,13 +5,14 @@ import dev.casty.runtime.durable.effects.context.SystemEffects;
 import dev.casty.runtime.storage.readmodel.Partitioning;
 import dev.casty.spi.Projector;
 import java.time.Duration;
+import org.slf4j.LoggerFactory;
 
 /**
  * Decides whether the partitions of a projection run in parallel, or in one transaction. Batches hold their row locks until
- * they commit, so partitions that share rows deadlock even if single events never would. Thread-safe.
+ * they commit, so partitions that share rows deadlock or fail to serialize. Thread-safe.
  */
 final class Parallelism {
-    private static final Duration SERIAL_AFTER_DEADLOCK = Duration.ofMinutes(10);
+    private static final Duration SERIAL_PERIOD = Duration.ofMinutes(10);
 
     private final Projector projection;
     private final SystemEffects effects;
@@ -31,14 +32,35 @@ final class Parallelism {
         return workers() == 1 || effects.clock().nanoTime() - serialUntilNanos < 0;
     }
 
-    synchronized void deadlocked(Throwable cause) {
-        if (!isSerial()) {
-            serialUntilNanos = effects.clock().nanoTime() + SERIAL_AFTER_DEADLOCK.toNanos();
+    /** Returns false if the partitions already share a transaction. */
+    private synchronized boolean becomeSerial() {
+        if (isSerial()) {
+            return false;
+        }
+        serialUntilNanos = effects.clock().nanoTime() + SERIAL_PERIOD.toNanos();
+        return true;
+    }
+
+    /** Handles a serialization failure. It is no warning, because correct handlers that share a counter cause it too. */
+    void conflicted(Throwable cause) {
+        if (becomeSerial()) {
+            LoggerFactory.getLogger(projection.projectionClass())
+                    .info(
+                            "The partitions of the projection {} may share rows, so it runs as one partition for {}"
+                                    + " minutes. Cause: {}",
+                            projection.name(),
+                            SERIAL_PERIOD.toMinutes(),
+                            Descriptions.withRootCause(cause));
+        }
+    }
+
+    void deadlocked(Throwable cause) {
+        if (becomeSerial()) {
             effects.events()
                     .warn(
                             projection.projectionClass(),
                             "The projection " + projection.name() + " had a deadlock, so it runs as one partition for "
-                                    + SERIAL_AFTER_DEADLOCK.toMinutes() + " minutes. Choose a partitionBy key with"
+                                    + SERIAL_PERIOD.toMinutes() + " minutes. Choose a partitionBy key with"
                                     + " which its partitions share no rows, or use one partition. Cause: "
                                     + Descriptions.withRootCause(cause));
         }

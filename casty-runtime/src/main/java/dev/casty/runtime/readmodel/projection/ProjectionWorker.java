@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class ProjectionWorker {
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final String DEADLOCK = "40P01";
+    private static final String SERIALIZATION_FAILURE = "40001";
     private static final String LOCK_TIMEOUT = "55P03";
     private static final int MAX_CAUSES = 20;
 
@@ -107,6 +108,9 @@ final class ProjectionWorker {
         var event = attempt.last;
         if (scope != LogStore.ALL_PARTITIONS && hasState(cause, DEADLOCK)) {
             parallelism.deadlocked(cause);
+            return 0;
+        } else if (scope != LogStore.ALL_PARTITIONS && hasState(cause, SERIALIZATION_FAILURE)) {
+            parallelism.conflicted(cause);
             return 0;
         } else if (event != null && attempt.applied > 1) {
             failedBatch = new FailedBatch(event.id(), cause);
