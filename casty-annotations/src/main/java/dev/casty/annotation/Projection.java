@@ -49,9 +49,9 @@ public @interface Projection {
 
     /**
      * The name of the partition key, such as {@code "customer"}. Events with the same key are applied in the order of the
-     * log. If the emitter's {@link Keyed} annotation has this name, an event's key is that of its emitter. Every other event
-     * that has a handler needs a component with this name, which is a string, an {@code int}, a {@code long} or a UUID, and
-     * is not {@link Sensitive}. Keys are compared as text.
+     * log. If the emitter's {@link Keyed} annotation has this name, an event's key is that of its emitter, which must
+     * have a single part. Every other event that has a handler needs a component with this name, which is a string, an
+     * {@code int}, a {@code long} or a UUID, and is not {@link Sensitive}. Keys are compared as text.
      *
      * <p>By default, a projection of one class is partitioned by {@linkplain #EMITTER emitter}, and a projection of several
      * classes runs as one partition. A key can be added at any time. Changing or removing it needs a rebuild, unless the

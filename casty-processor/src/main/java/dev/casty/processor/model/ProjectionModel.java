@@ -62,6 +62,8 @@ public record ProjectionModel(
         EMITTER,
         COMPONENT,
         MISSING,
+        /** An emitter is keyed under the key's name, but not by a single value that a component could equal. */
+        COMPOSITE,
         UNSUPPORTED_TYPE,
         SENSITIVE
     }

@@ -15,6 +15,7 @@ import dev.casty.processor.read.element.TypeHierarchy;
 import dev.casty.processor.read.handler.MethodReader;
 import dev.casty.processor.read.type.TypeReader;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,9 @@ import java.util.stream.Stream;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeMirror;
+import javax.lang.model.util.ElementFilter;
 
 /** Reads a {@code @Projection} class, and matches the events of its emitters with its handlers. */
 public final class ProjectionReader {
@@ -108,11 +111,17 @@ public final class ProjectionReader {
     }
 
     private ProjectionModel.Key key(TypeElement event, List<TypeElement> emitters, String name) {
-        if (emitters.stream()
+        var sources = emitters.stream()
                 .filter(each -> eventsOf(each).anyMatch(event::equals))
-                .allMatch(each -> Annotations.find(each, KeyReader.KEYED)
+                .toList();
+        var named = sources.stream()
+                .filter(each -> Annotations.find(each, KeyReader.KEYED)
                         .filter(keyed -> text(keyed, "value").equals(name))
-                        .isPresent())) {
+                        .isPresent())
+                .toList();
+        if (named.stream().anyMatch(ProjectionReader::hasCompositeKey)) {
+            return ProjectionModel.Key.COMPOSITE;
+        } else if (named.size() == sources.size()) {
             return ProjectionModel.Key.EMITTER;
         }
         var component = event.getRecordComponents().stream()
@@ -130,6 +139,25 @@ public final class ProjectionReader {
                         .box())
                 ? ProjectionModel.Key.COMPONENT
                 : ProjectionModel.Key.UNSUPPORTED_TYPE;
+    }
+
+    private static boolean hasCompositeKey(TypeElement emitter) {
+        return ElementFilter.constructorsIn(emitter.getEnclosedElements()).stream()
+                .map(each -> each.getParameters().stream()
+                        .filter(parameter -> !Annotations.has(parameter, KnownTypes.PROVIDED))
+                        .toList())
+                .anyMatch(parts -> parts.size() > 1
+                        || parts.stream().anyMatch(each -> isCompositeRecord(each.asType(), new HashSet<>())));
+    }
+
+    /** A record in a key contributes each of its components. {@code seen} ends the search in a recursive record. */
+    private static boolean isCompositeRecord(TypeMirror type, Set<TypeElement> seen) {
+        if (!(type instanceof DeclaredType declared && declared.asElement() instanceof TypeElement element)) {
+            return false;
+        }
+        var components = element.getRecordComponents();
+        return components.size() > 1
+                || seen.add(element) && components.stream().anyMatch(each -> isCompositeRecord(each.asType(), seen));
     }
 
     private List<TypeElement> classes(AnnotationMirror annotation, String member) {

@@ -66,6 +66,10 @@ public final class ProjectionValidator {
                 report.accept(
                         "it has no such component, and its emitter is not @Keyed(\"" + key + "\")",
                         "use a key that every handled event has, or one partition");
+            case COMPOSITE ->
+                report.accept(
+                        "its emitter's key has several parts, so it equals no component of another event",
+                        "give the events a component with another name, or use Projection.EMITTER or one partition");
             case UNSUPPORTED_TYPE ->
                 report.accept("the component has an unsupported type", "use a String, int, long or UUID");
             case SENSITIVE ->
