@@ -330,7 +330,7 @@ final class ProjectionCursor implements LogStore.Cursor {
             LoggerFactory.getLogger(projection.projectionClass())
                     .info(
                             "The projection {} commits each event separately, because its table {} is temporary or has"
-                                    + " a deferrable constraint",
+                                    + " a deferred constraint",
                             projection.name(),
                             table.get());
             throw new UnsafeBatch();

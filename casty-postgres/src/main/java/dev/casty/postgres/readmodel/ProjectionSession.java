@@ -37,7 +37,7 @@ final class ProjectionSession {
     /** Finds the tables of this transaction that are checked, changed or emptied by the commit. */
     private static final String COMMIT_DEPENDENT = """
         SELECT oid::regclass::text FROM (
-            SELECT tgrelid FROM pg_trigger WHERE tgdeferrable
+            SELECT tgrelid FROM pg_trigger WHERE tginitdeferred
             UNION ALL SELECT oid FROM pg_class WHERE pg_my_temp_schema() <> 0 AND relnamespace = pg_my_temp_schema()
         ) t (oid)
         WHERE ARRAY[oid] <@ (
@@ -118,7 +118,7 @@ final class ProjectionSession {
         }
     }
 
-    /** Returns a table that this transaction has used, and that has a deferrable constraint or is temporary. */
+    /** Returns a table that this transaction has used, and that has a deferred constraint or is temporary. */
     Optional<String> commitDependentTable() throws SQLException {
         return query(COMMIT_DEPENDENT, row -> row.getString(1)).stream().findFirst();
     }

@@ -173,6 +173,14 @@ class PostgresProjectionsTest {
         assertThat(schema.strings("SELECT DISTINCT xmin::text FROM sale")).hasSize(1);
     }
 
+    @Test
+    void aConstraintThatIsOnlyDeferrableDoesNotEndTheBatch() {
+        schema.execute("CREATE TABLE till (id text PRIMARY KEY); INSERT INTO till VALUES ('1');"
+                + "ALTER TABLE sale ADD FOREIGN KEY (till) REFERENCES till DEFERRABLE");
+        projectThreeSales();
+        assertThat(schema.strings("SELECT DISTINCT xmin::text FROM sale")).hasSize(1);
+    }
+
     private void projectThreeSales() {
         try (var system = schema.start()) {
             TillRef.of(system, 1).ask(new Till.Sell(3));
