@@ -124,6 +124,23 @@ class PostgresProjectionsTest {
         }
     }
 
+    @Test
+    void theEventsBeforeAFailingOneAreRepeatedOnce() {
+        var handled = new CopyOnWriteArrayList<Long>();
+        sales.hook = (serial, connection) -> {
+            if (serial == 8) {
+                throw new SQLException("refused");
+            }
+            handled.add(serial);
+        };
+        try (var system = schema.start()) {
+            TillRef.of(system, 1).ask(new Till.Sell(8));
+            system.projections().start(new SalesInSqlProjector(sales));
+            awaitError(system, "Till.Sold number 8");
+        }
+        assertThat(handled).hasSize(2 * 7);
+    }
+
     private void misbehave(String fault, Connection connection) throws SQLException {
         switch (fault) {
             case "commit" -> connection.commit();

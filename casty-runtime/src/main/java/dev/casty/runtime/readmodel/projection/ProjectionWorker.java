@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Advances one partition of a projection. A failed batch is halved until the failing event is the first of its transaction,
- * so that everything before it is committed. That event is then retried with backoff and without a limit.
+ * Advances one partition of a projection. A failed batch is repeated without its last event, and halved if it fails again,
+ * until the failing event is the first of its transaction. That event is then retried with backoff and without a limit.
  */
 final class ProjectionWorker {
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -113,8 +113,9 @@ final class ProjectionWorker {
             parallelism.conflicted(cause);
             return 0;
         } else if (event != null && attempt.applied > 1) {
+            int smaller = failedBatch == null ? attempt.applied - 1 : attempt.applied / 2;
             failedBatch = new FailedBatch(event.id(), cause);
-            batch = hasState(cause, LOCK_TIMEOUT) ? 1 : attempt.applied / 2;
+            batch = hasState(cause, LOCK_TIMEOUT) ? 1 : smaller;
             return 0;
         }
         failedBatch = null;
