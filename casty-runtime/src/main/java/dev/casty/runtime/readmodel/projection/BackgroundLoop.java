@@ -69,6 +69,10 @@ final class BackgroundLoop {
         }
     }
 
+    private synchronized boolean isStopped() {
+        return isStopped;
+    }
+
     private void cancelTimer() {
         if (timer != null) {
             timer.cancel();
@@ -97,7 +101,7 @@ final class BackgroundLoop {
     private final class Step implements Task {
         @Override
         public void run() {
-            finish(step.getAsLong());
+            finish(isStopped() ? -1 : step.getAsLong());
         }
 
         @Override
