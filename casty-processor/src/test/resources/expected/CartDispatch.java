@@ -220,21 +220,21 @@ final class CartDispatch extends ActorType<Cart, CartRef> {
 
     private static final class Wire {
         private static final MessageCodecs CODECS = MessageCodecs.builder()
-                .message("shop.CartMessage$AddItem", Encoding.CART_MESSAGE_ADD_ITEM, "(sku:Tprice:D)", MessageCodecs.ACKNOWLEDGEMENT, ".")
-                .message("shop.CartMessage$GetTotal", Encoding.CART_MESSAGE_GET_TOTAL, "()", Codecs.DOUBLE, "D")
-                .message("shop.CartMessage$Checkout", Encoding.CART_MESSAGE_CHECKOUT, "()", Codecs.DOUBLE, "D")
-                .message("shop.CartMessage$Reopen", Encoding.CART_MESSAGE_REOPEN, "()", MessageCodecs.ACKNOWLEDGEMENT, ".")
+                .message("shop.CartMessage$AddItem", Encoding.CART_MESSAGE_ADD_ITEM, "(sku:Tprice:D)|", MessageCodecs.ACKNOWLEDGEMENT, ".")
+                .message("shop.CartMessage$GetTotal", Encoding.CART_MESSAGE_GET_TOTAL, "()|", Codecs.DOUBLE, "D|")
+                .message("shop.CartMessage$Checkout", Encoding.CART_MESSAGE_CHECKOUT, "()|", Codecs.DOUBLE, "D|")
+                .message("shop.CartMessage$Reopen", Encoding.CART_MESSAGE_REOPEN, "()|", MessageCodecs.ACKNOWLEDGEMENT, ".")
                 .build();
     }
 
     private static final class Encoding {
-        private static final Codec<CartMessage.AddItem> CART_MESSAGE_ADD_ITEM = new CartMessage_AddItemCodec();
+        private static final Codec<CartMessage.AddItem> CART_MESSAGE_ADD_ITEM = Codecs.ofRecord(CartMessage.AddItem.class, 2, new CartMessage_AddItemCodec());
 
-        private static final Codec<CartMessage.GetTotal> CART_MESSAGE_GET_TOTAL = Codecs.empty(CartMessage.GetTotal::new);
+        private static final Codec<CartMessage.GetTotal> CART_MESSAGE_GET_TOTAL = Codecs.ofRecord(CartMessage.GetTotal.class, 0, Codecs.empty(CartMessage.GetTotal::new));
 
-        private static final Codec<CartMessage.Checkout> CART_MESSAGE_CHECKOUT = Codecs.empty(CartMessage.Checkout::new);
+        private static final Codec<CartMessage.Checkout> CART_MESSAGE_CHECKOUT = Codecs.ofRecord(CartMessage.Checkout.class, 0, Codecs.empty(CartMessage.Checkout::new));
 
-        private static final Codec<CartMessage.Reopen> CART_MESSAGE_REOPEN = Codecs.empty(CartMessage.Reopen::new);
+        private static final Codec<CartMessage.Reopen> CART_MESSAGE_REOPEN = Codecs.ofRecord(CartMessage.Reopen.class, 0, Codecs.empty(CartMessage.Reopen::new));
 
         private static final class CartMessage_AddItemCodec implements Codec<CartMessage.AddItem> {
             private static final Key SKU = Key.of("sku");

@@ -228,23 +228,23 @@ final class ShopDispatch extends ActorType<Shop, ShopRef> {
         @Override
         public String signature(int field) {
             return switch (field) {
-                case 0 -> "{T(currency:\"du.Codes$CurrencyCodec\"cents:J)";
-                case 1 -> "[<Cheaper:(percent:I)Gift:(sku:T)>";
-                case 2 -> "[<Cheaper:(percent:I)Gift:(sku:T)>";
-                case 3 -> "[e";
-                case 4 -> "[T";
-                case 5 -> "[[I";
-                case 6 -> "{\"du.Codes$LocaleCodec\"T";
-                case 7 -> "[\"du.Codes$PointCodec\"";
-                case 8 -> "{TR";
-                case 9 -> "[R";
-                case 10 -> "[R";
-                case 11 -> "?R";
-                case 12 -> "e";
-                case 13 -> "[e";
-                case 14 -> "[e";
-                case 15 -> "r";
-                case 16 -> "I";
+                case 0 -> "{T(currency:\"du.Codes$CurrencyCodec\"cents:J)|";
+                case 1 -> "[<Cheaper:(percent:I)Gift:(sku:T)>|";
+                case 2 -> "[<Cheaper:(percent:I)Gift:(sku:T)>|";
+                case 3 -> "[e|";
+                case 4 -> "[T|";
+                case 5 -> "[[I|";
+                case 6 -> "{\"du.Codes$LocaleCodec\"T|";
+                case 7 -> "[\"du.Codes$PointCodec\"|";
+                case 8 -> "{TR|";
+                case 9 -> "[R|";
+                case 10 -> "[R|";
+                case 11 -> "?R|";
+                case 12 -> "e|";
+                case 13 -> "[e|";
+                case 14 -> "[e|";
+                case 15 -> "r|";
+                case 16 -> "I|";
                 default -> super.signature(field);
             };
         }
@@ -382,19 +382,19 @@ final class ShopDispatch extends ActorType<Shop, ShopRef> {
 
         @Override
         public String behaviorSignature() {
-            return "<Shut:(why:T)>";
+            return "<Shut:(why:T)>|";
         }
     }
 
     private static final class Wire {
         private static final MessageCodecs CODECS = MessageCodecs.builder()
-                .message("du.Shop$Add", Encoding.SHOP_ADD, "(sku:Tquantity:I)", MessageCodecs.ACKNOWLEDGEMENT, ".")
+                .message("du.Shop$Add", Encoding.SHOP_ADD, "(sku:Tquantity:I)|", MessageCodecs.ACKNOWLEDGEMENT, ".")
                 .alias("shop$Add")
-                .message("du.Shop$Clear", Encoding.SHOP_CLEAR, "()", Encoding.SHOP_PRICE, "(currency:\"du.Codes$CurrencyCodec\"cents:J)")
+                .message("du.Shop$Clear", Encoding.SHOP_CLEAR, "()|", Encoding.SHOP_PRICE, "(currency:\"du.Codes$CurrencyCodec\"cents:J)|")
                 .alias("shop$Clear")
-                .message("du.Shop$Print", MessageCodecs.unencodable("Shop.Print", "Shop.Print -> Print.to -> OutputStream", "OutputStream has no encoding"), ".", Encoding.LOCALE, "\"du.Codes$LocaleCodec\"")
+                .message("du.Shop$Print", MessageCodecs.unencodable("Shop.Print", "Shop.Print -> Print.to -> OutputStream", "OutputStream has no encoding"), ".", Encoding.LOCALE, "\"du.Codes$LocaleCodec\"|")
                 .alias("shop$Print")
-                .message("du.Shop$Ask", Encoding.SHOP_ASK_OF_LIST_OF_STRING, "(what:[T)", MessageCodecs.unencodable("the reply to Shop.Ask", "the reply to Shop.Ask -> OutputStream", "OutputStream has no encoding"), ".")
+                .message("du.Shop$Ask", Encoding.SHOP_ASK_OF_LIST_OF_STRING, "(what:[T)|", MessageCodecs.unencodable("the reply to Shop.Ask", "the reply to Shop.Ask -> OutputStream", "OutputStream has no encoding"), ".")
                 .alias("shop$Ask")
                 .build();
     }

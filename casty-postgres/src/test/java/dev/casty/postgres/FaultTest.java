@@ -359,10 +359,8 @@ class FaultTest {
     @Test
     @Slow
     void aKeyIsNotReadWhileItsCommitIsInDoubt() {
-        try (var open = journal()
-                .timeout(Duration.ofSeconds(3))
-                .lease(Duration.ofHours(1))
-                .open()) {
+        try (var open =
+                WithoutActors.open(journal().timeout(Duration.ofSeconds(3)).lease(Duration.ofHours(1)))) {
             append(open, "/a", 1, Kind.CHANGE, "one").join();
             configure("SET synchronous_standby_names = 'nobody'");
             CompletableFuture<?> heldBack;
@@ -375,10 +373,10 @@ class FaultTest {
 
                 assertThatThrownBy(() -> open.read("/a")).isInstanceOf(JournalUnavailableException.class);
                 assertThat(open.read("/b").entries()).isEmpty();
-                assertThat(Integer.parseInt(new Sql(server.url(), schema)
-                                .value("SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep'")))
+                assertThat(new Sql(server.url(), schema)
+                                .run("SELECT query FROM pg_stat_activity WHERE wait_event = 'SyncRep'"))
                         .as("abandoned backends are terminated")
-                        .isLessThanOrEqualTo(1);
+                        .hasSizeLessThanOrEqualTo(1);
                 heldBack = open.readAsync("/a");
             } finally {
                 configure("RESET synchronous_standby_names");

@@ -82,11 +82,8 @@ class StallTest {
             }
         };
         source.setURL(sql.url());
-        try (var open = PostgresJournal.of(source)
-                .schema(sql.schema())
-                .timeout(TIMEOUT)
-                .readers(1)
-                .open()) {
+        try (var open = WithoutActors.open(
+                PostgresJournal.of(source).schema(sql.schema()).timeout(TIMEOUT).readers(1))) {
             Eventually.holds(() -> assertThat(hasFailed).isTrue());
 
             assertThat(open.readAsync("/a")).succeedsWithin(Eventually.LIMIT);

@@ -8,6 +8,7 @@ import dev.casty.codec.Packer;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.durable.parts.StoredMessage;
 import dev.casty.runtime.durable.signature.Signatures;
+import dev.casty.runtime.durable.signature.TypeShape;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.MessageCodecs;
 import io.netty.buffer.ByteBufUtil;
@@ -98,6 +99,6 @@ public final class KeyedMessages {
         var current = type.codecs().signature(MessageCodecs.numberOfStored(type, stored.className()));
         return !stored.signature().equals(current)
                 && Signatures.hasMarks(stored.signature())
-                && !Signatures.parse(stored.signature()).mayContainRefs();
+                && !TypeShape.mayContainRefs(Signatures.parse(stored.signature()));
     }
 }

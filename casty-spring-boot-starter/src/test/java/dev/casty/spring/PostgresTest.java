@@ -107,12 +107,12 @@ class PostgresTest {
 
     /** Creates the tables as Flyway does from {@code db/casty-postgres}. */
     private static void createOldTables(String schema) throws SQLException {
-        execute("CREATE SCHEMA " + schema + "; SET search_path = " + schema + ";" + shipped("V0.1__casty_actors.sql")
-                + shipped("V0.2__casty_states.sql"));
+        execute("CREATE SCHEMA " + schema + "; SET search_path = " + schema + ";"
+                + shipped("casty-postgres/V0.1__casty_actors.sql") + shipped("casty-postgres/V0.2__casty_states.sql"));
     }
 
     private static String shipped(String file) {
-        try (var script = PostgresJournal.class.getResourceAsStream("/db/casty-postgres/" + file)) {
+        try (var script = PostgresJournal.class.getResourceAsStream("/db/" + file)) {
             return new String(Objects.requireNonNull(script).readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -145,6 +145,7 @@ class PostgresTest {
     @ExtendWith(OutputCaptureExtension.class)
     void theApplicationStartsAlthoughTheUpgradeIsRefused(CapturedOutput output) throws SQLException {
         createOldTables("managed");
+        execute("SET search_path = managed;" + shipped("casty-events/R__casty_events.sql"));
         execute("CREATE ROLE app LOGIN; GRANT USAGE ON SCHEMA managed TO app;"
                 + " GRANT ALL ON ALL TABLES IN SCHEMA managed TO app");
 

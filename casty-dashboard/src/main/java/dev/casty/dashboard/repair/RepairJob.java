@@ -67,7 +67,7 @@ final class RepairJob {
     }
 
     private void end(RepairResult result, @Nullable Throwable failure, AuditLog audit) {
-        if (result.skipped() > 0 && "erase".equals(request.get("action"))) {
+        if (failure == null && result.skipped() > 0 && "erase".equals(request.get("action"))) {
             note = () -> "nothing is stored under this name";
         }
         Map<String, @Nullable Object> json;

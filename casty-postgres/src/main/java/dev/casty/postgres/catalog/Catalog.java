@@ -45,6 +45,7 @@ public final class Catalog implements AutoCloseable {
         """;
 
     /** Detects a table that was truncated, or recreated by an earlier release. */
+    @SuppressWarnings("InlineFormatString") // too long to inline
     private static final String IF_EMPTIED = """
          AND stale_since IS DISTINCT FROM '-infinity' AND NOT EXISTS (SELECT FROM %s) AND EXISTS (
             SELECT FROM unnest(?::text[]) AS prefix,

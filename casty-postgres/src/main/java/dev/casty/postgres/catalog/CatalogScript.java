@@ -19,6 +19,7 @@ public final class CatalogScript {
     /** An index on a table of this size takes about a second to build, during which writers wait. */
     private static final long MAX_INDEXED_BYTES = 64 << 20;
 
+    @SuppressWarnings("InlineFormatString") // too long to inline
     private static final String SCRIPT = """
         DECLARE
             earlier_timeout text := current_setting('lock_timeout');
@@ -34,6 +35,7 @@ public final class CatalogScript {
         END
         """;
 
+    @SuppressWarnings("InlineFormatString") // too long to inline
     private static final String BUILD_IF_SMALL = """
         IF pg_relation_size(%s) > %d THEN
             RAISE WARNING USING MESSAGE = %s;

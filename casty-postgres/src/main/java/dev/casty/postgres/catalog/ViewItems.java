@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  * recreates it, so that the backfill covers all actors.
  */
 record ViewItems(ViewTable view, Tables tables) {
+    @SuppressWarnings("InlineFormatString") // too long to inline
     private static final String CREATE = """
         CREATE TABLE IF NOT EXISTS %s (
             key text COLLATE "C" PRIMARY KEY REFERENCES %s ON DELETE CASCADE,
@@ -28,6 +29,7 @@ record ViewItems(ViewTable view, Tables tables) {
      * A backfill skips the rows of the current version, so if there are any, a column was dropped and they must go. The
      * search for them precedes the exclusive lock.
      */
+    @SuppressWarnings("InlineFormatString") // too long to inline
     private static final String ADD_COLUMNS = """
         IF EXISTS (SELECT FROM %1$s WHERE version = %2$d) THEN
             TRUNCATE %1$s;
@@ -38,6 +40,7 @@ record ViewItems(ViewTable view, Tables tables) {
         """;
 
     /** The constraint disappears when the actors' table is dropped for a restore, and the rows are then too new. */
+    @SuppressWarnings("InlineFormatString") // too long to inline
     private static final String ADD_FOREIGN_KEY = """
         TRUNCATE %1$s;
         %2$s;

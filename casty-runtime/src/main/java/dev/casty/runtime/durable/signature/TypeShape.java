@@ -17,8 +17,8 @@ public sealed interface TypeShape {
     String label();
 
     /** Whether a value may contain a ref, whose encoding depends on where the value is stored. */
-    default boolean mayContainRefs() {
-        return mayContainRefs(this, new HashSet<>());
+    static boolean mayContainRefs(TypeShape type) {
+        return mayContainRefs(type, new HashSet<>());
     }
 
     private static boolean mayContainRefs(TypeShape type, Set<Composite> visited) {

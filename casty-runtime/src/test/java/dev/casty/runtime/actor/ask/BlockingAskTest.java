@@ -244,6 +244,7 @@ class BlockingAskTest {
 
     @Test
     void exactlyOneOfAReplyAndATimeoutWins() {
+        raceReplyAndTimeOut(); // initializes the classes, which would count toward Lincheck's limit for one invocation
         Lincheck.runConcurrentTest(Depth.scaled(100), BlockingAskTest::raceReplyAndTimeOut);
     }
 
