@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 class PackageSizeTest {
     private static final int MAX_FILES = 35;
 
-    /** Can't move to an internal package, because {@code dev.casty.spi} must not depend on one. */
-    private static final Path SPI_HELPER = Path.of("dev/casty/spi/Alike.java");
+    /** These can't move to an internal package, because {@code dev.casty.spi} must not depend on one. */
+    private static final List<String> SPI_HELPERS = List.of("dev/casty/spi/Alike.java", "dev/casty/spi/SeenNames.java");
 
     @Test
     void onlyPublicApiTakesAPackageAbove35Files() throws IOException {
@@ -39,8 +39,9 @@ class PackageSizeTest {
 
     private static int countImmovable(List<Path> files) {
         return (int) files.stream()
-                .filter(each ->
-                        each.endsWith("package-info.java") || each.endsWith(SPI_HELPER) || declaresPublicType(each))
+                .filter(each -> each.endsWith("package-info.java")
+                        || SPI_HELPERS.stream().anyMatch(each::endsWith)
+                        || declaresPublicType(each))
                 .count();
     }
 

@@ -32,7 +32,9 @@ class GoldenStateTest {
     /** The format without type signatures. */
     private static final String FIRST = "keepsake.txt";
     /** The format with type signatures. */
-    private static final String LAST = "keepsake-signed.txt";
+    private static final String SIGNED = "keepsake-signed.txt";
+    /** The format whose signatures have marks. */
+    private static final String LAST = "keepsake-marked.txt";
 
     private static final String KEY = "/keepsake";
     private static final int LAYERS = 3;
@@ -80,8 +82,8 @@ class GoldenStateTest {
         return Files.readAllLines(file);
     }
 
-    /** Removes the signatures from a line, as older versions do by skipping them. */
-    private static String unsigned(String line) {
+    /** Removes up to that many keys {@code @} from a line, as older versions do by skipping or replacing them. */
+    private static String withoutSignatures(String line, int limit) {
         int start = line.indexOf('\t') + 1;
         var payload = HexFormat.of().parseHex(line.substring(start));
         var in = new Unpacker(Unpooled.wrappedBuffer(payload));
@@ -92,7 +94,7 @@ class GoldenStateTest {
             int begin = in.offset();
             boolean isSignature = in.unpackKey().equals("@");
             in.skip();
-            if (!isSignature) {
+            if (!isSignature || count - left - kept == limit) {
                 out.writeBytes(payload, begin, in.offset() - begin);
                 kept++;
             }
@@ -127,7 +129,7 @@ class GoldenStateTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FIRST, LAST})
+    @ValueSource(strings = {FIRST, SIGNED, LAST})
     void theStateOfAnEarlierBuildIsRecoveredWithAllItsBehaviors(String file) throws IOException {
         try (var system = open(with(golden(file)))) {
             var keepsake = keepsake(system);
@@ -155,6 +157,9 @@ class GoldenStateTest {
 
     @Test
     void theFormatIsUnchangedApartFromSignatures() throws IOException {
-        assertThat(golden(LAST).stream().map(GoldenStateTest::unsigned)).isEqualTo(golden(FIRST));
+        assertThat(golden(LAST).stream().map(each -> withoutSignatures(each, 1)))
+                .isEqualTo(golden(SIGNED));
+        assertThat(golden(LAST).stream().map(each -> withoutSignatures(each, 2)))
+                .isEqualTo(golden(FIRST));
     }
 }

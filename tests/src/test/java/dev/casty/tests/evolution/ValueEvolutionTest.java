@@ -47,7 +47,7 @@ class ValueEvolutionTest extends Evolution {
     }
 
     @Test
-    void theNextSnapshotDropsARemovedComponent() {
+    void theNextSnapshotDiscardsADroppedComponent() {
         version("""
             record Line(int quantity, String note) {}
             Line line;
@@ -55,7 +55,7 @@ class ValueEvolutionTest extends Evolution {
             String show() { return ""; }
             """).run(journal, "go");
         var without = version("""
-            record Line(int quantity) {}
+            @Dropped("note") record Line(int quantity) {}
             Line line;
             String text = "";
             void act(String what) { text = what.repeat(5000); }
@@ -129,7 +129,7 @@ class ValueEvolutionTest extends Evolution {
         before.run(journal, "pot"); // edits, and no whole map or list
 
         assertThat(version("""
-            record Line(@StableName("quantity") long pieces) {}
+            @Dropped("note") record Line(@StableName("quantity") long pieces) {}
             Map<String, Line> items = new LinkedHashMap<>();
             List<Line> row = new ArrayList<>();
             void act(String what) { items.remove(what); }

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The tables, indexes and SQL views follow the program, while reports, backups and administrators use the database. */
 @Slow
+@SuppressWarnings("try") // a lock or a system is only held
 class CatalogTest {
     private static final String DEBTOR = """
         @Actor @Durable @Keyed("debtor") @Emits(Debtor.Charged.class) @EventLog

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Requests work between nodes of either wire protocol. A simulated node fails on an item that it doesn't know. */
 class MixedProtocolsTest {
-    private static final int SHOPS = 12;
+    private static final int SHOPS = 40; // enough that every node owns one
 
     private static void run(boolean sharesJournal, Consumer<ClusterSimulation> test) {
         Seeds.forEach(Depth.of(1, 1, 50), seed -> {

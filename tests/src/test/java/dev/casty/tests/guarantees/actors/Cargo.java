@@ -1,11 +1,16 @@
 package dev.casty.tests.guarantees.actors;
 
+import dev.casty.annotation.Dropped;
 import dev.casty.tests.guarantees.execution.Recorder;
 import dev.casty.tests.guarantees.program.Command;
 import dev.casty.tests.guarantees.trace.Observation.Carried;
 import org.jspecify.annotations.Nullable;
 
-/** The value that travels with an effect. The trace shows whether it keeps its meaning in every release. */
+/**
+ * The value that travels with an effect. The trace shows whether it keeps its meaning in every release. Each release drops the
+ * component that only the other has, because a handler that replaces a stored cargo would otherwise fail.
+ */
+@Dropped("origin")
 record Cargo(int effect, int amount, String text, @Nullable String note) {
     private static final int KILOBYTE = 1_024;
 

@@ -36,7 +36,7 @@ final class Changes {
         sources.replace("Cargo", "int amount", "long amount");
         sources.replace("Cargo", "String text", "@StableName(\"text\") String contents");
         sources.replace("Cargo", "\\btext\\.", "contents.");
-        sources.replace("Cargo", "record Cargo", "@Dropped(\"note\") $0");
+        sources.replace("Cargo", "@Dropped\\(\"origin\"\\)", "@Dropped(\"note\")");
         sources.replace("Cargo", "@Nullable String note", "java.util.Optional<String> origin");
         sources.replace("Cargo", "remark\\)", "java.util.Optional.ofNullable($0)");
     }
