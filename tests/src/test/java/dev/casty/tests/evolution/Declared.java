@@ -116,7 +116,7 @@ abstract class Declared implements RandomType {
                     .map(each -> each.declaration(""))
                     .collect(Collectors.joining(
                             ", ",
-                            name.annotation() + "record " + name + "(",
+                            name.annotation() + components.dropped() + "record " + name + "(",
                             ")" + clause("implements", permittedBy) + " { " + name + " { " + defaults + "} }")));
         }
     }

@@ -3,6 +3,7 @@ package dev.casty.tests.evolution;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The fields of a random actor, or the components of one of its records. */
@@ -31,6 +32,7 @@ final class Members {
     }
 
     private final List<Member> all = new ArrayList<>();
+    private final List<Member> removed = new ArrayList<>();
     private final boolean isKey;
 
     /**
@@ -49,6 +51,15 @@ final class Members {
         return all;
     }
 
+    /** Returns the annotation that discards the stored values of the removed members. */
+    String dropped() {
+        return removed.isEmpty()
+                ? ""
+                : removed.stream()
+                        .map(each -> "\"" + each.name().stored() + "\"")
+                        .collect(Collectors.joining(", ", "@Dropped({", "}) "));
+    }
+
     void change(RandomActorSource actor) {
         var random = actor.random();
         int way = random.nextInt(8);
@@ -60,7 +71,11 @@ final class Members {
         switch (way) {
             case 2 -> Collections.shuffle(all, random);
             case 3 -> one.name().change(actor.newName("f"));
-            case 4 -> all.removeIf(each -> each.equals(one) && !isKey);
+            case 4 -> {
+                if (!isKey && all.remove(one)) {
+                    removed.add(one);
+                }
+            }
             default -> one.kind().change(actor);
         }
     }

@@ -14,6 +14,10 @@ final class Name {
         current = other;
     }
 
+    String stored() {
+        return first;
+    }
+
     /** Returns the annotation that keeps the original name as the stored name. */
     String annotation() {
         return current.equals(first) ? "" : "@StableName(\"" + first + "\") ";
