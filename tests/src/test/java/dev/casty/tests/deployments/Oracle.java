@@ -175,7 +175,7 @@ final class Oracle {
         hasTriedErasure = true;
     }
 
-    /** What counts is whether a part was sensitive when it was stored, or is for the release that erases. */
+    /** A value must be erased if the writing release or the erasing release marks it as sensitive. */
     synchronized void erased(Program eraser) {
         isErased = true;
         state = state.cleared(sensitive);

@@ -14,7 +14,7 @@ enum Write {
     COPY,
     /** Changes one component, in a copy of its record. */
     MODIFY,
-    /** Creates an element of a collection, or the value of another field, anew. */
+    /** Creates a new element of a collection, or a new value for any other field. */
     REPLACE,
     /** Clears the sensitive parts that the release has, and calls {@code erase}. */
     ERASE;

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What a database must contain after the requests that were acknowledged. It uses no code of Casty. Thread-safe. */
+/** The expected database contents after the acknowledged requests, computed without Casty. Thread-safe. */
 final class Model {
     private final Map<String, Account> accounts = new TreeMap<>();
     private final List<Event> log = new ArrayList<>();

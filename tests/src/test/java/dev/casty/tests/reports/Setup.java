@@ -4,7 +4,7 @@ import java.util.List;
 
 /** How a program is operated. Any four consecutive seeds combine both kinds of connection with both kinds of projection. */
 record Setup(boolean isPooled, boolean usesJpa, int nodes, Tables tables) {
-    /** Who creates Casty's tables. */
+    /** The way in which Casty's tables are created. */
     enum Tables {
         AUTOMATIC,
 
