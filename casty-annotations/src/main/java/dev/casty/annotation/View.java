@@ -24,8 +24,9 @@ import java.lang.annotation.Target;
  * null or an empty optional is not listed. The components may be strings, booleans, {@code int}, {@code long},
  * {@code double}, enums, {@code BigDecimal}, {@code Instant}, {@code LocalDate} and {@code UUID}.
  *
- * <p>The method runs after each handler that has changed a field, and the handler fails if it throws. It also runs on
- * instances that were restored without their hooks, so it must depend only on the key and the persisted fields.
+ * <p>The method runs after each handler that has changed a field, and the handler fails if its change makes the
+ * method throw. It also runs on restored instances before any hook, so it must depend only on the key and the persisted
+ * fields.
  *
  * @since 0.1.0
  */

@@ -88,6 +88,16 @@ public final class ViewColumn {
         };
     }
 
+    /** Returns whether a component's value can be {@linkplain #store stored}. */
+    public boolean fits(Object value) {
+        try {
+            store(value);
+            return true;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
     private String checked(String text) {
         int max = isIndexed ? MAX_INDEXED_BYTES : MAX_TEXT_BYTES;
         if (text.indexOf(0) >= 0 || KeyWriter.hasUnpairedSurrogate(text)) {

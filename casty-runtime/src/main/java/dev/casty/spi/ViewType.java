@@ -82,6 +82,16 @@ public abstract class ViewType<A, T> {
      * @throws IllegalArgumentException if a value can't be stored
      */
     public final @Nullable List<@Nullable Object> values(A actor) {
+        var values = components(actor);
+        if (values == null) {
+            return null;
+        }
+        Arrays.setAll(values, column -> columns.get(column).store(values[column]));
+        return Arrays.asList(values);
+    }
+
+    /** Returns the unchecked components of an actor's row, or null if it is not listed. */
+    public final @Nullable Object @Nullable [] components(A actor) {
         T row;
         try {
             row = rowOf(actor);
@@ -90,12 +100,7 @@ public abstract class ViewType<A, T> {
         } catch (Exception e) {
             throw new IllegalStateException("the @View method failed: " + e, e);
         }
-        if (row == null) {
-            return null;
-        }
-        var values = split(row);
-        Arrays.setAll(values, column -> columns.get(column).store(values[column]));
-        return Arrays.asList(values);
+        return row == null ? null : split(row);
     }
 
     /** Creates a row from stored values. */

@@ -45,8 +45,8 @@ final class TrackedView implements Upkeep.Derived {
     private volatile long startedAtNanos;
     private volatile long retryAtNanos = System.nanoTime();
 
-    /** Whether this release has tried the actors that an earlier one has left out. */
-    private volatile boolean hasRetriedOmissions;
+    /** The actors that were left out before this process's last pass, which has therefore tried them. */
+    private volatile Set<String> retried = Set.of();
 
     /** Since when a backfill has been needed, or null. */
     private volatile @Nullable Instant staleSince;
@@ -121,6 +121,10 @@ final class TrackedView implements Upkeep.Derived {
         var status = registry.check(connection, parts.subject(), "");
         var omitted = ViewBackfill.omitted(connection, table);
         boolean isComplete = parts.isComplete(status);
+        if (isComplete && omitted.size() > Omissions.MAX_ACTORS) {
+            registry.invalidate(connection, parts.subject());
+            isComplete = false;
+        }
         omissions.addKnown(omitted);
         staleSince = isComplete ? null : Objects.requireNonNullElseGet(staleSince, Instant::now);
         if (isComplete) {
@@ -131,7 +135,7 @@ final class TrackedView implements Upkeep.Derived {
             return Set.of();
         }
         var needs = Upkeep.Need.of(status);
-        if (needs.isEmpty() && isComplete && !omitted.isEmpty() && !hasRetriedOmissions) {
+        if (needs.isEmpty() && isComplete && !retried.containsAll(omitted)) {
             needs.add(Upkeep.Need.RECENT_CHANGES);
         }
         if (audit.isDue()) {
@@ -151,9 +155,10 @@ final class TrackedView implements Upkeep.Derived {
         if (table.lacksColumns()) {
             return;
         }
+        var omitted = Set.copyOf(ViewBackfill.omitted(connection, table));
         try {
             if (registry.backfill(connection, parts.subject(), need, since -> rewrite(connection, since))) {
-                hasRetriedOmissions = true;
+                retried = omitted;
                 failures.remove(need);
             }
         } catch (StateException e) {

@@ -61,7 +61,7 @@ final class ViewBackfill implements Backfill.Target<ViewBackfill.Row> {
         WITH marked AS MATERIALIZED (
             SELECT name, part, EXISTS (SELECT FROM %s WHERE key = substr(part, 2) OFFSET 0)
                 OR NOT EXISTS (SELECT FROM {actor} WHERE key = substr(part, 2) OFFSET 0) AS is_resolved
-            FROM {view} WHERE name = ? AND part > '!' AND part < '#'
+            FROM {view} WHERE name = ? AND part > '!' AND part < '#' ORDER BY part LIMIT 1000
         ), resolved AS (
             DELETE FROM {view} v USING marked m WHERE m.is_resolved AND (v.name, v.part) = (m.name, m.part)
         )
@@ -84,7 +84,7 @@ final class ViewBackfill implements Backfill.Target<ViewBackfill.Row> {
         this.source = source;
     }
 
-    /** Returns the keys of the actors that a backfill has left out, and that still have no row. */
+    /** Returns the keys of up to 1,000 actors that were left out, and that still have no row. */
     static List<String> omitted(DatabaseConnection connection, ViewTable table) throws SQLException {
         return connection.query(
                 OMITTED.formatted(table.placeholder()),

@@ -217,6 +217,16 @@ public final class ViewRegistry {
                 subject.sorted());
     }
 
+    /** Makes a subject incomplete until the rows of all actors have been checked. */
+    void invalidate(DatabaseConnection connection, Subject subject) throws SQLException {
+        connection.update(
+                "UPDATE {view} SET stale_since = '-infinity', epoch = epoch + 1 WHERE (name, part) IN (SELECT name,"
+                        + " part FROM {view} WHERE name = ? AND part = ANY (?::text[]) ORDER BY part COLLATE \"C\" FOR"
+                        + " UPDATE)",
+                subject.name(),
+                subject.sorted());
+    }
+
     /** Records a finished backfill, unless the part has become stale again in the meantime. */
     private void complete(DatabaseConnection connection, Subject subject, Part part) throws SQLException {
         connection.update(

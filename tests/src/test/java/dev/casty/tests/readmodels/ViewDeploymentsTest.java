@@ -38,9 +38,12 @@ class ViewDeploymentsTest {
             record Move(String city) {}
             record Leave() {}
             record Forget() {}
+            record Visit() {}
             String city;
+            int visits;
             Member(int number) {}
             @On int move(Move move) { city = move.city(); return 0; }
+            @On int visit(Visit visit) { return ++visits; }
             @On int forget(Forget forget) { city = null; return 0; }
             @On int leave(Leave leave, MemberContext ctx) { ctx.deleteState(); return 0; }
             %s
@@ -50,6 +53,7 @@ class ViewDeploymentsTest {
     private static final String COMMANDS = """
         case "move" -> MemberRef.of(system, Integer.parseInt(words[1])).ask(new Member.Move(words[2]), Duration.ofSeconds(30));
         case "leave" -> MemberRef.of(system, Integer.parseInt(words[1])).ask(new Member.Leave());
+        case "visit" -> MemberRef.of(system, Integer.parseInt(words[1])).ask(new Member.Visit());
         case "forget" -> MemberRef.of(system, Integer.parseInt(words[1])).ask(new Member.Forget());
         case "fill" -> java.util.stream.IntStream.range(0, Integer.parseInt(words[1]))
                 .mapToObj(each -> MemberRef.of(system, each).askAsync(new Member.Move("Rome"), Duration.ofMinutes(1)))
@@ -266,8 +270,17 @@ class ViewDeploymentsTest {
         }
         try (var system = first.as(start)) {
             assertThat(first.run(system, "count Rome")).isEqualTo("1");
+            assertThat(first.run(system, "visit 2")).isEqualTo("1");
+            assertThat(first.run(system, "visit 3")).isEqualTo("1");
+            for (var each : List.of("move 1 " + "y".repeat(2_000), "move 2 " + "y".repeat(2_000), "forget 2")) {
+                assertThatThrownBy(() -> first.run(system, each)).hasStackTraceContaining("ViewType");
+            }
+            assertThat(first.run(system, "visit 2")).isEqualTo("2");
+            assertThat(first.run(system, "count Rome")).isEqualTo("1");
             assertThat(warnings(system)).singleElement().asString().contains("leaves out", "/member-2", "/member-3");
             List.of("move 2 Rome", "leave 3").forEach(each -> first.run(system, each));
+            assertThatThrownBy(() -> first.run(system, "move 2 " + "x".repeat(2_000)))
+                    .hasStackTraceContaining("at most 1000 bytes");
             assertThat(first.run(system, "count Rome")).isEqualTo("2");
             await().atMost(TIMEOUT).until(() -> warnings(system).isEmpty());
         }
@@ -283,6 +296,23 @@ class ViewDeploymentsTest {
         var journal = new MemoryJournal();
         assertBadValuesAffectOnlyTheirActors(
                 () -> ActorSystem.builder().journal(journal).build());
+    }
+
+    @Test
+    void aChangeToAnActorWithoutARowRemovesItsOutdatedRowAndReportsIt() {
+        deploy(first, run -> run.apply("fill 2"));
+        deploy(plain, run -> run.apply("forget 1"));
+        // Hides the change from the backfill, so that only the actor's own commit can correct the row.
+        schema.execute("UPDATE casty_actor SET changed_at = changed_at - interval '1 hour'");
+        try (var system = first.as(schema::start)) {
+            first.run(system, "visit 1");
+            assertThat(first.run(system, "count Rome")).isEqualTo("1");
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(warnings(system))
+                            .singleElement()
+                            .asString()
+                            .contains("/member-1"));
+        }
     }
 
     @Test

@@ -26,8 +26,6 @@ class GeneratedReportsTest {
         int runs = Depth.of(2, 2, 400);
         var seeds = LongStream.iterate(Seeds.first(), each -> each + 1)
                 .filter(each -> isAffordable(Setup.of(each)))
-                // An actor with such a value refuses other changes too, which the oracle reports.
-                .filter(each -> !ProgramGenerator.generate(each).mayStoreUnlistableValue())
                 .limit(runs)
                 .boxed()
                 .toList();

@@ -26,6 +26,15 @@ public final class SideRows {
         )
         """;
 
+    /** Lists the actors without a row in the registry, as a backfill does. */
+    @SuppressWarnings("InlineFormatString") // too long to inline
+    private static final String OMISSIONS = """
+        , out_%s AS (
+            INSERT INTO {view} (name, part, writers) SELECT ?, '!' || unnest(?::text[]), '{}' FROM batch
+            ON CONFLICT DO NOTHING RETURNING 1
+        )
+        """;
+
     private final List<Object> parameters = new ArrayList<>();
     private String sql;
 
@@ -46,20 +55,32 @@ public final class SideRows {
         var keys = new ArrayList<String>();
         var rows = new ArrayList<@Nullable List<@Nullable Object>>();
         var cleared = new ArrayList<String>();
+        var omitted = new ArrayList<String>();
         boolean lacksColumns = table.lacksColumns();
         for (var run : runs) {
             var row = run.attachments().row();
             if (row != null && row.view().name().equals(table.view().name())) {
-                keys.add(run.key());
-                rows.add(row.values());
+                if (row.isOmitted()) {
+                    omitted.add(run.key());
+                } else {
+                    keys.add(run.key());
+                    rows.add(row.values());
+                }
                 if (lacksColumns || row.values() == null || run.attachments().erases()) {
                     cleared.add(run.key());
                 }
             }
         }
+        if (!omitted.isEmpty()) {
+            sql += OMISSIONS.formatted(table.table());
+            parameters.add(table.view().name());
+            parameters.add(omitted.toArray(String[]::new));
+        }
         if (!cleared.isEmpty()) {
-            sql += ", old_%1$s AS (DELETE FROM %2$s USING batch WHERE key = ANY (?::text[]) RETURNING 1)"
-                    .formatted(table.table(), table.placeholder());
+            // A backfill also locks the registry's entry before the row.
+            var afterOmissions = omitted.isEmpty() ? "" : " AND (SELECT count(*) FROM out_" + table.table() + ") >= 0";
+            sql += ", old_%1$s AS (DELETE FROM %2$s USING batch WHERE key = ANY (?::text[])%3$s RETURNING 1)"
+                    .formatted(table.table(), table.placeholder(), afterOmissions);
             parameters.add(cleared.toArray(String[]::new));
         }
         if (!keys.isEmpty()) {

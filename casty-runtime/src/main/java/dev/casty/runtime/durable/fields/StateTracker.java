@@ -26,6 +26,7 @@ import dev.casty.runtime.storage.readmodel.LogRecord;
 import dev.casty.runtime.storage.readmodel.ViewRow;
 import dev.casty.spi.Restored;
 import dev.casty.spi.StateType;
+import dev.casty.spi.ViewType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -83,6 +84,8 @@ public final class StateTracker<A> {
     private boolean isRowUnwritten;
 
     private boolean erasesRow;
+
+    private UnfitValues unfit = UnfitValues.NONE;
 
     /** Whether a field that was added to the class has an initial value that the journal must get. */
     private boolean hasUnstoredValue;
@@ -270,9 +273,10 @@ public final class StateTracker<A> {
         // Undo the side effects of the behaviors' constructors, which were persisted when they first ran.
         reverts.forEach(Runnable::run);
         recorder.reset();
-        hasUnstoredValue = !isDeleted()
-                && fields.stream().anyMatch(FieldTracker::isStored)
-                && fields.stream().anyMatch(each -> !each.isStored() && !each.isZero(actor));
+        boolean hasStoredFields = !isDeleted() && fields.stream().anyMatch(FieldTracker::isStored);
+        hasUnstoredValue = hasStoredFields && fields.stream().anyMatch(each -> !each.isStored() && !each.isZero(actor));
+        var view = type.view();
+        unfit = view != null && hasStoredFields ? UnfitValues.of(view, actor) : UnfitValues.NONE;
         return stack;
     }
 
@@ -416,7 +420,8 @@ public final class StateTracker<A> {
         var changes = new ChangeEntry(own, all, EntryWriter.write(type, all, encoder), queryable(actor));
         boolean changesFields = !isTypeStored || isDeleted() || hasAny(fieldChanges);
         var view = changesFields ? type.view() : null;
-        var newRow = view == null ? null : new ViewRow(view, view.values(actor));
+        var nextUnfit = view == null || unfit.isEmpty() ? unfit : UnfitValues.of(view, actor);
+        var newRow = view == null ? null : rowAfterChange(view, actor, nextUnfit);
         if (reversion != null && changesFields) {
             reversion.update(fields, actor, nextUnknown);
         }
@@ -429,6 +434,7 @@ public final class StateTracker<A> {
         isTypeStored = true;
         namesClass = true;
         hasUnstoredValue = false;
+        unfit = nextUnfit;
         unknown = nextUnknown;
         isUnknownUnwritten |= touchesUnknown;
         if (newBehaviors != null) {
@@ -449,6 +455,13 @@ public final class StateTracker<A> {
             parts.accept();
         }
         return changes;
+    }
+
+    /** Throws if the change is the reason why the row can't be computed. */
+    private ViewRow rowAfterChange(ViewType<A, ?> view, A actor, UnfitValues nextUnfit) {
+        return !nextUnfit.isEmpty() && unfit.includes(nextUnfit)
+                ? ViewRow.omitted(view)
+                : new ViewRow(view, view.values(actor));
     }
 
     private UnknownData unknownAfter(A actor, @Nullable FieldChange @Nullable [] changed, byte @Nullable [] stack) {
@@ -476,14 +489,14 @@ public final class StateTracker<A> {
         });
     }
 
-    /** Makes the next entry replace the row completely. An actor whose row can't be computed keeps the one it has. */
+    /** Makes the next entry replace the row completely. An actor whose row can't be computed loses it. */
     public void rewriteRow(A actor) {
         var view = type.view();
         if (view != null) {
             try {
                 row = new ViewRow(view, view.values(actor));
             } catch (RuntimeException e) {
-                return;
+                row = ViewRow.omitted(view);
             }
             isRowUnwritten = true;
             erasesRow = true;

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +25,7 @@ public final class Omissions {
     private final String view;
     private final InstantSource clock;
     private final NavigableMap<String, Instant> since = new TreeMap<>();
+    private final Set<String> logged = new HashSet<>();
 
     public Omissions(String view, InstantSource clock) {
         this.view = view;
@@ -47,7 +49,8 @@ public final class Omissions {
     /** Adds actors by their journal keys, and logs those that are new. */
     public synchronized void add(Map<String, RowFailure> failures) {
         failures.forEach((key, failure) -> {
-            if (since.putIfAbsent(key, clock.instant()) == null) {
+            since.putIfAbsent(key, clock.instant());
+            if (logged.add(key)) {
                 LOG.warn(
                         "The view {} leaves out {}, so counts and sums lack it. Change or delete the actor, or fix the"
                                 + " view method",
@@ -58,7 +61,7 @@ public final class Omissions {
         });
     }
 
-    /** Adds actors whose failures an earlier scan has logged. */
+    /** Adds actors whose failures are not known in this process. */
     public synchronized void addKnown(Collection<String> keys) {
         keys.forEach(each -> since.putIfAbsent(each, clock.instant()));
     }
@@ -66,6 +69,7 @@ public final class Omissions {
     /** Forgets all other actors. */
     public synchronized void retain(Collection<String> keys) {
         since.keySet().retainAll(new HashSet<>(keys));
+        logged.retainAll(since.keySet());
     }
 
     public synchronized Optional<Health.Reason> health() {
