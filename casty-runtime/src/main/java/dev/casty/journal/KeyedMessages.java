@@ -7,6 +7,7 @@ import dev.casty.codec.CodecException;
 import dev.casty.codec.Packer;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.durable.parts.StoredMessage;
+import dev.casty.runtime.durable.raw.OriginalForm;
 import dev.casty.runtime.durable.signature.Signatures;
 import dev.casty.runtime.durable.signature.TypeShape;
 import dev.casty.spi.GeneratedRef;
@@ -76,7 +77,7 @@ public final class KeyedMessages {
      * Deserializes a message, and {@linkplain ActorContext#deliverTo delivers} it from a durable actor's handler. If
      * this method throws, nothing is delivered.
      *
-     * @throws CodecException if this program lacks the actor class, or can't read the key or the message
+     * @throws CodecException if this program lacks the actor class, or can't read the key or all of the message
      */
     public void deliver(Encoded encoded, ActorContext<?> sender) {
         var receiver = addresses.resolve(encoded.receiverType(), encoded.receiver());
@@ -85,14 +86,19 @@ public final class KeyedMessages {
         var delivering = sender.deliverTo(receiver);
         if (delivering.target() instanceof StoredMessage.Forwarder target && keepsItsForm(stored, receiver)) {
             target.forward(message, stored);
-        } else {
-            delivering.tellUntyped(message);
+            return;
         }
+        var original = OriginalForm.of(message);
+        if (original != null) {
+            throw new CodecException("a " + stored.simpleName() + " with a ref can't be delivered without losing its"
+                    + " component " + original.component() + ". Run a release that has that component");
+        }
+        delivering.tellUntyped(message);
     }
 
     /**
      * Encoding another release's message again would lose the components and marks that this release lacks. A ref has
-     * another form in a state than here, so a message that may contain one has to be encoded again nonetheless.
+     * another form in a state than here, so a message that may contain one can only be encoded again.
      */
     private static boolean keepsItsForm(StoredMessage stored, GeneratedRef receiver) {
         var type = receiver.actorType();

@@ -15,6 +15,7 @@ import dev.casty.tests.readmodels.TestSchema;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.BeforeAll;
@@ -30,6 +31,7 @@ class OutboxDeadLetterTest {
         @Actor @Durable @Keyed("payee")
         final class Payee {
             record Pay(%s) {}
+            record Refund(PayeeRef to%s) {}
             record Open() {}
             record Forget() {}
             record Get() {}
@@ -40,6 +42,7 @@ class OutboxDeadLetterTest {
                 if (!isOpen) throw new IllegalStateException("closed");
                 paid = pay.toString();
             }
+            @On void on(Refund refund) { paid = "refund" + refund.toString().contains("EUR"); }
             @On void on(Open open) { isOpen = true; }
             @On void on(Forget forget, PayeeContext ctx) { ctx.erase(); }
             @On String on(Get get) { return paid; }
@@ -57,7 +60,9 @@ class OutboxDeadLetterTest {
                     var outbox = dev.casty.postgres.PostgresOutbox.open(journal, sender);
                     var connection = java.sql.DriverManager.getConnection(words[1])) {
                 connection.setAutoCommit(false);
-                outbox.deliverTo(connection, PayeeRef.of(sender, words[3])).send(new Payee.Pay(500, "EUR", words[4]));
+                var payee = PayeeRef.of(sender, words[3]);
+                if (words[4].isEmpty()) outbox.deliverTo(connection, payee).send(new Payee.Refund(payee, "EUR"));
+                else outbox.deliverTo(connection, payee).send(new Payee.Pay(500, "EUR", words[4]));
                 connection.commit();
             } catch (java.sql.SQLException e) {
                 throw new IllegalStateException(e);
@@ -79,9 +84,11 @@ class OutboxDeadLetterTest {
 
     @BeforeAll
     static void compile() throws IOException {
-        earlier = Application.compile(folder, PAYEE.formatted("long cents"), COMMANDS);
+        earlier = Application.compile(folder, PAYEE.formatted("long cents", ""), COMMANDS);
         later = Application.compile(
-                folder, PAYEE.formatted("long cents, String currency, @Sensitive String payer"), COMMANDS + PAY);
+                folder,
+                PAYEE.formatted("long cents, String currency, @Sensitive String payer", ", String currency"),
+                COMMANDS + PAY);
     }
 
     @Test
@@ -91,6 +98,31 @@ class OutboxDeadLetterTest {
         run(earlier, system -> relay(system, 1));
 
         run(later, system -> assertThat(resend(system, "1")).isEqualTo("Pay[cents=500, currency=EUR, payer=Ada]"));
+    }
+
+    @Test
+    void aMessageWithARefWaitsForAReleaseThatHasAllOfItsComponents() {
+        pay("1", "");
+
+        run(
+                earlier,
+                system -> relayUntil(
+                        system,
+                        () -> schema.strings("SELECT error FROM casty_outbox").stream()
+                                .anyMatch(error -> String.valueOf(error).contains("its component currency"))));
+
+        schema.execute("UPDATE casty_outbox SET error = NULL");
+        run(
+                later,
+                system -> relayUntil(
+                        system, () -> later.as(() -> later.run(system, "get 1")).equals("refundtrue")));
+    }
+
+    private void relayUntil(ActorSystem system, Callable<Boolean> condition) {
+        try (var outbox = PostgresOutbox.open(journal, system)) {
+            outbox.startRelay();
+            SOON.until(condition);
+        }
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.Simulation;
+import dev.casty.tests.outage.CapturedLog;
 import dev.casty.tests.readmodels.Application;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,13 +26,19 @@ class UnknownDataTest {
             record Get() {}
             record History() {}
             record Quote() {}
+            record Tips() {}
+            record Shelf(List<Price> prices) {}
             record Credit(long cents%s) {}
             Map<String, Price> prices = new TreeMap<>();
             List<Price> history = new ArrayList<>();
+            Shelf shelf = new Shelf(List.of());
+            String tips = "";
             String padding = "";
             Credit voucher;
             boolean isStashing;
             boolean isOpen;
+            boolean isForwarding;
+            Price label;
             long credited;
             Wallet(String id) {}
             @On void on(Do order, WalletContext ctx) {
@@ -47,6 +54,11 @@ class UnknownDataTest {
                     case "pad" -> padding = order.key().repeat(20_000);
                     case "open" -> isOpen = true;
                     case "pay" -> ctx.deliverTo(WalletRef.of(ctx.system(), "payee")).send(credit());
+                    case "tip" -> ctx.deliverTo(WalletRef.of(ctx.system(), "payee")).send(tip());
+                    case "forward" -> isForwarding = true;
+                    case "label" -> label = price(500);
+                    case "shelve" -> shelf = new Shelf(List.of(price(500), price(1), price(500)));
+                    case "reverse" -> shelf = new Shelf(List.of(price(500), price(500), price(1)));
                     case "delete" -> ctx.deleteState();
                     default -> throw new IllegalArgumentException(order.what());
                 }
@@ -58,18 +70,29 @@ class UnknownDataTest {
                 if (!isOpen) throw new IllegalStateException("closed");
                 credited += credit.cents();
             }
+            @On String on(Tips question) { return tips; }
+            @On @Retry(maxAttempts = 12) void on(Tip tip, WalletContext ctx) {
+                if (isStashing) { ctx.stash(); return; }
+                if (!isOpen) throw new IllegalStateException("closed");
+                if (!isForwarding) tips += tip;
+                else ctx.deliverTo(WalletRef.of(ctx.system(), "waiter")).send(tip);
+            }
             @On String on(Get get) { return prices.values() + " " + history.size() + " " + credited + shown(); }
         }
         """;
     private static final String EARLIER = """
         %s record Price(long cents) {}
         static Price price(long cents) { return new Price(cents); }
+        record Tip(long cents) {}
+        static Tip tip() { return new Tip(3); }
         static Credit credit() { return new Credit(9); }
         void added() {}
         String shown() { return ""; }
         """;
     private static final String LATER = """
         record Price(long cents, String currency) {}
+        record Tip(long cents, String currency) {}
+        static Tip tip() { return new Tip(3, "JPY"); }
         long bonus;
         List<String> tags = new ArrayList<>();
         static Price price(long cents) { return new Price(cents, "JPY"); }
@@ -80,6 +103,7 @@ class UnknownDataTest {
     private static final String COMMANDS = """
         case "get" -> WalletRef.of(system, words[1]).ask(new Wallet.Get());
         case "history" -> WalletRef.of(system, words[1]).ask(new Wallet.History());
+        case "tips" -> WalletRef.of(system, words[1]).ask(new Wallet.Tips());
         case "quote" -> WalletRef.of(system, words[1]).once("quote").ask(new Wallet.Quote());
         case "do" -> { WalletRef.of(system, words[1]).ask(new Wallet.Do(words[2], words[words.length - 1])); yield ""; }
         """;
@@ -166,6 +190,54 @@ class UnknownDataTest {
         assertThat(run(later, "history a"))
                 .isEqualTo("[Price[cents=500, currency=null], Price[cents=500, currency=JPY], Price[cents=700,"
                         + " currency=JPY]]");
+    }
+
+    @Test
+    void equalElementsOfANestedListDoNotSwapTheirComponents() {
+        run(later, "do a shelve");
+
+        assertThatThrownBy(() -> run(earlier, "do a reverse")).hasMessageContainingAll("shelf", "currency");
+    }
+
+    @Test
+    void aComponentThatHandlersCannotSeeIsReported() {
+        run(later, "do a label");
+
+        try (var log = new CapturedLog()) {
+            run(earlier, "get a", "get b");
+            run(earlier, "get a");
+
+            assertThat(log.lines())
+                    .filteredOn(line -> line.contains("field label of app.Wallet"))
+                    .singleElement()
+                    .asString()
+                    .contains("WARN", "currency", "@Required");
+        }
+    }
+
+    @Test
+    void aDeliveryKeepsItsUnknownComponentInTheStash() {
+        run(later, "do a tip");
+
+        run(earlier, "do payee stash", "get a", "get a", "do payee open", "do payee stash");
+
+        assertThat(run(later, "get payee", "tips payee")).isEqualTo("Tip[cents=3, currency=JPY]");
+    }
+
+    @Test
+    void aForwardedDeliveryKeepsItsUnknownComponent() {
+        run(later, "do a tip");
+
+        run(
+                earlier,
+                "do waiter stash",
+                "do payee forward",
+                "do payee open",
+                "get a",
+                "do waiter open",
+                "do waiter stash");
+
+        assertThat(run(later, "get waiter", "tips waiter")).isEqualTo("Tip[cents=3, currency=JPY]");
     }
 
     @Test

@@ -5,6 +5,7 @@ import dev.casty.codec.CodecException;
 import dev.casty.runtime.durable.format.EntryWriter;
 import dev.casty.runtime.durable.raw.RequiredComponentException;
 import dev.casty.runtime.durable.raw.SensitiveComponents;
+import dev.casty.runtime.durable.raw.UnknownComponentLog;
 import dev.casty.runtime.durable.raw.UnknownComponents;
 import dev.casty.runtime.durable.signature.Mark;
 import dev.casty.runtime.durable.signature.MarkedType;
@@ -49,7 +50,11 @@ record UnknownData(SortedMap<String, StoredField> fields) {
             if (required != null) {
                 throw new RequiredComponentException("it", required);
             }
-            return components != null && components.find(field.whole()) != null;
+            var unknown = components == null ? null : components.find(field.whole());
+            if (unknown != null) {
+                UnknownComponentLog.report(label(name, type), unknown);
+            }
+            return unknown != null;
         } catch (CodecException e) {
             throw new StateException(label(name, type) + " can't be read back: " + e.getMessage(), e);
         }

@@ -111,11 +111,11 @@ public final class UnknownComponents {
             requireNone(types, before);
         }
         boolean isList = isOrdered && types.hasElements(before) && types.hasElements(after);
-        return (isList ? carryInOrder(before, after) : carry(types, before, after)).toBytes();
+        return (isList ? carryInOrder(types, before, after) : carry(types, before, after)).toBytes();
     }
 
-    private RawValue carryInOrder(RawValue stored, RawValue next) {
-        var element = types.child(0);
+    private RawValue carryInOrder(TypePair list, RawValue stored, RawValue next) {
+        var element = list.child(0);
         var before = stored.children();
         var after = next.children();
         var wanted = before.stream()
@@ -124,7 +124,7 @@ public final class UnknownComponents {
                 .collect(Collectors.toSet());
         var indexes = ListAlignment.find(identities(element, before), identities(element, after), wanted);
         if (indexes == null) {
-            requireNone(types, stored);
+            requireNone(list, stored);
         } else {
             indexes.forEach((old, index) -> after.set(index, carry(element, before.get(old), after.get(index))));
         }
@@ -151,7 +151,21 @@ public final class UnknownComponents {
         } else if (stored.type() != next.type()) {
             requireNone(type, stored);
         }
-        return type.hasParts(stored) ? carryParts(type, stored, next) : carryElements(type, stored, next);
+        if (type.hasParts(stored)) {
+            return carryParts(type, stored, next);
+        }
+        return hasEqualElements(type, stored) || hasEqualElements(type, next)
+                ? carryInOrder(type, stored, next)
+                : carryElements(type, stored, next);
+    }
+
+    /** Whether a nested collection must be a list, in which only their order tells equal elements apart. */
+    private boolean hasEqualElements(TypePair type, RawValue value) {
+        if (isErasing || !(type.stored() instanceof TypeShape.Elements)) {
+            return false;
+        }
+        var identities = identities(type.child(0), value.children());
+        return new HashSet<>(identities).size() < identities.size();
     }
 
     private RawValue carryParts(TypePair type, RawValue stored, RawValue next) {

@@ -1,0 +1,90 @@
+package dev.casty.runtime.durable.raw;
+
+import java.lang.ref.Reference;
+import java.lang.ref.ReferenceQueue;
+import java.lang.ref.WeakReference;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The stored form of a message that was decoded without its unknown components. A message that is stored again, because
+ * it is stashed, forwarded or scheduled, gets those components back.
+ *
+ * <p>The form is remembered for as long as the message is reachable. It belongs to the instance, because an equal message
+ * that a handler has created never had those components.
+ */
+public final class OriginalForm {
+    private static final Map<Instance, OriginalForm> FORMS = new ConcurrentHashMap<>();
+    private static final ReferenceQueue<Object> UNREACHABLE = new ReferenceQueue<>();
+
+    private final byte[] bytes;
+    private final String signature;
+    private final UnknownComponents components;
+
+    private OriginalForm(byte[] bytes, String signature, UnknownComponents components) {
+        this.bytes = bytes;
+        this.signature = signature;
+        this.components = components;
+    }
+
+    static void remember(Object message, byte[] bytes, String signature, UnknownComponents components) {
+        forgetUnreachable();
+        FORMS.put(new Instance(message, UNREACHABLE), new OriginalForm(bytes, signature, components));
+    }
+
+    /** Returns null if the message has no unknown component. Thread-safe. */
+    public static @Nullable OriginalForm of(Object message) {
+        if (FORMS.isEmpty()) {
+            return null;
+        }
+        forgetUnreachable();
+        return FORMS.get(new Instance(message, null));
+    }
+
+    private static void forgetUnreachable() {
+        for (Reference<?> each = UNREACHABLE.poll(); each != null; each = UNREACHABLE.poll()) {
+            FORMS.remove((Instance) each);
+        }
+    }
+
+    /** Returns the signature of the release that wrote the message. */
+    public String signature() {
+        return signature;
+    }
+
+    /** Returns the name of one of the unknown components. */
+    public String component() {
+        return String.valueOf(components.find(bytes));
+    }
+
+    /**
+     * Adds the unknown components to this release's encoding of the message. The result has the {@link #signature}.
+     *
+     * @throws dev.casty.codec.CodecException if the message has changed, so that one of them would be lost
+     */
+    public byte[] carryInto(byte[] encoded) {
+        return components.carry(bytes, encoded, false);
+    }
+
+    /** A weak reference that compares its referent by identity. */
+    private static final class Instance extends WeakReference<Object> {
+        private final int hash;
+
+        Instance(Object message, @Nullable ReferenceQueue<Object> queue) {
+            super(message, queue);
+            hash = System.identityHashCode(message);
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            var message = get();
+            return this == other || message != null && other instanceof Instance that && that.refersTo(message);
+        }
+
+        @Override
+        public int hashCode() {
+            return hash;
+        }
+    }
+}
