@@ -89,6 +89,11 @@ public final class EncodedSpec {
         return new EncodedSpec(type, new byte[0], bound);
     }
 
+    /** Whether the actor's name implies this spec, which therefore has no argument but the key. */
+    public boolean isImplied() {
+        return encoder != null;
+    }
+
     public void write(ByteBuf out) {
         writeString(out, type);
         out.writeBoolean(bound);

@@ -156,7 +156,7 @@ public final class SharedStateJournal implements StateJournal {
         if (owner != null && spec != null) {
             // The first change is the whole state, and a snapshot records the spec.
             boolean isFirstChange = withoutSpec.remove(key) && kind == Entry.Kind.CHANGE;
-            var entry = ShardedEntry.wrap(isFirstChange ? Entry.Kind.SNAPSHOT : kind, payload, spec);
+            var entry = ShardedEntry.wrapAppended(isFirstChange ? Entry.Kind.SNAPSHOT : kind, payload, spec);
             owner.append(key, sequence, entry, receipt);
         }
     }

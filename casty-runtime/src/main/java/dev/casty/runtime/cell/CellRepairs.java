@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** An operator's requests to an actor in memory. Each runs between two messages. The methods are thread-safe. */
 public final class CellRepairs {
@@ -70,6 +71,9 @@ public final class CellRepairs {
                 result.complete("it is not running");
                 return;
             }
+            if (erases) {
+                reportSensitiveFields(cell, persistence);
+            }
             var effects = CellEffects.of(cell, persistence);
             var erasure = erases ? effects.eraseAtEnd() : null;
             var committed = commit(effects);
@@ -106,6 +110,22 @@ public final class CellRepairs {
             }
         });
         return committed;
+    }
+
+    /** This is not a failure, because such a field may hold a placeholder, or a secret that the actor still needs. */
+    private static void reportSensitiveFields(Cell cell, Persistence persistence) {
+        var instance = cell.instanceIfAny();
+        var fields = instance == null || !persistence.exists()
+                ? List.of()
+                : persistence.state().sensitiveFields(instance);
+        if (!fields.isEmpty()) {
+            LoggerFactory.getLogger(Erasure.class)
+                    .warn(
+                            "The erasure of {} has kept the current @Sensitive values of the fields {}. If they are"
+                                    + " personal data, clear them in a handler that calls ctx.erase()",
+                            cell.path(),
+                            fields);
+        }
     }
 
     private static String outcomeOf(Erasure erasure, Persistence persistence) {

@@ -5,9 +5,11 @@ import dev.casty.journal.Entry;
 import dev.casty.runtime.durable.fields.StateTracker;
 import dev.casty.runtime.durable.format.StateEncoder;
 import dev.casty.runtime.durable.parts.StateParts;
+import dev.casty.runtime.durable.raw.SensitiveComponents;
 import dev.casty.spi.StateType;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,6 +71,15 @@ public final class LoadedState {
     /** Returns the names of the stored fields that the class lacks. */
     public List<String> unknownFields() {
         return tracker == null ? List.of() : tracker.unknownFields();
+    }
+
+    /** Returns the names of an instance's fields that have a sensitive value. */
+    public List<String> sensitiveFields(Object instance) {
+        return IntStream.range(0, type.size())
+                .filter(field -> SensitiveComponents.areIn(
+                        encode(out -> type.write(instance, field, out.ofField())), type.signature(field)))
+                .mapToObj(field -> type.key(field).name())
+                .toList();
     }
 
     /** Whether SQL can query the state. */

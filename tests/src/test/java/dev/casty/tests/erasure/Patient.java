@@ -39,6 +39,10 @@ final class Patient {
     record Describe() {}
 
     String name = "";
+
+    @Sensitive
+    String card = "";
+
     List<String> aliases = new ArrayList<>();
     long fees;
     int visits;
@@ -51,6 +55,7 @@ final class Patient {
     String admit(Admit admit, PatientContext ctx) {
         name = admit.name();
         aliases.add(name);
+        card = "4711";
         fees += 100;
         ctx.emit(new Admitted(name, 100));
         ctx.deliverTo(ctx.self()).send(new Visit(name));
@@ -87,6 +92,7 @@ final class Patient {
     @On
     void erase(Erase erase, PatientContext ctx) {
         name = "";
+        card = "";
         aliases.clear();
         ctx.erase();
         if (erase.deletes()) {

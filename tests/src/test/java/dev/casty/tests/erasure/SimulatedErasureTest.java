@@ -15,6 +15,7 @@ import dev.casty.journal.MemoryJournal;
 import dev.casty.stream.Logged;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.Simulation;
+import dev.casty.tests.outage.CapturedLog;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -136,6 +137,26 @@ class SimulatedErasureTest {
             assertThat(sim.await(operations.erase("erasure.patient-1")))
                     .isEqualTo(new RepairResult(1, 0, 0, List.of()));
         });
+    }
+
+    @Test
+    void anOperatorIsWarnedOfSensitiveFieldsThatStillHaveValues() {
+        try (var log = new CapturedLog()) {
+            Simulation.run(1, new MemoryJournal(), sim -> {
+                var operations = sim.system().inspector().operations();
+                patient(sim.system()).ask(new Patient.Admit(NAME));
+                sim.await(operations.erase("erasure.patient-1"));
+
+                patient(sim.system()).ask(new Patient.Erase(false));
+                sim.await(operations.erase("erasure.patient-1"));
+            });
+
+            assertThat(log.lines())
+                    .filteredOn(line -> line.contains("current @Sensitive values"))
+                    .singleElement()
+                    .asString()
+                    .contains("[card]");
+        }
     }
 
     @Test

@@ -153,7 +153,7 @@ public final class ReplicatedJournal implements StateJournal {
             } else if (spec == null) {
                 receipt.failed(strategy.superseded(key));
             } else {
-                var entry = ShardedEntry.wrap(kind, payload, spec);
+                var entry = ShardedEntry.wrapAppended(kind, payload, spec);
                 strategy.append(
                         new StateReplication.StateChange(key, name, sequence, entry, tokenOf(key), merged, receipt));
             }

@@ -94,6 +94,17 @@ record RawValue(ValueType type, byte[] bytes, int start, int length) {
         };
     }
 
+    /** Whether this is null, zero, or a string, collection or map of length zero. */
+    boolean isEmpty() {
+        return switch (type) {
+            case NIL -> true;
+            case ARRAY, MAP -> readHeader(reader()) == 0;
+            case STRING -> reader().unpackString().isEmpty();
+            case BINARY -> reader().unpackBinary().length == 0;
+            default -> isZero();
+        };
+    }
+
     byte[] toBytes() {
         return Arrays.copyOfRange(bytes, start, start + length);
     }

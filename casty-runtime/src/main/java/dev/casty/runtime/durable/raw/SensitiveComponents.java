@@ -3,6 +3,7 @@ package dev.casty.runtime.durable.raw;
 import dev.casty.runtime.durable.signature.Mark;
 import dev.casty.runtime.durable.signature.MarkedType;
 import java.util.LinkedHashMap;
+import java.util.stream.IntStream;
 
 /**
  * Removes the sensitive components from a stored value, and leaves all other bytes as they are. A component is sensitive
@@ -20,6 +21,26 @@ public final class SensitiveComponents {
         var types = new TypePair(
                 MarkedType.parse(stored).shape(), MarkedType.parse(current).shape());
         return erase(types, RawValue.parse(value)).toBytes();
+    }
+
+    /** Whether a value is sensitive and not empty, or has such a component. */
+    public static boolean areIn(byte[] value, String signature) {
+        var type = MarkedType.parse(signature);
+        return areIn(new TypePair(type.shape(), type.shape()), RawValue.parse(value), type.is(Mark.SENSITIVE));
+    }
+
+    private static boolean areIn(TypePair type, RawValue value, boolean isSensitive) {
+        if (type.hasParts(value)) {
+            return value.parts().entrySet().stream()
+                    .anyMatch(each -> areIn(
+                            type.part(each.getKey()),
+                            each.getValue(),
+                            isSensitive || type.is(each.getKey(), Mark.SENSITIVE)));
+        } else if (!type.hasElements(value)) {
+            return isSensitive && !value.isEmpty();
+        }
+        var children = value.children();
+        return IntStream.range(0, children.size()).anyMatch(i -> areIn(type.child(i), children.get(i), isSensitive));
     }
 
     static RawValue erase(TypePair type, RawValue value) {

@@ -1,0 +1,70 @@
+package dev.casty.tests.erasure;
+
+import static dev.casty.tests.erasure.Markers.NAME;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.casty.annotation.Actor;
+import dev.casty.annotation.Durable;
+import dev.casty.annotation.On;
+import dev.casty.annotation.RequestRetention;
+import dev.casty.cluster.ClusterScope;
+import dev.casty.cluster.ClusterSystem;
+import dev.casty.testkit.SharedMemoryJournal;
+import dev.casty.tests.patience.PatientCluster;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** A cluster stores an actor's constructor arguments with its state, but not with its tombstone. */
+class ClusterTombstoneTest {
+    @Actor
+    @Durable
+    @RequestRetention(time = "1h")
+    static final class Guest {
+        record Visit() {}
+
+        record Forget() {}
+
+        final transient String name;
+        int visits;
+
+        Guest(String name) {
+            this.name = name;
+        }
+
+        @On
+        String visit(Visit visit) {
+            return name + " " + ++visits;
+        }
+
+        @On
+        void forget(Forget forget, ClusterTombstoneTest_GuestContext ctx) {
+            ctx.erase();
+            ctx.deleteState();
+        }
+    }
+
+    private final SharedMemoryJournal journal = new SharedMemoryJournal();
+
+    @Test
+    void anErasedActorLeavesNoConstructorArgument() {
+        withGuest(NAME, guest -> guest.once("first").ask(new Guest.Visit()));
+        assertThat(Markers.in(journal)).isNotEmpty();
+
+        withGuest(NAME, guest -> guest.once("last").ask(new Guest.Forget()));
+
+        assertThat(Markers.in(journal)).isEmpty();
+        withGuest("Ada", guest -> {
+            assertThat(guest.ask(new Guest.Visit())).isEqualTo("Ada 1");
+            guest.once("last").ask(new Guest.Forget()); // a repetition, which the tombstone has remembered
+            assertThat(guest.ask(new Guest.Visit())).isEqualTo("Ada 2");
+        });
+    }
+
+    private void withGuest(String name, Consumer<ClusterTombstoneTest_GuestRef> work) {
+        try (var node =
+                ClusterSystem.start(PatientCluster.config().journal(journal).build())) {
+            work.accept(
+                    node.actor("guest", ClusterTombstoneTest_GuestRef.spec(name).scope(ClusterScope.cluster())));
+        }
+    }
+}
