@@ -16,6 +16,7 @@ import dev.casty.runtime.durable.format.FormatGuard;
 import dev.casty.runtime.durable.format.PartChanges;
 import dev.casty.runtime.durable.format.StateDelta;
 import dev.casty.runtime.durable.format.StateEncoder;
+import dev.casty.runtime.durable.format.StateSchema;
 import dev.casty.runtime.durable.json.JsonState;
 import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.durable.signature.JoinedSignatures;
@@ -614,7 +615,7 @@ public final class StateTracker<A> {
 
     private byte[] withoutFields(boolean hasType, @Nullable PartChanges changes) {
         return EntryWriter.write(
-                type,
+                StateSchema.of(type),
                 type.revertsTo(),
                 new StateDelta(new FieldChange[fields.size()], null, hasType, false, changes),
                 encoder);

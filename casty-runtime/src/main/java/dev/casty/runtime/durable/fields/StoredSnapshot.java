@@ -1,13 +1,12 @@
 package dev.casty.runtime.durable.fields;
 
-import dev.casty.codec.Packer;
-import dev.casty.codec.Unpacker;
+import dev.casty.codec.Key;
 import dev.casty.runtime.durable.format.EntryWriter;
 import dev.casty.runtime.durable.format.FieldChange;
 import dev.casty.runtime.durable.format.PartChanges;
 import dev.casty.runtime.durable.format.StateDelta;
 import dev.casty.runtime.durable.format.StateEncoder;
-import dev.casty.spi.Detection;
+import dev.casty.runtime.durable.format.StateSchema;
 import dev.casty.spi.StateType;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,20 +15,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes a snapshot whose fields are not those of the actor's class, because they belong to an earlier version or
- * include unknown ones. It describes them to the {@link EntryWriter}, which reads no instance.
+ * include unknown ones.
  */
-final class StoredSnapshot extends StateType<Object> {
-    private final String name;
-    private final List<String> signatures;
-    private final String behaviorSignature;
-
-    private StoredSnapshot(String name, List<String> fields, List<String> signatures, String behaviorSignature) {
-        super(fields.toArray(String[]::new));
-        this.name = name;
-        this.signatures = signatures;
-        this.behaviorSignature = behaviorSignature;
-    }
-
+record StoredSnapshot(String name, List<String> fields, List<String> signatures, String behaviorSignature)
+        implements StateSchema {
     /** Edits are written as they are, because only a field's own class applies them reliably. */
     static byte[] encode(
             String className,
@@ -59,8 +48,8 @@ final class StoredSnapshot extends StateType<Object> {
     }
 
     @Override
-    public String name() {
-        return name;
+    public Key key(int field) {
+        return Key.of(fields.get(field));
     }
 
     @Override
@@ -69,22 +58,7 @@ final class StoredSnapshot extends StateType<Object> {
     }
 
     @Override
-    public String behaviorSignature() {
-        return behaviorSignature;
-    }
-
-    @Override
-    public Detection detection(int field) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public void write(Object actor, int field, Packer out) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public void read(Object actor, int field, Unpacker in) {
-        throw new UnsupportedOperationException();
+    public boolean isCustom() {
+        return fields.contains(StateType.CUSTOM);
     }
 }

@@ -76,17 +76,17 @@ public final class EntryWriter {
     }
 
     public static byte[] write(StateType<?> type, StateDelta delta, StateEncoder encoder) {
-        return write(type, type.version(), delta, encoder);
+        return write(StateSchema.of(type), type.version(), delta, encoder);
     }
 
     /** Encodes an entry for a state of the given version. */
-    public static byte[] write(StateType<?> type, int version, StateDelta delta, StateEncoder encoder) {
+    public static byte[] write(StateSchema type, int version, StateDelta delta, StateEncoder encoder) {
         var changes = delta.fields();
         var stack = delta.behaviors();
         int edits = count(changes, true);
         var signatures = delta.hasSignatures() ? signatures(type, changes, stack != null) : JoinedSignatures.NONE;
         boolean isSigned = !signatures.types().isEmpty();
-        boolean isCustom = type.numberOf(StateType.CUSTOM) >= 0;
+        boolean isCustom = type.isCustom();
         var parts = delta.parts();
         int reservedKeys = (delta.hasType() ? 1 : 0)
                 + (!isSigned ? 0 : isCustom ? 1 : keys(signatures))
@@ -147,7 +147,7 @@ public final class EntryWriter {
 
     /** Concatenates the signatures of the values that are written in full. */
     private static JoinedSignatures signatures(
-            StateType<?> type, @Nullable FieldChange[] changes, boolean hasBehaviors) {
+            StateSchema type, @Nullable FieldChange[] changes, boolean hasBehaviors) {
         var all = new ArrayList<String>();
         for (int field = 0; field < changes.length; field++) {
             var change = changes[field];
@@ -169,7 +169,7 @@ public final class EntryWriter {
         return count;
     }
 
-    private static void write(StateType<?> type, @Nullable FieldChange[] changes, boolean edits, Packer out) {
+    private static void write(StateSchema type, @Nullable FieldChange[] changes, boolean edits, Packer out) {
         for (int field = 0; field < changes.length; field++) {
             var change = changes[field];
             if (change != null && change.isEdits() == edits) {
