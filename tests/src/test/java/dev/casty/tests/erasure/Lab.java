@@ -17,7 +17,16 @@ final class Lab {
     @Sensitive
     record Plain(String name) {}
 
-    record Fee(long cents) {}
+    /** Rejects every placeholder for its sensitive component. */
+    record Fee(@Sensitive String iban, long cents) {
+        Fee {
+            if (!iban.startsWith("DE")) {
+                throw new IllegalArgumentException("not an IBAN");
+            }
+        }
+    }
+
+    record Tip(long cents) {}
 
     record Open() {}
 
@@ -33,6 +42,12 @@ final class Lab {
             throw new IllegalStateException("closed");
         }
         fees += fee.cents();
+    }
+
+    @On
+    @Retry(maxAttempts = 1)
+    void tip(Tip tip) {
+        fee(new Fee("DE", tip.cents()));
     }
 
     /** Returns the fees so far. */

@@ -28,7 +28,7 @@ final class Patient {
 
     record Recall(String name) {}
 
-    record Pay(long cents) {}
+    record Pay(long cents, boolean hasIban) {}
 
     record Echo(String text) {}
 
@@ -81,7 +81,12 @@ final class Patient {
 
     @On
     void pay(Pay pay, PatientContext ctx) {
-        ctx.deliverTo(LabRef.of(ctx.system(), "paid")).send(new Lab.Fee(pay.cents()));
+        var lab = ctx.deliverTo(LabRef.of(ctx.system(), "paid"));
+        if (pay.hasIban()) {
+            lab.send(new Lab.Fee("DE02", pay.cents()));
+        } else {
+            lab.send(new Lab.Tip(pay.cents()));
+        }
     }
 
     @On

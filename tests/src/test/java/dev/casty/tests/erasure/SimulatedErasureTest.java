@@ -19,6 +19,8 @@ import dev.casty.tests.outage.CapturedLog;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SimulatedErasureTest {
     private static final Duration SETTLED = Duration.ofMinutes(1);
@@ -116,12 +118,13 @@ class SimulatedErasureTest {
         });
     }
 
-    @Test
-    void aDeadLetterWithoutSensitiveComponentsCanStillBeResent() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDeadLetterThatHasNoSensitiveComponentOrNeedsItCanStillBeResent(boolean hasIban) {
         Simulation.run(1, new MemoryJournal(), sim -> {
             var operations = sim.system().inspector().operations();
             var lab = LabRef.of(sim.system(), "paid");
-            patient(sim.system()).ask(new Patient.Pay(500));
+            patient(sim.system()).ask(new Patient.Pay(500, hasIban));
             sim.advance(SETTLED);
 
             assertThat(sim.await(operations.erase("erasure.patient-1")).problems())

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.journal.MemoryJournal;
+import dev.casty.testkit.ClusterSimulation;
+import dev.casty.testkit.Release;
 import dev.casty.testkit.Simulation;
 import dev.casty.tests.outage.CapturedLog;
 import dev.casty.tests.readmodels.Application;
@@ -12,9 +14,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A release that is rolled back to keeps the fields and components that it lacks, or refuses to lose them. */
 class UnknownDataTest {
@@ -158,6 +165,55 @@ class UnknownDataTest {
         writeUntilASnapshot(earlier);
 
         assertThat(run(later, "get a")).isEqualTo(WRITTEN);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theySurviveFailoversDuringARollback(boolean hasSharedJournal) {
+        Consumer<ClusterSimulation> test = sim -> {
+            deploy(sim, later);
+            later.run(sim.node(0), "do a price x");
+            later.run(sim.node(1), "do a price y");
+
+            deploy(sim, earlier);
+            for (int i = 0; i < PADDINGS; i++) {
+                earlier.run(sim.node(i % sim.size()), "do a pad " + i);
+                if (i % 13 == 0) {
+                    sim.kill(i % sim.size());
+                    sim.restart(i % sim.size());
+                    sim.advance(Duration.ofSeconds(20));
+                }
+            }
+            deploy(sim, later);
+
+            assertThat(later.run(sim.node(2), "get a")).isEqualTo(WRITTEN);
+        };
+        if (hasSharedJournal) {
+            ClusterSimulation.runWithSharedJournal(1, 3, test);
+        } else {
+            ClusterSimulation.run(1, 3, test);
+        }
+    }
+
+    private static void deploy(ClusterSimulation sim, Application release) {
+        for (int node = 0; node < sim.size(); node++) {
+            sim.deploy(node, release.as(Release::current));
+        }
+    }
+
+    @Test
+    void anUnknownFieldWithHundredsOfComponentsSurvivesToo(@TempDir Path folder) throws IOException {
+        var components = IntStream.range(0, 200)
+                .mapToObj(each -> "Long anOptionalAmountWithALongName" + each)
+                .collect(Collectors.joining(", "));
+        var field = "record Wide(%s) {} List<Wide> wide = new ArrayList<>();".formatted(components);
+        var filling = LATER.replace("bonus += 5;", "wide.add(null);").replace("+ tags;", "+ wide;");
+        var wide = Application.compile(folder, ACTORS.formatted("", filling + field, ", String currency"), COMMANDS);
+        run(wide, "do a price x");
+
+        writeUntilASnapshot(earlier);
+
+        assertThat(run(wide, "get a")).endsWith("[null]");
     }
 
     @Test
