@@ -7,6 +7,7 @@ import dev.casty.codec.CodecException;
 import dev.casty.codec.Key;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -17,6 +18,7 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -125,11 +127,19 @@ public abstract class StateType<A> {
 
     /** Checks that a field has survived being reverted and migrated again. */
     protected static void requireRestored(String field, @Nullable Object value, @Nullable Object restored) {
-        if (!Objects.deepEquals(value, restored)) {
+        if (!Objects.deepEquals(comparable(value), comparable(restored))) {
             throw new IllegalStateException("the value of " + field
                     + " would change if it were reverted and migrated again. Use such a value only after the"
                     + " @Revert method has been removed");
         }
+    }
+
+    /** An {@code ArrayDeque} or a {@code PriorityQueue} is equal only to itself. */
+    private static @Nullable Object comparable(@Nullable Object value) {
+        if (value instanceof PriorityQueue<?> queue) {
+            return queue.stream().collect(Collectors.groupingBy(each -> each, Collectors.counting()));
+        }
+        return value instanceof Queue<?> queue ? new ArrayList<>(queue) : value;
     }
 
     /** Returns the fields that {@code @Queryable} exposes, or null if there are none. */

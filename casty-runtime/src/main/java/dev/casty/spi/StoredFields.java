@@ -33,4 +33,14 @@ public interface StoredFields {
 
     /** Adds a field to the state, replacing any field with the same name. */
     void put(String field, String signature, Consumer<Packer> value);
+
+    /**
+     * Like {@link #put(String, String, Consumer)}, for a value with collections whose order is significant.
+     *
+     * @param orders a letter for each array, collection and map in the signature: {@code o} if it is ordered, otherwise
+     *     {@code u}
+     */
+    default void put(String field, String signature, String orders, Consumer<Packer> value) {
+        put(field, signature, value);
+    }
 }

@@ -33,6 +33,7 @@ class MigrationChecksTest {
                 switch (order.what()) {
                     case "visit" -> visits++;
                     case "erase" -> ctx.erase();
+                    case "forget" -> { /* clear */ ctx.erase(); }
                     case "add" -> { %4$s }
                     default -> {}
                 }
@@ -65,8 +66,9 @@ class MigrationChecksTest {
         record V2(long cents, long overdraftCents) {}
         @Migrate(from = 1) static V2 toCents(V1 old) { return new V2(old.euros() * 100L, %s * 100L); }
         """;
-    private static final List<String> CLASSES =
-            List.of("Faulty", "Exact", "Lossy", "Basket", "Area", "Account", "Careful");
+    private static final String PLAN = "record Plan(Set<Integer> tags, List<Integer> steps) {}";
+    private static final List<String> CLASSES = List.of(
+            "Faulty", "Exact", "Lossy", "Basket", "Area", "Account", "Careful", "Loan", "Jobs", "Tasks", "Client");
 
     private static Application first;
     private static Application withOverdraft;
@@ -92,16 +94,37 @@ class MigrationChecksTest {
                         """
                         record Line(java.math.BigDecimal price) {}
                         List<Line> lines = new ArrayList<>();
-                        String note = "";
+                        @Sensitive String note = "";
                         """,
                         "lines.add(new Line(new java.math.BigDecimal(value))); note = \"for-ada\";",
                         "lines.size() + note")
-                + ACTOR.formatted("Area", "", "int width; int height;", "height = 4;", "width + \"x\" + height");
+                + ACTOR.formatted("Area", "", "int width; int height;", "height = 4;", "width + \"x\" + height")
+                + ACTOR.formatted(
+                        "Jobs",
+                        "",
+                        PLAN + "Deque<Integer> queue = new ArrayDeque<>(); Plan plan = new Plan(Set.of(), List.of());",
+                        """
+                        switch (value) {
+                            case "queue" -> queue.addAll(List.of(2, 1));
+                            case "steps" -> plan = new Plan(Set.of(), List.of(2, 1));
+                            default -> plan = new Plan(new LinkedHashSet<>(List.of(2, 1)), List.of(1, 2));
+                        }
+                        """,
+                        "queue")
+                + ACTOR.formatted("Tasks", "", "Deque<Integer> queue = new ArrayDeque<>();", "queue.add(2);", "queue")
+                + ACTOR.formatted(
+                        "Client",
+                        "",
+                        "record Bill(@Sensitive String payer, String memo, double euros) {} List<Bill> bills = new"
+                                + " ArrayList<>();",
+                        "bills.add(new Bill(\"Lovelace\", \"birthday\", 12.75));",
+                        "bills");
     }
 
     private static String accounts(String field, String shown) {
         return ACTOR.formatted("Account", "", "int euros;" + field, "euros++;", shown)
-                + ACTOR.formatted("Careful", "", "int euros;" + field, "euros++;", shown);
+                + ACTOR.formatted("Careful", "", "int euros;" + field, "euros++;", shown)
+                + ACTOR.formatted("Loan", "", "int euros;" + field, "euros++;", shown);
     }
 
     private static String migratingActors() {
@@ -146,7 +169,47 @@ class MigrationChecksTest {
                                 "@Defaulted(\"overdraft\") record V1(int euros, Integer overdraft) {}",
                                 "Objects.requireNonNullElse(old.overdraft(), 100)"),
                         add,
-                        "overdraftCents");
+                        "overdraftCents")
+                + ACTOR.formatted("Loan", VERSION_2, """
+                    int euros;
+                    long overdraftCents;
+                    @Defaulted("overdraft") record V1(Integer overdraft) {}
+                    record V2(long overdraftCents) {}
+                    @Migrate(from = 1) static V2 toCents(V1 old) {
+                        return new V2(Objects.requireNonNullElse(old.overdraft(), 100) * 100L);
+                    }
+                    """, "", "overdraftCents")
+                + ACTOR.formatted("Jobs", VERSION_2, PLAN + """
+                    Set<Integer> queue = new TreeSet<>();
+                    Plan plan;
+                    record V1(Deque<Integer> queue, Plan plan) {}
+                    record V2(Set<Integer> queue, Plan plan) {}
+                    @Migrate(from = 1) static V2 sort(V1 old) {
+                        var steps = old.plan().steps().stream().sorted().toList();
+                        return new V2(new TreeSet<>(old.queue()), new Plan(new TreeSet<>(old.plan().tags()), steps));
+                    }
+                    @Revert(to = 1) static V1 toQueue(V2 state) { return new V1(new ArrayDeque<>(state.queue()), state.plan()); }
+                    """, "queue.add(3);", "queue")
+                + ACTOR.formatted("Tasks", VERSION_2, """
+                    Deque<Integer> queue = new ArrayDeque<>();
+                    record State(Deque<Integer> queue) {}
+                    @Migrate(from = 1) static State copy(State old) { return new State(new ArrayDeque<>(old.queue())); }
+                    @Revert(to = 1) static State sort(State state) { return new State(new ArrayDeque<>(new TreeSet<>(state.queue()))); }
+                    """, "queue.add(Integer.valueOf(value));", "queue")
+                + ACTOR.formatted("Client", VERSION_2, """
+                    record OldBill(String payer, String memo, double euros) {}
+                    record Bill(String memo, long cents) {}
+                    List<Bill> bills = new ArrayList<>();
+                    record V1(List<OldBill> bills) {}
+                    record V2(List<Bill> bills) {}
+                    @Migrate(from = 1) static V2 toCents(V1 old) {
+                        return new V2(old.bills().stream().map(each -> new Bill(each.memo(), (long) each.euros() * 100)).toList());
+                    }
+                    @Revert(to = 1) static V1 toEuros(V2 state) {
+                        return new V1(state.bills().stream().map(each -> new OldBill("", each.memo(), each.cents() / 100.0)).toList());
+                    }
+                    """, "bills.removeLast(); ctx.erase();", "bills")
+                        .replace("/* clear */", "bills.replaceAll(each -> new Bill(\"\", each.cents()));");
     }
 
     private static Application compile(Path folder, String classes, List<String> actors) throws IOException {
@@ -244,7 +307,7 @@ class MigrationChecksTest {
     }
 
     @Test
-    void anErasureRemovesWhatOnlyThePreviousReleaseCanSee() {
+    void anErasureRemovesAnOriginalThatWasStoredAsSensitive() {
         run(first, "Basket add 1.5");
         run(migrating, "Basket visit");
         assertThat(stored("/Basket-ada")).contains("for-ada");
@@ -252,6 +315,66 @@ class MigrationChecksTest {
         run(migrating, "Basket visit", "Basket erase");
 
         assertThat(stored("/Basket-ada")).contains("lines").doesNotContain("for-ada");
+    }
+
+    @Test
+    void anErasureKeepsAnOriginalThatIsNotSensitive() {
+        run(first, "Faulty add 12.75");
+
+        run(migrating, "Faulty erase", "Faulty visit");
+
+        assertThat(run(first, "Faulty get")).isEqualTo("12.75");
+    }
+
+    @Test
+    void anErasureReplacesOnlyTheSensitiveAndTheClearedPartsOfAnOriginal() {
+        run(first, "Client add");
+        run(migrating, "Client visit");
+        assertThat(stored("/Client-ada")).contains("Lovelace");
+
+        run(migrating, "Client forget", "Client visit");
+
+        assertThat(stored("/Client-ada")).doesNotContain("Lovelace", "birthday");
+        assertThat(run(first, "Client get")).isEqualTo("[Bill[payer=, memo=, euros=12.75]]");
+    }
+
+    @Test
+    void anErasureFailsIfTheOriginalElementsCannotBeMatchedWithTheRemainingOnes() {
+        run(first, "Client add", "Client add");
+
+        assertRefused("Client add", "the stored value of bills would change");
+
+        assertThat(run(first, "Client get")).contains("12.75], Bill[");
+    }
+
+    @Test
+    void aRollbackRestoresTheOrderOfAQueue() {
+        run(first, "Jobs add queue");
+
+        assertThat(check("Jobs").problems()).singleElement().asString().contains("value of queue would change");
+        assertThat(run(migrating, "Jobs visit")).isEqualTo("[1, 2]");
+        assertRefused("Jobs add", "the stored value of queue would change");
+
+        assertThat(run(first, "Jobs get")).isEqualTo("[2, 1]");
+    }
+
+    @Test
+    void theOrderOfANestedListCountsButNotThatOfASet() {
+        run(first, "Jobs add tags");
+        assertThat(check("Jobs").isComplete()).isTrue();
+
+        run(first, "Jobs add steps");
+        assertThat(check("Jobs").problems()).singleElement().asString().contains("value of plan would change");
+    }
+
+    @Test
+    void aQueueCanBeChangedUnlessRevertingWouldReorderIt() {
+        run(first, "Tasks add");
+
+        run(migrating, "Tasks add 3");
+        assertRefused("Tasks add 1", "the value of queue would change");
+
+        assertThat(run(first, "Tasks get")).isEqualTo("[2, 3]");
     }
 
     @Test
@@ -295,6 +418,13 @@ class MigrationChecksTest {
 
         assertThat(check("Careful").isComplete()).isTrue();
         assertThat(run(migrating, "Careful get")).isEqualTo("10000");
+    }
+
+    @Test
+    void aMigrationRunsWithoutAnyOfItsFieldsIfAllAreDefaulted() {
+        run(first, "Loan add");
+
+        assertThat(run(migrating, "Loan get")).isEqualTo("10000");
     }
 
     @Test

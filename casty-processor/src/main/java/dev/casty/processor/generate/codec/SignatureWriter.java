@@ -51,6 +51,9 @@ public final class SignatureWriter {
     private static final char BOXED = '?';
     private static final char DEFAULTED = '=';
 
+    private static final char ORDERED = 'o';
+    private static final char UNORDERED = 'u';
+
     private static final Map<String, String> VALUES = Map.ofEntries(
             entry("boolean", "Z"),
             entry("byte", "B"),
@@ -86,6 +89,7 @@ public final class SignatureWriter {
     private final TypeTable types;
     private final StringBuilder text = new StringBuilder();
     private final StringBuilder marks = new StringBuilder("|");
+    private final StringBuilder orders = new StringBuilder();
     /** The numbers of the records and sealed types seen so far. A repeated type is written as a back reference. */
     private final Map<TypeName, Integer> backReferences = new HashMap<>();
 
@@ -107,6 +111,16 @@ public final class SignatureWriter {
         }
         writer.write(type);
         return writer.text();
+    }
+
+    /**
+     * Returns which collections in a type's signature are ordered, as {@code StoredFields.put} takes it, or empty if none is.
+     * The signature itself doesn't distinguish a list from a set.
+     */
+    public static Optional<String> orders(TypeTable types, TypeName type) {
+        var writer = new SignatureWriter(types);
+        writer.write(type);
+        return Optional.of(writer.orders.toString()).filter(each -> each.indexOf(ORDERED) >= 0);
     }
 
     /**
@@ -234,6 +248,7 @@ public final class SignatureWriter {
                     text.append('X');
                 } else {
                     text.append('[');
+                    orders.append(ORDERED);
                     write(component);
                 }
             }
@@ -262,6 +277,9 @@ public final class SignatureWriter {
             case Plain plain when !JdkTypes.isContainer(plain.name()) -> value(type);
             case Plain container -> {
                 text.append(JdkTypes.isMap(container.name()) ? '{' : JdkTypes.isOptional(container.name()) ? '?' : '[');
+                if (!JdkTypes.isOptional(container.name())) {
+                    orders.append(JdkTypes.isOrdered(container.name()) ? ORDERED : UNORDERED);
+                }
                 container.arguments().forEach(this::write);
             }
             default -> text.append(UNKNOWN);

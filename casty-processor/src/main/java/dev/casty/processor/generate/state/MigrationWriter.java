@@ -201,9 +201,12 @@ final class MigrationWriter {
 
     private void put(Component field, CodeBlock value, MethodSpec.Builder method) {
         method.addStatement(
-                "fields.put($S, $S, out -> $L)",
+                "fields.put($S, $S, $Lout -> $L)",
                 field.stableName(),
                 signature(field),
+                SignatureWriter.orders(actor.types(), field.type())
+                        .map(each -> CodeBlock.of("$S, ", each))
+                        .orElse(CodeBlock.of("")),
                 values.write(field.type(), value));
     }
 

@@ -115,6 +115,11 @@ public final class JdkTypes {
         return MAPS.contains(name);
     }
 
+    /** Returns whether a collection or map of this type has an order that its user has chosen. */
+    public static boolean isOrdered(ClassName name) {
+        return isCollection(name) && name.simpleName().matches(".*(List|Deque)|Queue|(Linked|Sequenced).*");
+    }
+
     /** Returns whether the type is {@code Map} or {@code Set}, which identify their entries by key. */
     public static boolean isKeyed(ClassName name) {
         return name.equals(MAP) || name.equals(SET);

@@ -2,9 +2,17 @@ package dev.casty.runtime.durable.fields;
 
 import dev.casty.StateException;
 import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.durable.raw.ErasureMerge;
+import dev.casty.runtime.durable.raw.SensitiveComponents;
+import dev.casty.runtime.durable.signature.Mark;
+import dev.casty.runtime.durable.signature.MarkedType;
+import dev.casty.runtime.durable.signature.Signatures;
 import dev.casty.spi.StateType;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,12 +20,14 @@ import org.jspecify.annotations.Nullable;
  * would destroy the value that a rollback needs.
  *
  * @param version the version that has the field
- * @param original the stored value, or null if the state lacks the field
+ * @param stored the field as it is written back, with its stored marks, or null if the state lacks it
+ * @param original the same value in the type that the migration takes
  * @param reverted what the round trip turns it into, or null if it removes the field
  */
 record RevertLoss(
         int version,
         String field,
+        @Nullable StoredField stored,
         @Nullable StoredField original,
         @Nullable StoredField reverted) {
 
@@ -29,6 +39,7 @@ record RevertLoss(
         var losses = new ArrayList<RevertLoss>();
         var state = stored.migratedTo(version);
         for (int from = version; from < type.version(); from++) {
+            var asStored = Map.copyOf(state.fields());
             var before = state.copy();
             state.migrate(from);
             if (type.reencode(from, before)) {
@@ -38,12 +49,17 @@ record RevertLoss(
                     losses.add(new RevertLoss(
                             from,
                             field,
+                            whole(asStored.get(field)),
                             before.fields().get(field),
                             after.fields().get(field)));
                 }
             }
         }
         return losses;
+    }
+
+    private static @Nullable StoredField whole(@Nullable StoredField field) {
+        return field == null ? null : new StoredField(field.whole(), field.signature);
     }
 
     /** Throws a {@link StateException} if a stored value doesn't survive the round trip. */
@@ -71,11 +87,53 @@ record RevertLoss(
             if (original != null) {
                 throw new IllegalStateException(describe());
             }
-        } else if (original == null) {
+        } else if (stored == null) {
             state.fields().remove(field);
         } else {
-            state.fields().put(field, original);
+            state.fields().put(field, stored);
         }
+    }
+
+    /**
+     * Returns the loss that remains after an erasure, which replaces the sensitive parts of the original and those that the
+     * actor has changed.
+     *
+     * @param state the reverted state of the actor
+     */
+    Optional<RevertLoss> erased(StateType<?> type, StateMigration state) {
+        if (stored == null || original == null) {
+            return Optional.of(this);
+        }
+        var current = state.fields().get(field);
+        int number = type.numberOf(field);
+        if (isSensitive(stored.signature)
+                || isSensitive(original.signature)
+                || (number >= 0
+                        ? isSensitive(type.signature(number))
+                        : type.dropped().contains(field))) {
+            return Optional.empty();
+        }
+        if (current == null || reverted == null) {
+            var value = SensitiveComponents.erase(original.value, original.signature, stored.signature);
+            return state.isSame(current, reverted) ? Optional.of(with(value, original, current)) : Optional.empty();
+        }
+        // The bytes of an unchanged set may differ.
+        var base = state.isSame(current, reverted) ? current : reverted;
+        var merged =
+                ErasureMerge.merge(original.value, base.value, current.value, original.signature, stored.signature);
+        return Optional.of(with(merged, original, current)).filter(each -> !state.isSame(each.original, current));
+    }
+
+    private RevertLoss with(byte[] value, StoredField before, @Nullable StoredField current) {
+        if (Arrays.equals(value, before.value)) {
+            return new RevertLoss(version, field, stored, original, current);
+        }
+        var erased = new StoredField(value, Signatures.with(Mark.ERASED, before.signature));
+        return new RevertLoss(version, field, erased, erased, current);
+    }
+
+    private static boolean isSensitive(String signature) {
+        return MarkedType.parse(signature).is(Mark.SENSITIVE);
     }
 
     String describe() {

@@ -146,11 +146,13 @@ final class StateMigration implements StoredFields {
             return first == null && second == null;
         }
         return first.edits.equals(second.edits)
-                && (Arrays.equals(first.value, second.value) || digest(first).equals(digest(second)));
+                && (Arrays.equals(first.value, second.value)
+                        || digest(first, second).equals(digest(second, first)));
     }
 
-    private String digest(StoredField field) {
-        return new ValueDigest(encoder.reader(field.value)).read(Signatures.parse(field.signature));
+    private String digest(StoredField field, StoredField other) {
+        var orders = field.orders.isEmpty() ? other.orders : field.orders;
+        return ValueDigest.of(encoder.reader(field.value), field.signature, orders);
     }
 
     Map<String, byte[]> migratedValues() {
@@ -244,6 +246,13 @@ final class StateMigration implements StoredFields {
 
     @Override
     public void put(String field, String signature, Consumer<Packer> value) {
-        fields.put(field, new StoredField(encoder.encode(out -> value.accept(out.ofField())), signature));
+        put(field, signature, "", value);
+    }
+
+    @Override
+    public void put(String field, String signature, String orders, Consumer<Packer> value) {
+        var converted = new StoredField(encoder.encode(out -> value.accept(out.ofField())), signature);
+        converted.orders = orders;
+        fields.put(field, converted);
     }
 }

@@ -3,10 +3,12 @@ package dev.casty.runtime.durable.fields;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.durable.format.StateEncoder;
 import dev.casty.spi.StateType;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,15 +44,37 @@ final class StateReversion<A> {
 
     /** Converts the current fields. If that throws, nothing has changed. */
     void update(List<FieldTracker<A>> fields, A actor, UnknownData unknown) {
+        reverted = new TreeMap<>(convert(fields, actor, unknown, false).fields());
+        isUnwritten = true;
+    }
+
+    /**
+     * Removes the sensitive parts of the originals, and those that the actor has changed. A snapshot must follow.
+     *
+     * @throws IllegalStateException if the remaining parts don't fit the current fields; nothing has changed then
+     */
+    void eraseOriginals(List<FieldTracker<A>> fields, A actor, UnknownData unknown) {
+        convert(fields, actor, unknown, true);
+        reverted = null;
+    }
+
+    private StateMigration convert(List<FieldTracker<A>> fields, A actor, UnknownData unknown, boolean erases) {
         var converted = new StateMigration(type, encoder);
         for (int field = 0; field < fields.size(); field++) {
             var name = type.key(field).name();
             var value = new StoredField(fields.get(field).encodeFully(actor).value(), type.signature(field));
             converted.fields().put(name, unknown.fields().getOrDefault(name, value));
         }
+        var remaining = new ArrayList<RevertLoss>();
         for (int to = type.version() - 1; to >= version; to--) {
             try {
-                converted = revert(to, converted);
+                var earlier = converted.copy();
+                type.revert(to, earlier);
+                var kept = lossesOf(to)
+                        .flatMap(each -> erases ? each.erased(type, earlier).stream() : Stream.of(each))
+                        .toList();
+                converted = restore(to, kept, earlier);
+                remaining.addAll(kept);
             } catch (Exception e) {
                 throw new IllegalStateException(
                         "the state of " + type.name() + " can't be stored in version " + to + ": "
@@ -58,18 +82,20 @@ final class StateReversion<A> {
                         e);
             }
         }
-        reverted = new TreeMap<>(converted.fields());
-        isUnwritten = true;
+        losses = remaining;
+        return converted;
     }
 
-    private StateMigration revert(int to, StateMigration state) throws Exception {
+    private Stream<RevertLoss> lossesOf(int to) throws Exception {
         if (loaded != null) {
             losses = RevertLoss.find(type, loaded, version);
             loaded = null;
         }
-        var earlier = state.copy();
-        type.revert(to, earlier);
-        var kept = losses.stream().filter(each -> each.version() == to).toList();
+        return losses.stream().filter(each -> each.version() == to);
+    }
+
+    /** Returns a reverted state with its originals. */
+    private static StateMigration restore(int to, List<RevertLoss> kept, StateMigration earlier) {
         if (kept.isEmpty()) {
             return earlier;
         }
@@ -91,13 +117,6 @@ final class StateReversion<A> {
         var copy = state.copy();
         copy.migrate(from);
         return copy;
-    }
-
-    /** Lets the next snapshot overwrite the values that only the previous release can see. */
-    void forgetOriginals() {
-        reverted = null;
-        loaded = null;
-        losses = List.of();
     }
 
     boolean isUnwritten() {

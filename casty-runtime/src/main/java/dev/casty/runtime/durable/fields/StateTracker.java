@@ -344,7 +344,7 @@ public final class StateTracker<A> {
                         : fields.get(type.numberOf(name)).encodeFully(actor).value(),
                 type);
         if (reversion != null) {
-            reversion.forgetOriginals();
+            reversion.eraseOriginals(fields, actor, unknown);
         }
     }
 

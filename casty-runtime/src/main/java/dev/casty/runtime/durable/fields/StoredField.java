@@ -14,6 +14,9 @@ final class StoredField {
     final List<byte[]> edits = new ArrayList<>();
     String signature = Signatures.UNKNOWN;
 
+    /** Which collections are ordered, as {@link dev.casty.spi.StoredFields} gets it. Known only for a converted value. */
+    String orders = "";
+
     StoredField() {}
 
     StoredField(byte[] value, String signature) {
