@@ -34,4 +34,14 @@ import java.lang.annotation.Target;
 public @interface Migrate {
     /** The version that the method reads. Its result has the version {@code from + 1}. */
     int from();
+
+    /**
+     * The messages, events and behaviors whose values mean the same after this migration as before. They are stored too, in
+     * reminders, deliveries, calls and the event log, but are not migrated. The compiler therefore reports those that have a
+     * value like one that the method converts, until they are listed here.
+     *
+     * <p>If a message needs a new meaning, such as cents instead of euros, add a new message class. Keep the old class, convert
+     * its values in its handler, and list it here.
+     */
+    Class<?>[] sameMeaning() default {};
 }

@@ -5,6 +5,7 @@ import dev.casty.processor.evolution.Findings;
 import dev.casty.processor.evolution.NullMarks;
 import dev.casty.processor.evolution.ProjectionRule;
 import dev.casty.processor.evolution.SchemaRules;
+import dev.casty.processor.evolution.UnmigratedMessageRule;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.ProjectionModel;
 import dev.casty.processor.model.declaration.Declaration;
@@ -21,6 +22,7 @@ import dev.casty.processor.schema.SchemaFile;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -56,6 +58,9 @@ final class SchemaGate {
     /** Printed in the last round, because with {@code -Werror} a warning would end processing early. */
     private final Set<Remark> remarks = new LinkedHashSet<>();
 
+    /** The actors that a file has facts about. */
+    private final Set<String> described = new HashSet<>();
+
     private record Remark(Kind kind, String text) {}
 
     /** The check of one class against the file that covers it. */
@@ -84,7 +89,14 @@ final class SchemaGate {
 
     /** Returns the actor's incompatibilities with earlier versions, or else what the file is missing. */
     List<Violation> check(ActorModel actor, Compilation compilation) {
-        return check(actor.declaration(), compilation, (file, baseline) -> check(actor, compilation, file, baseline));
+        var violations =
+                check(actor.declaration(), compilation, (file, baseline) -> check(actor, compilation, file, baseline));
+        if (!described.contains(ActorFacts.subject(actor))) {
+            // Only a note, because the messages may be newer than the migration, or the migration long finished.
+            UnmigratedMessageRule.withoutSchema(actor)
+                    .ifPresent(each -> addRemark(Kind.NOTE, DiagnosticFormatter.of(each)));
+        }
+        return violations;
     }
 
     /** Returns the changes to a projection's identity, or else what the file is missing. */
@@ -197,6 +209,9 @@ final class SchemaGate {
     private List<Violation> check(ActorModel actor, Compilation compilation, SchemaFile file, Baseline baseline) {
         boolean isClustered = compilation.isClustered();
         var now = ActorFacts.of(actor, isClustered);
+        if (baseline.schema().hasSubject(ActorFacts.subject(actor))) {
+            described.add(ActorFacts.subject(actor));
+        }
         var evolution = new Evolution(
                 actor, baseline.schema(), now, isClustered, new SourceDeclarationLookup(compilation), file.name());
         var sameName = SchemaRules.classesWithSameName(evolution);
@@ -223,8 +238,15 @@ final class SchemaGate {
             }
             findings.risks().forEach(each -> addRemark(isUpdating ? Kind.WARNING : Kind.NOTE, tolerated(each, file)));
         }
+        var unmigrated = UnmigratedMessageRule.ofNewMigrations(evolution);
         if (!isUpdating) {
-            return omissions(evolution, findings, compilation);
+            return unmigrated.isEmpty() ? omissions(evolution, findings, compilation) : unmigrated;
+        }
+        if (!unmigrated.isEmpty()) {
+            // Once the file has the new version, it no longer shows which messages are older.
+            updates.withhold(file);
+            var consequence = file.name() + " is not updated until this is resolved";
+            unmigrated.forEach(each -> addRemark(Kind.WARNING, DiagnosticFormatter.of(each.because(consequence))));
         }
         if (!now.facts().isEmpty()) {
             var facts = new NullMarks(evolution).marked().with(findings.waivers());

@@ -16,8 +16,15 @@ import java.util.Set;
  * @param isOfSavedState whether it converts the value of a {@code @SaveState} method rather than fields
  * @param defaulted the inputs that the method expects to be missing from some states
  * @param isLossy whether it is a {@code @Revert} method that doesn't have to restore the stored values
+ * @param sameMeaning the binary names of the stored classes that it is declared not to affect
  */
-public record Migration(int from, Method method, boolean isOfSavedState, Set<String> defaulted, boolean isLossy) {
+public record Migration(
+        int from,
+        Method method,
+        boolean isOfSavedState,
+        Set<String> defaulted,
+        boolean isLossy,
+        Set<String> sameMeaning) {
     /** The name under which the value of a {@code @SaveState} method is stored, as in {@code StateType.CUSTOM}. */
     public static final String SAVED_STATE = "@state";
 

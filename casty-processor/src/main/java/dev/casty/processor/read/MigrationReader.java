@@ -82,7 +82,17 @@ public final class MigrationReader {
                 defaulted(method),
                 Annotations.value(annotation, "lossy")
                         .filter(each -> Boolean.TRUE.equals(each.getValue()))
-                        .isPresent());
+                        .isPresent(),
+                sameMeaning(annotation));
+    }
+
+    private static Set<String> sameMeaning(AnnotationMirror annotation) {
+        return Annotations.values(annotation, "sameMeaning").stream()
+                .flatMap(each -> each.getValue() instanceof DeclaredType type && type.getKind() == TypeKind.DECLARED
+                        ? Stream.of(
+                                ClassName.get((TypeElement) type.asElement()).reflectionName())
+                        : Stream.empty())
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /** Returns the names in the {@code @Defaulted} annotation of the method's parameter type. */

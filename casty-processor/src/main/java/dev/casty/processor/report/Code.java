@@ -47,6 +47,7 @@ public enum Code {
     INVALID_MIGRATION("0227", "A migration is invalid"),
     MISSING_MIGRATION("0228", "The migrations don't match the stored versions"),
     RENAMED_ACTOR("0229", "A durable actor may have been renamed"),
+    UNMIGRATED_MESSAGE("0230", "A migration doesn't convert stored messages"),
     RECOMPUTED_PROPERTY("0231", "A Kotlin property is not serialized"),
     UNERASABLE_VALUE("0232", "An erasure can't remove a sensitive value"),
 

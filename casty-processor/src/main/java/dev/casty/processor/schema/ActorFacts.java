@@ -94,6 +94,13 @@ public final class ActorFacts {
         return new Schema(facts.facts);
     }
 
+    /** Returns the facts of a durable actor with all messages and replies that its journal may hold, including those of its calls. */
+    public static Schema ofJournal(ActorModel actor) {
+        var facts = collect(actor, actor.expectsStoredMessages());
+        actor.calls().results().forEach(facts::addMessageOfCall);
+        return new Schema(facts.facts);
+    }
+
     private static ActorFacts collect(ActorModel actor, boolean withProtocol) {
         var facts = new ActorFacts(actor, withProtocol);
         if (actor.durability() instanceof Durable durable) {
@@ -222,14 +229,18 @@ public final class ActorFacts {
     // shop.Hotel answers shop.Hotel$Book: int
     /** The caller stores the message and the reply, so it describes them if the receiver doesn't. */
     private void addCalledMessage(CallModel.ResultHandler handler) {
-        var receiver = Objects.requireNonNull(handler.receiver(), "receiver");
-        if (!receiver.expectsStoredMessages()) {
-            var message = handler.message().orElseThrow();
-            var called = new ActorFacts(actor, true, Fact.escaped(receiver.stableName()), receiver.serializability());
-            called.add(called.subject, Verb.TAKES, message.stableName(), called.text(message.type()));
-            called.addReply(message);
-            facts.addAll(called.facts);
+        if (!Objects.requireNonNull(handler.receiver(), "receiver").expectsStoredMessages()) {
+            addMessageOfCall(handler);
         }
+    }
+
+    private void addMessageOfCall(CallModel.ResultHandler handler) {
+        var receiver = Objects.requireNonNull(handler.receiver(), "receiver");
+        var message = handler.message().orElseThrow();
+        var called = new ActorFacts(actor, true, Fact.escaped(receiver.stableName()), receiver.serializability());
+        called.add(called.subject, Verb.TAKES, message.stableName(), called.text(message.type()));
+        called.addReply(message);
+        facts.addAll(called.facts);
     }
 
     /** Records void replies too, to distinguish them from a file that was written before the program was clustered. */

@@ -31,10 +31,26 @@ public final class Order {
 
     record V2(Customer customer, Address address, long total) {}
 
-    @Migrate(from = 1)
+    @Migrate(from = 1, sameMeaning = AddFee.class)
     static V2 splitCustomerAndUseCents(V1 old) {
         return new V2(
                 new Customer(old.customer().name()), new Address(old.customer().city()), Math.round(old.total() * 100));
+    }
+
+    /** Still in euros, because the reminders of the first version contain it. */
+    @StableName("shop.Order$AddFee")
+    public record AddFee(double amount) {}
+
+    public record AddFeeInCents(long cents) {}
+
+    @On
+    void addFee(AddFee fee) {
+        total += Math.round(fee.amount() * 100);
+    }
+
+    @On
+    void addFeeInCents(AddFeeInCents fee) {
+        total += fee.cents();
     }
 
     @On
