@@ -5,6 +5,7 @@ import dev.casty.spi.Projector;
 import dev.casty.spi.ViewQuery;
 import dev.casty.stream.History;
 import dev.casty.tests.reports.application.Report;
+import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -124,11 +125,13 @@ record Client(ActorSystem system, ReleaseShape release, ClassLoader classes, Str
     private static <T> T reflect(Reflective<T> call) {
         try {
             return call.call();
-        } catch (ReflectiveOperationException e) {
-            if (e.getCause() instanceof RuntimeException thrown) {
+        } catch (InvocationTargetException e) {
+            if (e.getTargetException() instanceof RuntimeException thrown) {
                 throw thrown;
             }
-            throw new LinkageError("a generated class can't be called: " + e + ", caused by " + e.getCause(), e);
+            throw new LinkageError("a generated class has thrown " + e.getTargetException(), e);
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("a generated class can't be called: " + e, e);
         }
     }
 }
