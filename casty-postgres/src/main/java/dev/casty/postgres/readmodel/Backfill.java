@@ -136,10 +136,14 @@ final class Backfill<R> {
                 page.add(new Candidate(Objects.requireNonNull(each.key(), "key"), changedAt, each.seen()));
             }
         }
-        for (int next = 0; next < page.size() && !target.isDone(); ) {
-            next += rewriteLeading(page.subList(next, Math.min(next + ROWS_PER_WRITE, page.size())));
-        }
+        checkEach(page);
         return last;
+    }
+
+    void checkEach(List<Candidate> actors) throws SQLException {
+        for (int next = 0; next < actors.size() && !target.isDone(); ) {
+            next += rewriteLeading(actors.subList(next, Math.min(next + ROWS_PER_WRITE, actors.size())));
+        }
     }
 
     /** Handles as many candidates as fit into memory, and returns their number. */

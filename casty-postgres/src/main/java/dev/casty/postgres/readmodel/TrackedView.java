@@ -37,6 +37,7 @@ final class TrackedView implements Upkeep.Derived {
     private final ConnectionPool checks;
     private final Omissions omissions;
     private final ViewAudit audit;
+    private final SpotCheck spotCheck;
     private final Map<Upkeep.Need, String> failures = new ConcurrentHashMap<>();
 
     /** Null until the system can create actors. */
@@ -59,6 +60,7 @@ final class TrackedView implements Upkeep.Derived {
         this.checks = checks;
         parts = new ViewParts(table);
         audit = new ViewAudit(key, table);
+        spotCheck = new SpotCheck(key, table);
         omissions = new Omissions(name(), InstantSource.system());
     }
 
@@ -141,6 +143,9 @@ final class TrackedView implements Upkeep.Derived {
         if (audit.isDue()) {
             needs.add(Upkeep.Need.AUDIT);
         }
+        if (isComplete && spotCheck.isDue()) {
+            needs.add(Upkeep.Need.SPOT_CHECK);
+        }
         return needs;
     }
 
@@ -148,6 +153,9 @@ final class TrackedView implements Upkeep.Derived {
     public void backfill(DatabaseConnection connection, Upkeep.Need need) throws SQLException {
         if (need == Upkeep.Need.AUDIT) {
             audit.compareAll(connection, Objects.requireNonNull(source, "source"));
+            return;
+        } else if (need == Upkeep.Need.SPOT_CHECK) {
+            spotCheck.run(connection, Objects.requireNonNull(source, "source"));
             return;
         }
         // A withdrawn release may have left its SQL view behind, whose columns the backfill empties.
@@ -183,15 +191,15 @@ final class TrackedView implements Upkeep.Derived {
     }
 
     Stream<Health.Reason> health() {
+        var aboutRows = Stream.concat(omissions.health().stream(), spotCheck.health());
         var since = staleSince;
         boolean fails = !failures.isEmpty();
         if (since == null || (!fails && since.plus(WARN_AFTER).isAfter(Instant.now()))) {
-            return omissions.health().stream();
+            return aboutRows;
         }
         var problem = fails
                 ? " can't be backfilled; the log has the cause"
                 : " is incomplete until all processes write it and its backfill has ended";
-        return Stream.concat(
-                Stream.of(Health.Reason.warning("the view " + name() + problem, since)), omissions.health().stream());
+        return Stream.concat(Stream.of(Health.Reason.warning("the view " + name() + problem, since)), aboutRows);
     }
 }

@@ -39,7 +39,8 @@ final class Upkeep implements AutoCloseable {
         RECENT_CHANGES,
         ALL_ACTORS,
         /** The full comparison of a {@link ViewAudit}. */
-        AUDIT;
+        AUDIT,
+        SPOT_CHECK;
 
         static Set<Need> of(List<ViewRegistry.Part> status) {
             return status.stream()

@@ -1,23 +1,18 @@
 package dev.casty.postgres.readmodel;
 
 import dev.casty.StateException;
-import dev.casty.journal.Stored;
 import dev.casty.postgres.database.ConnectionPool;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.ViewTable;
-import dev.casty.postgres.readmodel.Backfill.Candidate;
-import dev.casty.postgres.readmodel.ViewBackfill.Row;
 import dev.casty.runtime.storage.readmodel.ViewStore;
 import dev.casty.spi.KeyType;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,26 +31,8 @@ final class ViewAudit {
     /** The pause after a full comparison, as a multiple of its duration. */
     private static final int PAUSE_FACTOR = 10;
 
-    private static final String LISTED = "listed";
-
-    @SuppressWarnings("InlineFormatString") // too long to inline
-    private static final String CANDIDATES = """
-        SELECT a.key, a.changed_at::text, r.xmin::text
-        FROM changed a, LATERAL (SELECT xmin, version FROM %s WHERE key = a.key OFFSET 0) r WHERE r.version <> %d
-        """;
-
-    /** A row that was replaced after its state was read proves nothing. */
-    @SuppressWarnings("InlineFormatString") // too long to inline
-    private static final String DIFFERENCES = """
-        SELECT DISTINCT d.name FROM (SELECT %s, unnest(?::text[]) AS seen) s,
-            LATERAL (SELECT * FROM %s WHERE key = s.key AND xmin::text = s.seen OFFSET 0) r,
-            LATERAL (VALUES ('listed', r.listed <> s.listed)%s) d (name, differs)
-        WHERE d.differs
-        """;
-
     private final KeyType<?> key;
     private final ViewTable table;
-    private final String differences;
     private final Set<String> differing = ConcurrentHashMap.newKeySet();
     private final ReentrantLock sampling = new ReentrantLock();
 
@@ -66,11 +43,6 @@ final class ViewAudit {
     ViewAudit(KeyType<?> key, ViewTable table) {
         this.key = key;
         this.table = table;
-        differences = DIFFERENCES.formatted(
-                table.arrays(),
-                table.placeholder(),
-                table.each(column -> "('%1$s', r.%1$s IS DISTINCT FROM %2$s)"
-                        .formatted(column.name(), column.from("s." + column.name()))));
     }
 
     boolean hasSample() {
@@ -98,7 +70,7 @@ final class ViewAudit {
     /** Returns whether the rows compared so far list the right actors, and have the right values in these columns. */
     boolean confirms(int[] columns) {
         boolean isConfirmed = hasSample
-                && !differing.contains(LISTED)
+                && !differing.contains(RowComparison.LISTED)
                 && IntStream.of(columns)
                         .noneMatch(each ->
                                 differing.contains(table.columns().get(each).name()));
@@ -116,7 +88,7 @@ final class ViewAudit {
         isReliedOn = false;
         long begin = System.nanoTime();
         if (!compare(connection, source, rows -> false)) {
-            differing.add(LISTED);
+            differing.add(RowComparison.LISTED);
         }
         long end = System.nanoTime();
         dueAtNanos = end + PAUSE_FACTOR * (end - begin);
@@ -125,8 +97,15 @@ final class ViewAudit {
     /** Compares rows until their number is enough. Returns false if this release can't compute them. */
     private boolean compare(DatabaseConnection connection, ViewStore.RowSource source, IntPredicate isEnough)
             throws SQLException {
+        var comparison = new RowComparison(
+                connection,
+                key,
+                table,
+                source,
+                each -> differing.add(each.column()),
+                rows -> differing.contains(RowComparison.LISTED) || isEnough.test(rows));
         try {
-            new Backfill<>(connection, new Comparison(connection, source, isEnough)).checkClass(key, Backfill.EVER);
+            new Backfill<>(connection, comparison).checkClass(key, Backfill.EVER);
             return true;
         } catch (StateException e) { // the backfill reports it
             LOG.debug(
@@ -134,53 +113,6 @@ final class ViewAudit {
                     table.view().name(),
                     e);
             return false;
-        }
-    }
-
-    private final class Comparison implements Backfill.Target<Row> {
-        private final DatabaseConnection connection;
-        private final ViewBackfill rows;
-        private final IntPredicate isEnough;
-        private int compared;
-
-        Comparison(DatabaseConnection connection, ViewStore.RowSource source, IntPredicate isEnough) {
-            this.connection = connection;
-            this.isEnough = isEnough;
-            rows = new ViewBackfill(connection, key, table, source);
-        }
-
-        @Override
-        public String candidates() {
-            return CANDIDATES.formatted(table.placeholder(), table.rowVersion());
-        }
-
-        @Override
-        public @Nullable Row compute(Candidate actor, Stored state) {
-            return rows.compute(actor, state);
-        }
-
-        @Override
-        public long chars(Row row) {
-            return rows.chars(row);
-        }
-
-        @Override
-        public long write(List<Row> batch) throws SQLException {
-            var found = connection.query(
-                    differences, row -> row.getString(1), rows.parameters(batch).toArray());
-            differing.addAll(found);
-            compared += batch.size();
-            return 0;
-        }
-
-        @Override
-        public @Nullable Row refused(Row row, SQLException error) {
-            return null;
-        }
-
-        @Override
-        public boolean isDone() {
-            return differing.contains(LISTED) || isEnough.test(compared);
         }
     }
 }

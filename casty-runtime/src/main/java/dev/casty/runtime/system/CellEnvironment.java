@@ -122,7 +122,8 @@ final class CellEnvironment implements Environment {
                 platform,
                 config.askTimeout(),
                 config.provisions(),
-                this::surroundings);
+                this::surroundings,
+                name -> operations().rewrite(name));
         projections = new SystemProjections(logStore(), platform, effects, queries.decoding(), this::types);
         limits = new Limits(platform, events, this::system, host == null);
         operations = new SystemOperations(

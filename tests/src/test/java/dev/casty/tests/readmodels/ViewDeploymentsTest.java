@@ -65,10 +65,19 @@ class ViewDeploymentsTest {
         case "rows" -> MemberRef.view(system).city(words[1]).stream().map(each -> each.row()).distinct().toList();
         """;
 
+    /** The condition that the guide gives for reports in SQL. */
+    private static final String IS_COMPLETE = """
+        SELECT 1 FROM casty_view v
+        WHERE name = 'member' AND part LIKE '#%' AND stale_since IS NULL AND checked_at > now() - interval '3 s'
+            AND NOT EXISTS (SELECT FROM casty_writer
+                WHERE id >= 0 AND holder <> ALL (v.writers) AND seen_at > now() - interval '10 s')
+        """;
+
     private static Application plain;
     private static Application first;
     private static Application second;
     private static Application migrated;
+    private static Application edited;
 
     private final TestSchema schema = TestSchema.create();
 
@@ -91,6 +100,18 @@ class ViewDeploymentsTest {
                     @Revert(to = 2) static City keepAgain(City now) { return now; }
                     """),
                 QUERIES);
+        edited = Application.compile(
+                folder,
+                MEMBER.formatted("""
+                    long joined = System.currentTimeMillis();
+                    record Joined() {}
+                    record Row(@Indexed String city, String upper) {}
+                    @On long joined(Joined ask) { return joined; }
+                    @View Row row() { return new Row(city, city.equals("Oslo") ? "" + joined : city); }
+                    """),
+                QUERIES
+                        + "case \"joined\" -> MemberRef.of(system, Integer.parseInt(words[1])).ask(new"
+                        + " Member.Joined());");
         second = Application.compile(
                 folder,
                 MEMBER.formatted("""
@@ -142,11 +163,15 @@ class ViewDeploymentsTest {
     }
 
     private ClusterSystem node(Application release) {
-        return release.as(() -> ClusterSystem.start(ClusterConfig.local()
+        return release.as(this::startNode);
+    }
+
+    private ClusterSystem startNode() {
+        return ClusterSystem.start(ClusterConfig.local()
                 .port(0)
                 .lease(Duration.ofSeconds(3))
                 .journal(schema.journal())
-                .build()));
+                .build());
     }
 
     @Test
@@ -204,8 +229,10 @@ class ViewDeploymentsTest {
                 assertThatThrownBy(() -> migrated.run(canary, "count Rome!"))
                         .hasMessageContaining("Finish the deployment");
                 assertThatThrownBy(() -> first.run(old, "count Rome")).hasMessageContaining("Finish the deployment");
+                assertThat(schema.strings(IS_COMPLETE)).isEmpty();
             }
             eventually(() -> first.run(old, "count Rome"), "10");
+            await().atMost(TIMEOUT).until(() -> !schema.strings(IS_COMPLETE).isEmpty());
         }
     }
 
@@ -313,6 +340,47 @@ class ViewDeploymentsTest {
                             .asString()
                             .contains("/member-1"));
         }
+    }
+
+    @Test
+    void aMethodThatWasChangedWithoutANewVersionIsReported() {
+        deploy(first, run -> {
+            List.of("move 1 ROME", "move 2 Paris", "count Paris").forEach(run::apply);
+            await().atMost(TIMEOUT).until(() -> !schema.strings(IS_COMPLETE).isEmpty());
+        });
+        try (var system = edited.as(schema::start)) {
+            await().atMost(TIMEOUT).until(() -> !warnings(system).isEmpty());
+            assertThat(warnings(system))
+                    .singleElement()
+                    .asString()
+                    .contains("/member-2 (upper)", "raise @View(version)");
+        }
+    }
+
+    private void assertRowsHaveTheInitialValuesOfTheirActors(Supplier<? extends ActorSystem> start) {
+        try (var system = plain.as(start)) {
+            List.of("move 1 Oslo", "move 2 Rome").forEach(each -> plain.run(system, each));
+        }
+        try (var system = edited.as(start)) {
+            var rows = await().pollDelay(Duration.ZERO)
+                    .atMost(TIMEOUT)
+                    .ignoreExceptionsInstanceOf(ViewNotReadyException.class)
+                    .until(() -> edited.run(system, "rows Oslo"), any -> true);
+            assertThat(rows).isEqualTo("[Row[city=Oslo, upper=" + edited.run(system, "joined 1") + "]]");
+            assertThat(warnings(system)).noneMatch(each -> each.contains("view"));
+        }
+    }
+
+    @Test
+    void aRowHasTheSameInitialValueOfANewFieldAsItsActor() {
+        assertRowsHaveTheInitialValuesOfTheirActors(this::startNode);
+    }
+
+    @Test
+    void aJournalWithoutTablesReturnsTheSameInitialValueAsTheActor() {
+        var journal = new MemoryJournal();
+        assertRowsHaveTheInitialValuesOfTheirActors(
+                () -> ActorSystem.builder().journal(journal).build());
     }
 
     @Test

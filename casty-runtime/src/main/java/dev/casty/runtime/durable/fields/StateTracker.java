@@ -281,6 +281,16 @@ public final class StateTracker<A> {
         return stack;
     }
 
+    /** Returns the numbers of the fields that the restored state lacks, if an activation would store them at once. */
+    public List<Integer> unstoredFields() {
+        return hasUnstoredValue
+                ? fields.stream()
+                        .filter(each -> !each.isStored())
+                        .map(each -> each.field)
+                        .toList()
+                : List.of();
+    }
+
     private UnknownData findUnknown(Map<String, StoredField> candidates) {
         for (var each : fields) {
             var loaded = each.loadedAsOtherType();

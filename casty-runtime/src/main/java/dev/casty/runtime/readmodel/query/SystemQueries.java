@@ -22,6 +22,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +41,7 @@ public final class SystemQueries implements QuerySource {
      *
      * @param journal null unless the journal holds the states of all keyed actors
      * @param scope the text that precedes an actor's name in its path
+     * @param rewrite activates the actor with a name, and completes once its state is committed or that has failed
      */
     public SystemQueries(
             @Nullable OpenJournal journal,
@@ -46,16 +49,25 @@ public final class SystemQueries implements QuerySource {
             Platform platform,
             Duration askTimeout,
             Provisions provisions,
-            Function<String, Surroundings> surroundings) {
+            Function<String, Surroundings> surroundings,
+            Function<String, CompletableFuture<?>> rewrite) {
         this.journal = journal;
         var tables = ReadModels.viewsOf(journal);
-        views = tables != null || journal == null
-                ? tables
-                : new ViewScan(journal, scope, new BlockingReads(platform, askTimeout), platform.clock());
+        var reads = new BlockingReads(platform, askTimeout);
+        views = tables != null || journal == null ? tables : new ViewScan(journal, scope, reads, platform.clock());
         maxWait = askTimeout.dividedBy(2);
         support = new StorageSupport(views != null, ReadModels.logOf(journal) != null);
         Function<String, Surroundings> byName = name -> surroundings.apply(scope + name);
-        rows = new ScratchActors(provisions, byName.compose(LogRecord::emitterOf));
+        rows = new ScratchActors(
+                provisions,
+                byName.compose(LogRecord::emitterOf),
+                key -> {
+                    reads.await(rewrite.apply(LogRecord.emitterOf(key)));
+                    return reads.await(
+                                    Objects.requireNonNull(journal, "journal").readAsync(key))
+                            .entries();
+                },
+                platform);
         decoding = new EventDecoding(byName);
     }
 

@@ -1,0 +1,102 @@
+package dev.casty.postgres.readmodel;
+
+import dev.casty.journal.Stored;
+import dev.casty.postgres.database.DatabaseConnection;
+import dev.casty.postgres.database.ViewTable;
+import dev.casty.postgres.readmodel.Backfill.Candidate;
+import dev.casty.postgres.readmodel.ViewBackfill.Row;
+import dev.casty.runtime.storage.readmodel.ViewStore;
+import dev.casty.spi.KeyType;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
+
+/** A pass that compares stored rows with recomputed ones, and writes nothing. A scan covers the rows of other fingerprints. */
+final class RowComparison implements Backfill.Target<Row> {
+    /** Stands for a column if only one of the rows lists the actor. */
+    static final String LISTED = "listed";
+
+    @SuppressWarnings("InlineFormatString") // too long to inline
+    private static final String CANDIDATES = """
+        SELECT a.key, a.changed_at::text, r.xmin::text
+        FROM changed a, LATERAL (SELECT xmin, version FROM %s WHERE key = a.key OFFSET 0) r WHERE r.version <> %d
+        """;
+
+    /** A row that was replaced after its state was read proves nothing. */
+    @SuppressWarnings("InlineFormatString") // too long to inline
+    private static final String DIFFERENCES = """
+        SELECT s.key, d.name FROM (SELECT %s, unnest(?::text[]) AS seen) s,
+            LATERAL (SELECT * FROM %s WHERE key = s.key AND xmin::text = s.seen OFFSET 0) r,
+            LATERAL (VALUES ('listed', r.listed <> s.listed)%s) d (name, differs)
+        WHERE d.differs
+        """;
+
+    private final DatabaseConnection connection;
+    private final ViewTable table;
+    private final ViewBackfill rows;
+    private final Consumer<Difference> differences;
+    private final IntPredicate isEnough;
+    private int compared;
+
+    /** A stored value that this release doesn't compute. */
+    record Difference(String key, String column) {}
+
+    /** {@code isEnough} gets the number of rows compared so far. */
+    RowComparison(
+            DatabaseConnection connection,
+            KeyType<?> key,
+            ViewTable table,
+            ViewStore.RowSource source,
+            Consumer<Difference> differences,
+            IntPredicate isEnough) {
+        this.connection = connection;
+        this.table = table;
+        this.differences = differences;
+        this.isEnough = isEnough;
+        rows = new ViewBackfill(connection, key, table, source);
+    }
+
+    @Override
+    public String candidates() {
+        return CANDIDATES.formatted(table.placeholder(), table.rowVersion());
+    }
+
+    @Override
+    public @Nullable Row compute(Candidate actor, Stored state) {
+        return rows.compute(actor, state);
+    }
+
+    @Override
+    public long chars(Row row) {
+        return rows.chars(row);
+    }
+
+    @Override
+    public long write(List<Row> batch) throws SQLException {
+        var sql = DIFFERENCES.formatted(
+                table.arrays(),
+                table.placeholder(),
+                table.each(column -> "('%1$s', r.%1$s IS DISTINCT FROM %2$s)"
+                        .formatted(column.name(), column.from("s." + column.name()))));
+        connection
+                .query(
+                        sql,
+                        row -> new Difference(row.getString(1), row.getString(2)),
+                        rows.parameters(batch).toArray())
+                .forEach(differences);
+        compared += batch.size();
+        return 0;
+    }
+
+    @Override
+    public @Nullable Row refused(Row row, SQLException error) {
+        return null;
+    }
+
+    @Override
+    public boolean isDone() {
+        return isEnough.test(compared);
+    }
+}
