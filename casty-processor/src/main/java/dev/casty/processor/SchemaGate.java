@@ -242,12 +242,9 @@ final class SchemaGate {
         if (!isUpdating) {
             return unmigrated.isEmpty() ? omissions(evolution, findings, compilation) : unmigrated;
         }
-        if (!unmigrated.isEmpty()) {
-            // Once the file has the new version, it no longer shows which messages are older.
-            updates.withhold(file);
-            var consequence = file.name() + " is not updated until this is resolved";
-            unmigrated.forEach(each -> addRemark(Kind.WARNING, DiagnosticFormatter.of(each.because(consequence))));
-        }
+        // Once the file has the new version, it no longer shows which messages are older.
+        var consequence = "this warning is not repeated, because " + file.name() + " now records the migration";
+        unmigrated.forEach(each -> addRemark(Kind.WARNING, DiagnosticFormatter.of(each.because(consequence))));
         if (!now.facts().isEmpty()) {
             var facts = new NullMarks(evolution).marked().with(findings.waivers());
             updates.add(file, ActorFacts.subject(actor), ActorFacts.version(actor), facts);

@@ -7,11 +7,9 @@ import dev.casty.processor.schema.SchemaFile;
 import dev.casty.processor.schema.StateVersions;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BiConsumer;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.tools.Diagnostic.Kind;
@@ -26,8 +24,6 @@ final class SchemaUpdates {
     private final ProcessingEnvironment environment;
     private final Map<SchemaFile, List<Accepted>> accepted = new LinkedHashMap<>();
 
-    private final Set<SchemaFile> withheld = new HashSet<>();
-
     private record Accepted(String actor, int version, Schema facts) {}
 
     SchemaUpdates(ProcessingEnvironment environment) {
@@ -38,14 +34,8 @@ final class SchemaUpdates {
         accepted.computeIfAbsent(file, any -> new ArrayList<>()).add(new Accepted(actor, version, facts));
     }
 
-    /** Leaves a file as it is, for all actors, because they share the lines of their types. */
-    void withhold(SchemaFile file) {
-        withheld.add(file);
-    }
-
     /** Called in the last round, if processing has raised no error. */
     void writeOnSuccess(Collection<String> sources) {
-        accepted.keySet().removeAll(withheld);
         if (accepted.isEmpty()) {
             return;
         }

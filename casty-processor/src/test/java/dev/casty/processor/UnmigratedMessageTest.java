@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A migration is not recorded until the stored messages that it may affect have been reviewed. */
+/** The compiler names the stored messages that a new migration may affect. */
 class UnmigratedMessageTest {
     private static final String CREDIT = "record Credit(int amount) {} @On void credit(Credit credit) {}";
     private static final String FIRST = cart("", "double euros;" + CREDIT);
@@ -28,19 +28,24 @@ class UnmigratedMessageTest {
     }
 
     @Test
-    void aMigrationIsNotRecordedUntilItsOldMessagesAreListed() {
+    void aNewMigrationIsReportedUntilItsOldMessagesAreListed() {
         var module = new SchemaModule(temp).release(FIRST);
-        var before = module.text();
 
         assertThat(module.check(second("", CREDIT)))
                 .singleElement()
                 .asString()
                 .contains("[CASTY-0230]", "Credit.amount", "sameMeaning = {Credit.class}");
+        assertThat(module.check(second("Credit.class", CREDIT))).noneMatch(each -> each.contains("[CASTY-0230]"));
+    }
+
+    @Test
+    void theUpdateOptionWarnsAndRecordsTheMigration() {
+        var module = new SchemaModule(temp).release(FIRST);
+
         assertThat(module.remarks(second("", CREDIT), SchemaModule.UPDATE))
                 .anyMatch(each -> each.contains("WARNING: [CASTY-0230]"));
-        assertThat(module.text()).isEqualTo(before);
 
-        assertThat(module.release(second("Credit.class", CREDIT)).text()).contains("version 2");
+        assertThat(module.text()).contains("version 2");
     }
 
     @Test

@@ -68,7 +68,7 @@ public final class LoadedState {
         decode(entries).restore(other);
     }
 
-    /** Returns the names of the stored fields that the class lacks. */
+    /** Returns the names of the stored fields whose values the instance doesn't have. */
     public List<String> unknownFields() {
         return tracker == null ? List.of() : tracker.unknownFields();
     }

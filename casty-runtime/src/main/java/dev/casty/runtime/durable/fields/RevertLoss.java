@@ -106,7 +106,9 @@ record RevertLoss(
         }
         var current = state.fields().get(field);
         int number = type.numberOf(field);
-        if (isSensitive(stored.signature)
+        // Without marks, nothing says what is sensitive.
+        if (!Signatures.hasMarks(stored.signature)
+                || isSensitive(stored.signature)
                 || isSensitive(original.signature)
                 || (number >= 0
                         ? isSensitive(type.signature(number))

@@ -119,6 +119,11 @@ final class StateReversion<A> {
         return copy;
     }
 
+    /** Returns the names of the fields that are written back with their original values. */
+    Stream<String> originals() {
+        return losses.stream().filter(each -> each.original() != null).map(RevertLoss::field);
+    }
+
     boolean isUnwritten() {
         return isUnwritten;
     }

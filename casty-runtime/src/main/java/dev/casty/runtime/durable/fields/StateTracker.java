@@ -37,6 +37,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -304,9 +305,10 @@ public final class StateTracker<A> {
         return candidates.isEmpty() ? UnknownData.NONE : UnknownData.among(candidates, type);
     }
 
-    /** Returns the names of the stored fields that the class lacks, and that snapshots keep. */
+    /** Returns the names of the stored fields that snapshots keep, although the instance doesn't have their values. */
     public List<String> unknownFields() {
-        return unknown.unknownFields(type);
+        var originals = reversion == null ? Stream.<String>empty() : reversion.originals();
+        return Stream.concat(unknown.unknownFields(type).stream(), originals).toList();
     }
 
     private void migrate(Map<String, StoredField> others) {

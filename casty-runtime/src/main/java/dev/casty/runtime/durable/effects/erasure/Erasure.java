@@ -140,8 +140,8 @@ public final class Erasure implements Rewrite {
         if (!fields.isEmpty()) {
             LoggerFactory.getLogger(Erasure.class)
                     .warn(
-                            "The erasure of {} has kept the fields {}, which this release doesn't have and which are"
-                                    + " not @Sensitive. If they were removed, discard them with @Dropped",
+                            "The erasure of {} has kept the fields {}, whose values this release doesn't have and"
+                                    + " which are not @Sensitive. If they were removed, discard them with @Dropped",
                             activation.path,
                             fields);
         }
