@@ -37,6 +37,11 @@ record SimulatedLog(LogStore log, Runnable connectionCheck) implements LogStore 
     }
 
     @Override
+    public boolean hasLogged(String emitterType) {
+        return log.hasLogged(emitterType);
+    }
+
+    @Override
     public boolean purge(String emitterType, long beforeMillis) {
         return reached().purge(emitterType, beforeMillis);
     }

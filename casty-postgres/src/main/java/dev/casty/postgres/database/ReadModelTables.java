@@ -14,12 +14,15 @@ import java.util.Objects;
 
 /** The tables that a program needs for its views and its event log. Immutable. */
 public final class ReadModelTables {
+    /** The tables of the event log, without the prefix. */
+    public static final List<String> LOG_TABLES = List.of("event", "retention", "projection");
+
     private static final String EVENTS = "db/casty-events/R__casty_events.sql";
     private static final String VIEWS = "db/casty-views/R__casty_views.sql";
-    private static final List<String> LOG_TABLES = List.of("event", "retention", "projection");
 
     private final Map<KeyType<?>, ViewTable> views = new LinkedHashMap<>();
     private final List<ActorType<?, ?>> emitters = new ArrayList<>();
+    private final List<String> unloggedEmitters = new ArrayList<>();
 
     /** Finds the views and the logging classes among a program's actors. */
     public ReadModelTables(Collection<ActorType<?, ?>> types, Tables tables) {
@@ -33,6 +36,8 @@ public final class ReadModelTables {
             }
             if (type.events() != null && type.events().logRetention() != null) {
                 emitters.add(type);
+            } else if (type.events() != null) {
+                unloggedEmitters.add(type.stableName());
             }
         }
     }
@@ -54,6 +59,11 @@ public final class ReadModelTables {
 
     public List<ActorType<?, ?>> emitters() {
         return Collections.unmodifiableList(emitters);
+    }
+
+    /** Returns the stable names of the classes that emit events, but have no {@code @EventLog} annotation. */
+    public List<String> unloggedEmitters() {
+        return Collections.unmodifiableList(unloggedEmitters);
     }
 
     /** Returns the repeatable SQL files that the program needs. */

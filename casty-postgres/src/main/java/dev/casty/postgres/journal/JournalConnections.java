@@ -20,6 +20,7 @@ import dev.casty.postgres.journal.lease.WriterLease;
 import dev.casty.postgres.journal.lease.WriterSession;
 import dev.casty.postgres.journal.query.Query;
 import dev.casty.postgres.readmodel.LogReconciliation;
+import dev.casty.postgres.readmodel.LoggedClasses;
 import dev.casty.postgres.readmodel.PostgresReadModels;
 import dev.casty.postgres.readmodel.ViewRegistry;
 import dev.casty.runtime.durable.spec.TypeIndex;
@@ -48,6 +49,7 @@ final class JournalConnections implements AutoCloseable {
     private final ReadModelTables readModels;
     private final UUID holder = WriterLease.newHolder();
     private final ViewRegistry registry;
+    private final LoggedClasses loggedClasses;
     private final Catalog catalog;
     private final CompletableFuture<WriterLease> acquired = new CompletableFuture<>();
 
@@ -64,12 +66,17 @@ final class JournalConnections implements AutoCloseable {
         readModels = new ReadModelTables(
                 options.isTool() ? List.of() : TypeIndex.load().all().values(), database.tables());
         registry = new ViewRegistry(holder, isShared, options.lease());
+        loggedClasses = new LoggedClasses(readModels);
         catalog = new Catalog(readModels, options.migrates(), () -> connect(acquired.join()));
         connector = new Connector(database, readModels.addTo(Purposes.journal(options.version(), isShared)));
     }
 
     QueryableStates states() {
         return states;
+    }
+
+    LoggedClasses loggedClasses() {
+        return loggedClasses;
     }
 
     Collection<ViewTable> views() {
@@ -81,6 +88,7 @@ final class JournalConnections implements AutoCloseable {
         return new PostgresReadModels(
                 readModels,
                 registry,
+                loggedClasses,
                 database,
                 () -> connect(lease),
                 derive(Purpose.onPrimary(), lease),
@@ -144,6 +152,9 @@ final class JournalConnections implements AutoCloseable {
 
     private WriterSession acquire(DatabaseConnection connection) throws SQLException {
         reconcileLog(connection);
+        if (loggedClasses.register(connection) && isShared) {
+            LoggedClasses.awaitOtherNodes(connection, options.lease());
+        }
         // Before the lease, because other nodes take an unknown holder for a release without these views.
         for (var each : views()) {
             registry.register(connection, each);
@@ -151,6 +162,7 @@ final class JournalConnections implements AutoCloseable {
         var session = isShared
                 ? WriterLease.acquireShared(connection, holder, options.lease(), generations)
                 : WriterLease.acquireExclusive(connection, holder, options.lease());
+        loggedClasses.refresh(connection, true);
         if (!options.isTool()) {
             SearchPath.recordOwner(connection, database.tables());
             suggestUpgrade(connection);
@@ -189,6 +201,8 @@ final class JournalConnections implements AutoCloseable {
         return withNewConnection(connection -> {
             checkCatalog(connection);
             reconcileLog(connection);
+            loggedClasses.register(connection);
+            loggedClasses.refresh(connection, true);
             return lease.renew(connection);
         });
     }
@@ -209,9 +223,10 @@ final class JournalConnections implements AutoCloseable {
         }
     }
 
-    /** Stops the repairs of the catalog. The connections that were handed out stay open. */
+    /** Stops the background work. The connections that were handed out stay open. */
     @Override
     public void close() {
         catalog.close();
+        loggedClasses.close();
     }
 }

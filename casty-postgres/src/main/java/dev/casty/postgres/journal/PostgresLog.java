@@ -85,6 +85,9 @@ public final class PostgresLog implements OpenJournal, ReadModels {
                 timeout.dividedBy(RIDES_PER_TIMEOUT));
         maintenance = new Maintenance(readers, metrics, context);
         readModels = connections.readModels(lease);
+        if (lease.isShared()) {
+            connections.loggedClasses().poll(maintenance::await, () -> connections.connect(lease), timeout);
+        }
         stateUpkeep = options.isTool() || !connections.states().areWanted()
                 ? null
                 : new StateUpkeep(

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param eventLog the store of the log's table, which may not exist
  */
-record PostgresCopies(ConnectionPool pool, LogStore eventLog, List<ViewTable> views) implements StoredCopies {
+record PostgresCopies(ConnectionPool pool, LogStore eventLog, LoggedClasses loggedClasses, List<ViewTable> views)
+        implements StoredCopies {
     /** Takes the name of a table in the journal's schema, the prefix of the views' tables, and one to leave out. */
     private static final String VIEW_TABLES = """
         SELECT c.oid::regclass::text FROM pg_class c
@@ -25,6 +26,11 @@ record PostgresCopies(ConnectionPool pool, LogStore eventLog, List<ViewTable> vi
     @Override
     public @Nullable LogStore log() {
         return exists("event") ? eventLog : null;
+    }
+
+    @Override
+    public boolean isLogged(String emitterType) {
+        return loggedClasses.isInherited(emitterType);
     }
 
     @Override

@@ -30,6 +30,7 @@ public final class PostgresReadModels implements ReadModels, AutoCloseable {
     public PostgresReadModels(
             ReadModelTables tables,
             ViewRegistry registry,
+            LoggedClasses loggedClasses,
             Database database,
             DatabaseConnection.Work<DatabaseConnection> connections,
             Connector identity,
@@ -44,7 +45,8 @@ public final class PostgresReadModels implements ReadModels, AutoCloseable {
                 database.timeout());
         var eventLog = new PostgresEventLog(tables.emitters(), pool, identity, new DatabaseCheck(identity));
         log = tables.emitters().isEmpty() ? null : eventLog;
-        copies = new PostgresCopies(pool, eventLog, List.copyOf(tables.views().values()));
+        copies = new PostgresCopies(
+                pool, eventLog, loggedClasses, List.copyOf(tables.views().values()));
     }
 
     @Override

@@ -29,6 +29,9 @@ final class Model {
 
     private final List<FailedErasure> failedErasures = new ArrayList<>();
 
+    /** Whether a release with the event log has started, after which all releases log the accounts' events. */
+    private boolean isLogged;
+
     /** An erasure that was refused when the account had this many events. */
     private record FailedErasure(String key, int events) {}
 
@@ -46,13 +49,18 @@ final class Model {
         copy.lackingFees.addAll(lackingFees);
         copy.lackingSales.addAll(lackingSales);
         copy.includingTills.addAll(includingTills);
+        copy.isLogged = isLogged;
         return copy;
+    }
+
+    synchronized void started(ReleaseShape release) {
+        isLogged |= release.logsEvents();
     }
 
     synchronized void acknowledged(Request request, ReleaseShape handler) {
         var key = request.key();
         var before = account(key);
-        if (handler.logsEvents()) {
+        if (isLogged) {
             Event.of(request, before, handler).ifPresent(log::add);
         }
         accounts.put(key, before.after(request, handler));

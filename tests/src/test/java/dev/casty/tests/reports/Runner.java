@@ -208,6 +208,7 @@ final class Runner implements AutoCloseable {
             throw new Violation(START_FAILED, "release " + release.number() + " doesn't start", e);
         }
         nodes.add(index, node);
+        model.started(release);
         if (hasStalePositions) {
             rebuildSuspended(node);
         }

@@ -8,10 +8,12 @@ import dev.casty.runtime.durable.effects.context.EffectContext;
 import dev.casty.runtime.durable.parts.EventLog;
 import dev.casty.runtime.durable.parts.StoredMessage;
 import dev.casty.runtime.storage.readmodel.LogRecord;
+import dev.casty.runtime.storage.readmodel.StoredCopies;
 import dev.casty.spi.EventType;
 import dev.casty.stream.EventPosition;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Adds a durable actor's events to its {@link EventLog}. Confined to the actor's thread. */
 public final class EventEmitter {
@@ -22,12 +24,14 @@ public final class EventEmitter {
     private final EffectContext activation;
     private final EventType type;
     private final EventLog log;
+    private final @Nullable StoredCopies copies;
     private final ActivationTimer backlogTrim;
 
     EventEmitter(EffectContext activation) {
         this.activation = activation;
         type = Objects.requireNonNull(activation.type().events(), "events");
         log = activation.parts.events();
+        copies = activation.host.storedCopies();
         backlogTrim = new ActivationTimer(activation, this::trimBacklog);
     }
 
@@ -35,7 +39,7 @@ public final class EventEmitter {
     public void emit(Object event) {
         var stored = encode(event);
         log.add(stored, type.keep(), activation::newId);
-        if (type.logRetention() != null) {
+        if (isLogged()) {
             log.addRecord(new LogRecord(
                     0,
                     activation.type().stableName(),
@@ -53,6 +57,11 @@ public final class EventEmitter {
                 backlogTrim.setWithin(BACKLOG_NANOS);
             }
         }
+    }
+
+    private boolean isLogged() {
+        return type.logRetention() != null
+                || (copies != null && copies.isLogged(activation.type().stableName()));
     }
 
     private void trimBacklog() {

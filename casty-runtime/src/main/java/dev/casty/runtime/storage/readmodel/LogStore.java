@@ -38,6 +38,11 @@ public interface LogStore {
         return List.of();
     }
 
+    /** Returns whether an in-memory log has had an event or a projection of a class. Doesn't block. */
+    default boolean hasLogged(String emitterType) {
+        return false;
+    }
+
     /** Removes some of a class's events that are older than a time and that no projection needs. Returns false when it is done. */
     boolean purge(String emitterType, long beforeMillis);
 

@@ -14,6 +14,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -29,6 +30,7 @@ public final class MemoryLog implements LogStore {
     private final Map<String, Positions> projections = new TreeMap<>();
     private final Map<String, String> classes = new TreeMap<>();
     private final Set<String> purged = new TreeSet<>();
+    private final Set<String> loggedTypes = ConcurrentHashMap.newKeySet();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private long lastId;
 
@@ -60,9 +62,15 @@ public final class MemoryLog implements LogStore {
     public synchronized void append(Receipt receipt) {
         for (var each : Attachments.of(receipt).events()) {
             lastId++;
+            loggedTypes.add(each.emitterType());
             records.put(lastId, each.withId(lastId));
             listeners.forEach(Runnable::run);
         }
+    }
+
+    @Override
+    public boolean hasLogged(String emitterType) {
+        return loggedTypes.contains(emitterType);
     }
 
     @Override
@@ -77,6 +85,8 @@ public final class MemoryLog implements LogStore {
         records.putAll(source.records);
         purged.clear();
         purged.addAll(source.purged);
+        loggedTypes.clear();
+        loggedTypes.addAll(source.loggedTypes);
         classes.clear();
         classes.putAll(source.classes);
         projections.clear();
@@ -162,6 +172,7 @@ public final class MemoryLog implements LogStore {
             known.emitters.addAll(projection.emitters());
             known.handledEvents.addAll(ProjectionChecks.handledEvents(projection));
         }
+        loggedTypes.addAll(projection.emitters());
         classes.put(projection.name(), projection.projectionClass().getName());
         return new MemoryCursor(projection);
     }

@@ -3,13 +3,19 @@ package dev.casty.runtime.storage.readmodel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The copies of an actor's data outside its state, whichever release has written them. An erasure uses this instead of
- * the stores of the running program, which may no longer have a view or a log. All methods block.
+ * The copies of an actor's data outside its state, whichever release has written them. Erasures and emitters use this
+ * instead of the stores of the running program, which may lack a view or a log. The methods block, unless stated otherwise.
  */
 public interface StoredCopies {
     /** Returns the event log, or null if no release has had one. */
     @Nullable
     LogStore log();
+
+    /** Returns whether another release logs the events of a class that has no log in this one. Doesn't block. */
+    default boolean isLogged(String emitterType) {
+        var log = log();
+        return log != null && log.hasLogged(emitterType);
+    }
 
     /**
      * Deletes an actor's rows from the tables of views.
