@@ -75,6 +75,11 @@ public final class Catalog implements AutoCloseable {
                 connection -> connection.withTimeoutOfAtLeast(MAX_INDEX_TIME, () -> repairIndexes(connection)));
     }
 
+    /** Returns whether the journal may run DDL. */
+    public boolean migrates() {
+        return migrates;
+    }
+
     /**
      * Makes the repairs that are quick, before the journal opens. Several processes may call this concurrently.
      *

@@ -16,8 +16,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The event log in PostgreSQL. */
-record PostgresEventLog(List<ActorType<?, ?>> emitters, ConnectionPool pool, Connector source, DatabaseCheck database)
+/**
+ * The event log in PostgreSQL.
+ *
+ * @param migrates whether the journal may run DDL
+ */
+record PostgresEventLog(
+        List<ActorType<?, ?>> emitters, ConnectionPool pool, Connector source, DatabaseCheck database, boolean migrates)
         implements LogStore {
     /** Takes a condition, a direction and the leading sort keys, and the limit as its last parameter. It ends with the row that exceeds the size. */
     @SuppressWarnings("InlineFormatString") // too long to inline
@@ -159,6 +164,9 @@ record PostgresEventLog(List<ActorType<?, ?>> emitters, ConnectionPool pool, Con
                 new ProjectionRegistry(connection).register(projection, warnings);
                 return true;
             });
+            if (migrates) {
+                new ProjectionMarkers(connection).add(projection.name());
+            }
             return connection.tables();
         });
         return new ProjectionCursor(

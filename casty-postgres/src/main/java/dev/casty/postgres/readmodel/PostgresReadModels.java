@@ -43,7 +43,8 @@ public final class PostgresReadModels implements ReadModels, AutoCloseable {
                 pool,
                 new ViewUpkeep(tables.views(), registry, connections, database.timeout(), catalog),
                 database.timeout());
-        var eventLog = new PostgresEventLog(tables.emitters(), pool, identity, new DatabaseCheck(identity));
+        var eventLog = new PostgresEventLog(
+                tables.emitters(), pool, identity, new DatabaseCheck(identity), catalog.migrates());
         log = tables.emitters().isEmpty() ? null : eventLog;
         copies = new PostgresCopies(
                 pool, eventLog, loggedClasses, List.copyOf(tables.views().values()));

@@ -109,7 +109,10 @@ record ProjectionRegistry(DatabaseConnection connection) {
                 .query(STARTED, row -> Map.entry(row.getString(1), row.getString(2)))
                 .forEach(each -> classes.put(each.getKey(), each.getValue()));
         boolean hasHistory = isPurged || connection.queryLong("SELECT coalesce(max(id), 0) FROM {event}") > 0;
-        boolean mayHaveOutput = ProjectionChecks.mayHaveOutput(projection, classes, progress(), hasHistory);
+        boolean isForgotten =
+                !classes.containsKey(projection.name()) && new ProjectionMarkers(connection).exists(projection.name());
+        boolean mayHaveOutput = (isForgotten && hasHistory)
+                || ProjectionChecks.mayHaveOutput(projection, classes, progress(), hasHistory);
         var emitters = projection.emitters().toArray(String[]::new);
         var lookalikes = connection.query(LOOKALIKES, row -> row.getString(1), (Object) emitters);
         connection.update(
@@ -120,6 +123,9 @@ record ProjectionRegistry(DatabaseConnection connection) {
                 projection.partitions());
         if (mayHaveOutput) {
             suspend(projection.name(), Suspension.EARLIER_OUTPUT);
+        } else if (isForgotten) { // with an empty log, this can't be told from a test that has reset all tables
+            warnings.accept("The projection " + projection.name() + " has run before Casty's tables were restored or"
+                    + " emptied. Rebuild it if its own tables still have that output");
         } else if (!lookalikes.isEmpty()) {
             warnings.accept(
                     "The new projection " + projection.name() + " starts with the oldest event. If it takes over the"
