@@ -8,6 +8,7 @@ import dev.casty.runtime.storage.readmodel.LockedPartitions;
 import dev.casty.runtime.storage.readmodel.LogRecord;
 import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.LogStore.Advance;
+import dev.casty.runtime.storage.readmodel.LogStore.Handling;
 import dev.casty.runtime.storage.readmodel.LogStore.Skip;
 import dev.casty.runtime.storage.readmodel.ProjectionChecks;
 import dev.casty.spi.Projector;
@@ -266,13 +267,22 @@ final class ProjectionCursor implements LogStore.Cursor {
                 || events.stream().mapToLong(LogRecord::bytes).sum() >= LogStore.MAX_READ_BYTES;
         long end = mayHaveMore ? events.getLast().id() : window.end();
         int applied = 0;
-        boolean canContinue = true;
+        var outcome = Advance.MOVED;
+        var ignored = new HashSet<String>();
         for (var each : events) {
-            if (handler.handle(partitions, each, () -> connection)) {
+            var handling = handler.handle(partitions, each, () -> connection);
+            if (handling instanceof Handling.Postponed) {
+                outcome = Advance.POSTPONED;
+                end = each.id() - 1;
+                break;
+            } else if (handling instanceof Handling.Applied(var component)) {
                 applied++;
+                if (component != null) {
+                    ignored.add(component);
+                }
                 session.requireOpen();
-                canContinue = transactions.endEvent() && !needsOwnCommits;
-                if (!canContinue || applied == limit) {
+                outcome = transactions.endEvent() && !needsOwnCommits ? Advance.MOVED : Advance.CUT_SHORT;
+                if (outcome == Advance.CUT_SHORT || applied == limit) {
                     end = each.id();
                     break;
                 }
@@ -284,8 +294,19 @@ final class ProjectionCursor implements LogStore.Cursor {
         if (applied > 1) {
             requireIndependentOfCommit(session);
         }
+        recordIgnored(ignored);
         session.update(MOVE, end, projection.name(), numbers(partitions));
-        return canContinue ? Advance.MOVED : Advance.CUT_SHORT;
+        return outcome;
+    }
+
+    /** Uses another connection, because parallel partitions would conflict on the rows. A rebuild waits for the caller's lock. */
+    private void recordIgnored(Set<String> components) {
+        if (!components.isEmpty()) {
+            pool.run(
+                    "recording the components that a projection has ignored",
+                    connection -> connection.update(
+                            HandledEvents.ADD_IGNORED, projection.name(), components.toArray(String[]::new)));
+        }
     }
 
     /** With a partition key, it returns the events of all partitions, because only the handler can decode the key. */

@@ -21,8 +21,9 @@ record ProjectionMarkers(DatabaseConnection connection) {
         if (exists(projection)) {
             return;
         }
+        var create = "CREATE TYPE " + typeOf(projection) + " AS ()";
         try {
-            connection.update("CREATE TYPE " + typeOf(projection) + " AS ()");
+            connection.inTransaction(() -> connection.update(create));
         } catch (SQLException e) { // another process was faster, or DDL is not allowed
             LoggerFactory.getLogger(ProjectionMarkers.class)
                     .debug("The marker of the projection {} was not created", projection, e);

@@ -35,14 +35,14 @@ record ProjectionRegistry(DatabaseConnection connection) {
         SELECT n.name, p.position, (SELECT coalesce(max(id), 0) FROM {event}), p.target,
             (SELECT (extract(epoch FROM emitted_at) * 1000)::bigint FROM {event} WHERE id > p.position ORDER BY id LIMIT 1),
             p.error, (SELECT coalesce(min(class), '') FROM started s WHERE s.name = n.name), p.is_complete,
-            ARRAY (SELECT DISTINCT unnest(emitters) FROM {projection} WHERE name = n.name)
+            ARRAY (SELECT DISTINCT unnest(emitters) FROM {projection} WHERE name = n.name), %s
         FROM (SELECT name FROM {projection} UNION SELECT name FROM started WHERE NOT is_removed) n, LATERAL (
             SELECT coalesce(min(position), 0) AS position, max(target) AS target, coalesce(min(error), '') AS error,
                 count(*) = max(partitions) AS is_complete
             FROM {projection} WHERE name = n.name
         ) p
         ORDER BY n.name
-        """.formatted(STARTED);
+        """.formatted(STARTED, HandledEvents.IGNORED);
 
     private static final String ADD_EMITTERS = """
         UPDATE {projection} SET emitters = ARRAY (SELECT DISTINCT unnest(emitters || ?::text[]))
@@ -66,9 +66,8 @@ record ProjectionRegistry(DatabaseConnection connection) {
                         row.getLong(5),
                         row.getString(6),
                         row.getString(7),
-                        row.getBoolean(8)
-                                ? Suspension.among(strings(row, 9)).orElse(null)
-                                : Suspension.EARLIER_OUTPUT));
+                        row.getBoolean(8) ? Suspension.among(strings(row, 9)).orElse(null) : Suspension.EARLIER_OUTPUT,
+                        strings(row, 10)));
     }
 
     static List<String> strings(ResultSet row, int column) throws SQLException {

@@ -41,6 +41,7 @@ final class LogUpkeep {
 
     private volatile List<ProjectionStatus> last = List.of();
     private volatile List<Health.Reason> suspensions = List.of();
+    private volatile List<Health.Reason> omissions = List.of();
     private volatile Health.@Nullable Reason mismatch;
     private volatile boolean isKnown = true;
     private long nextPurgeNanos;
@@ -109,11 +110,26 @@ final class LogUpkeep {
         var status = progress.stream().map(this::statusOf).toList();
         suspensions = progress.stream()
                 .flatMap(each -> suspensionOf(each).stream())
-                .map(this::warning)
+                .map(text -> warning(text, suspensions))
                 .toList();
+        reportOmissions(progress);
         last = status;
         isKnown = true;
         return status;
+    }
+
+    private synchronized void reportOmissions(List<LogStore.Progress> progress) {
+        var before = omissions;
+        omissions = progress.stream()
+                .filter(each -> !each.ignoredComponents().isEmpty())
+                .map(each -> "the projection " + each.name() + " has applied events without their components "
+                        + each.ignoredComponents() + ", which its release lacked. If it uses them, rebuild it once all"
+                        + " processes have them")
+                .map(text -> warning(text, before))
+                .toList();
+        omissions.stream()
+                .filter(each -> !before.contains(each))
+                .forEach(each -> LOG.warn("The health report has a new {}", each.text()));
     }
 
     private ProjectionStatus statusOf(LogStore.Progress progress) {
@@ -133,11 +149,13 @@ final class LogUpkeep {
         return Optional.ofNullable(progress.suspension()).map(each -> each.describe(progress.name()));
     }
 
-    private Health.Reason warning(String text) {
-        return suspensions.stream()
-                .filter(each -> each.text().equals(text))
+    /** A warning that is already known keeps its time. */
+    private Health.Reason warning(String text, List<Health.Reason> known) {
+        var current = Health.Reason.warning(text, platform.clock().instant());
+        return known.stream()
+                .filter(each -> each.text().equals(current.text()))
                 .findFirst()
-                .orElseGet(() -> Health.Reason.warning(text, platform.clock().instant()));
+                .orElse(current);
     }
 
     List<Figure> figures() {
@@ -156,7 +174,7 @@ final class LogUpkeep {
                         suspended.stream().noneMatch(reason -> reason.text().equals(each.error())))
                 .map(each -> Health.Reason.warning(
                         describeLag(each), platform.clock().instant().minus(each.lag())));
-        return Stream.of(Stream.ofNullable(mismatch), suspended.stream(), lagging)
+        return Stream.of(Stream.ofNullable(mismatch), suspended.stream(), omissions.stream(), lagging)
                 .flatMap(each -> each)
                 .toList();
     }

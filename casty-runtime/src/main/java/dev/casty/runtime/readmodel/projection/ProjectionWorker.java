@@ -90,6 +90,10 @@ final class ProjectionWorker {
                         : Math.max(1, attempt.applied);
                 return 0;
             }
+            case POSTPONED -> {
+                failures.clear();
+                return POLL_NANOS;
+            }
             case IDLE -> failures.clear();
             case UNCOMMITTED_EVENT -> failures.blockedByWriter();
             case LOCKED -> {} // The other process may be failing on the same event.
@@ -142,18 +146,18 @@ final class ProjectionWorker {
         private @Nullable PendingEvent last;
 
         @Override
-        public boolean handle(LockedPartitions partitions, LogRecord record, Supplier<Connection> connection)
+        public LogStore.Handling handle(LockedPartitions partitions, LogRecord record, Supplier<Connection> connection)
                 throws Exception {
             var previous = last;
             last = PendingEvent.of(record, partitions);
             applied++;
             failures.handling(last);
-            if (handler.handle(partitions, record, connection)) {
-                return true;
+            var handling = handler.handle(partitions, record, connection);
+            if (!(handling instanceof LogStore.Handling.Applied)) {
+                last = previous;
+                applied--;
             }
-            last = previous;
-            applied--;
-            return false;
+            return handling;
         }
     }
 }

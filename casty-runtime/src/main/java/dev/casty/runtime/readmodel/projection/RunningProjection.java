@@ -9,8 +9,10 @@ import dev.casty.runtime.readmodel.query.EventDecoding;
 import dev.casty.runtime.storage.readmodel.LockedPartitions;
 import dev.casty.runtime.storage.readmodel.LogRecord;
 import dev.casty.runtime.storage.readmodel.LogStore;
+import dev.casty.runtime.storage.readmodel.LogStore.Handling;
 import dev.casty.runtime.storage.readmodel.Partitioning;
 import dev.casty.runtime.storage.readmodel.ProjectionChecks;
+import dev.casty.runtime.time.Clock;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Projector;
 import dev.casty.stream.Logged;
@@ -25,7 +27,11 @@ import org.jspecify.annotations.Nullable;
 
 /** A projection that this process runs, with one worker for each partition. Thread-safe. */
 final class RunningProjection {
+    /** How long an event with an unknown component is left to the nodes of a release that has that component. */
+    private static final long POSTPONE_MILLIS = 5_000;
+
     private final Projector projection;
+    private final Clock clock;
     private final Map<String, ActorType<?, ?>> emitters;
     private final EventDecoding decoding;
     private final LogStore.Cursor cursor;
@@ -47,6 +53,7 @@ final class RunningProjection {
             SystemEffects effects) {
         this.projection = projection;
         this.emitters = emitters;
+        clock = platform.clock();
         this.decoding = decoding;
         this.cursor = cursor;
         this.transactions = transactions;
@@ -62,7 +69,7 @@ final class RunningProjection {
         }
     }
 
-    private boolean handle(LockedPartitions partitions, LogRecord record, Supplier<Connection> connection)
+    private Handling handle(LockedPartitions partitions, LogRecord record, Supplier<Connection> connection)
             throws Exception {
         var emitter = emitters.get(record.emitterType());
         if (emitter == null) {
@@ -71,10 +78,16 @@ final class RunningProjection {
         var logged = decoding.decode(emitter, record);
         ProjectionChecks.requireHandler(projection, emitter, record.type(), partitions.handledEvents());
         if (!partitions.key().isEmpty() && !partitions.includes(record.id(), keyHash(emitter, logged))) {
-            return false;
+            return new Handling.NotDue();
+        }
+        var unknown = ProjectionChecks.mayHandle(projection, emitter, record.type())
+                ? EventDecoding.unknownComponent(emitter, record)
+                : null;
+        if (unknown != null && Math.abs(clock.wallMillis() - record.timeMillis()) < POSTPONE_MILLIS) {
+            return new Handling.Postponed();
         }
         projection.handle(logged, connection);
-        return true;
+        return new Handling.Applied(unknown);
     }
 
     private int keyHash(ActorType<?, ?> emitter, Logged<?> logged) {

@@ -3,15 +3,18 @@ package dev.casty.runtime.readmodel.query;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Surroundings;
 import dev.casty.runtime.durable.parts.StoredMessage;
+import dev.casty.runtime.durable.raw.UnknownComponents;
 import dev.casty.runtime.storage.readmodel.LogRecord;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.MessageCodecs;
 import dev.casty.stream.EventPosition;
 import dev.casty.stream.Logged;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /** Decodes logged events. Thread-safe. */
@@ -36,6 +39,16 @@ public final class EventDecoding {
                             emitter.name());
         }
         return isKnown;
+    }
+
+    /** Returns a component that has a value in a decodable event, and that this release lacks and has not dropped, or null. */
+    public static @Nullable String unknownComponent(ActorType<?, ?> emitter, LogRecord record) {
+        var codecs =
+                Objects.requireNonNull(emitter.events(), "events").protocol().codecs();
+        var components = UnknownComponents.between(
+                record.signature(), codecs.signature(MessageCodecs.numberOfStoredEvent(emitter, record.type())));
+        var name = components == null ? null : components.find(record.payload());
+        return name == null ? null : record.type() + "." + name;
     }
 
     /**

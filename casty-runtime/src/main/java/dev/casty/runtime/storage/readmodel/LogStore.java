@@ -73,6 +73,7 @@ public interface LogStore {
      * @param oldestMillis the time of the first record after the position, or 0 if there is none
      * @param className the binary name of the class that last started it, or empty if that is unknown
      * @param suspension why it must be rebuilt, or null
+     * @param ignoredComponents the components that it has applied events without since its last rebuild, in sorted order
      */
     record Progress(
             String name,
@@ -82,12 +83,30 @@ public interface LogStore {
             long oldestMillis,
             String error,
             String className,
-            @Nullable Suspension suspension) {}
+            @Nullable Suspension suspension,
+            List<String> ignoredComponents) {}
 
     /** Work within a projection's transaction. */
     interface Handler {
-        /** Applies an event. Returns false instead if its partition key shows that it isn't due in these partitions. */
-        boolean handle(LockedPartitions partitions, LogRecord record, Supplier<Connection> connection) throws Exception;
+        /** Applies an event, unless the result says otherwise. */
+        Handling handle(LockedPartitions partitions, LogRecord record, Supplier<Connection> connection)
+                throws Exception;
+    }
+
+    /** What a {@link Handler} has done with an event. */
+    sealed interface Handling {
+        /**
+         * The event was applied.
+         *
+         * @param ignoredComponent a component with a value that this release lacks, qualified by the event's class, or null
+         */
+        record Applied(@Nullable String ignoredComponent) implements Handling {}
+
+        /** The event's partition key shows that it isn't due in these partitions. */
+        record NotDue() implements Handling {}
+
+        /** The event is left to another release for now, so the transaction must end before it. */
+        record Postponed() implements Handling {}
     }
 
     /** The outcome of {@link Cursor#advance}. */
@@ -95,6 +114,8 @@ public interface LogStore {
         MOVED,
         /** The transaction could take no further events. More may be waiting. */
         CUT_SHORT,
+        /** The next event was {@linkplain Handling.Postponed postponed}. */
+        POSTPONED,
         /** There are no new events. */
         IDLE,
         /** Another transaction has the partitions, or has just finished their work. */

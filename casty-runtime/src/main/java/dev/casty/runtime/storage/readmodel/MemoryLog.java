@@ -37,6 +37,7 @@ public final class MemoryLog implements LogStore {
     private static final class Positions {
         private final Set<String> emitters;
         private final Set<String> handledEvents;
+        private final Set<String> ignoredComponents = new TreeSet<>();
         private final long[] ids;
         private final long target;
         private String error = "";
@@ -46,6 +47,12 @@ public final class MemoryLog implements LogStore {
             this.handledEvents = new TreeSet<>(handledEvents);
             this.ids = ids;
             this.target = target;
+        }
+
+        Positions copy() {
+            var copy = new Positions(emitters, handledEvents, ids.clone(), target);
+            copy.ignoredComponents.addAll(ignoredComponents);
+            return copy;
         }
 
         void pass(Collection<Integer> partitions, long id) {
@@ -90,8 +97,7 @@ public final class MemoryLog implements LogStore {
         classes.clear();
         classes.putAll(source.classes);
         projections.clear();
-        source.projections.forEach((name, each) ->
-                projections.put(name, new Positions(each.emitters, each.handledEvents, each.ids.clone(), each.target)));
+        source.projections.forEach((name, each) -> projections.put(name, each.copy()));
         lastId = source.lastId;
         listeners.forEach(Runnable::run);
     }
@@ -146,7 +152,8 @@ public final class MemoryLog implements LogStore {
                     next == null ? 0 : next.getValue().timeMillis(),
                     each.error,
                     classes.getOrDefault(name, ""),
-                    Suspension.among(each.emitters).orElse(null)));
+                    Suspension.among(each.emitters).orElse(null),
+                    List.copyOf(each.ignoredComponents)));
         });
         return all;
     }
@@ -217,17 +224,18 @@ public final class MemoryLog implements LogStore {
                 boolean isKeyed = !Partitioning.keyName(projection).isEmpty();
                 var all = IntStream.range(0, positions.ids.length).boxed().toList();
                 if (worker == ALL_PARTITIONS || isKeyed) {
-                    return worker <= 0 && advance(positions, all, limit, handler) ? Advance.MOVED : Advance.IDLE;
+                    return worker <= 0 ? advance(positions, all, limit, handler) : Advance.IDLE;
                 }
-                boolean hasMoved = false;
+                var outcome = Advance.IDLE;
                 for (int partition = worker; partition < positions.ids.length; partition += projection.partitions()) {
-                    hasMoved |= advance(positions, List.of(partition), limit, handler);
+                    var own = advance(positions, List.of(partition), limit, handler);
+                    outcome = outcome == Advance.MOVED || own == Advance.IDLE ? outcome : own;
                 }
-                return hasMoved ? Advance.MOVED : Advance.IDLE;
+                return outcome;
             }
         }
 
-        private boolean advance(Positions positions, List<Integer> numbers, int limit, Handler handler)
+        private Advance advance(Positions positions, List<Integer> numbers, int limit, Handler handler)
                 throws Exception {
             var locked = new LockedPartitions(
                     positions.ids.length,
@@ -239,11 +247,16 @@ public final class MemoryLog implements LogStore {
                     .toList();
             for (var each : next) {
                 if (locked.includes(each.id(), each.hash()) && positions.emitters.contains(each.emitterType())) {
-                    handler.handle(locked, each, MemoryLog::noConnection);
+                    var handling = handler.handle(locked, each, MemoryLog::noConnection);
+                    if (handling instanceof Handling.Postponed) {
+                        return Advance.POSTPONED;
+                    } else if (handling instanceof Handling.Applied(var ignored) && ignored != null) {
+                        positions.ignoredComponents.add(ignored);
+                    }
                 }
                 positions.pass(numbers, each.id());
             }
-            return !next.isEmpty();
+            return next.isEmpty() ? Advance.IDLE : Advance.MOVED;
         }
 
         @Override

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The rules for a projection's identity and emitters that every {@link LogStore} applies. */
@@ -39,18 +38,23 @@ public final class ProjectionChecks {
     /** Fails for an event that this release would ignore, although another release has a handler for it. */
     public static void requireHandler(
             Projector projection, ActorType<?, ?> emitter, String eventType, List<String> recorded) {
-        var own = projection.handledEvents();
-        if (own == null || own.contains(eventType)) {
-            return;
-        }
-        int number = MessageCodecs.numberOfStoredEvent(emitter, eventType);
-        Predicate<String> isSameClass = name -> MessageCodecs.numberOfStoredEvent(emitter, name) == number;
-        if (recorded.stream().anyMatch(isSameClass) && own.stream().noneMatch(isSameClass)) {
+        if (!mayHandle(projection, emitter, eventType) && includes(recorded, emitter, eventType)) {
             throw new IllegalStateException("the projection " + projection.name()
                     + " has been running with a handler for " + eventType
                     + ", but ignores that event in this release. Run a release that handles it, rebuild the"
                     + " projection, or skip the event");
         }
+    }
+
+    /** Returns false if a projection is known to ignore an event class. */
+    public static boolean mayHandle(Projector projection, ActorType<?, ?> emitter, String eventType) {
+        var own = projection.handledEvents();
+        return own == null || own.contains(eventType) || includes(own, emitter, eventType);
+    }
+
+    private static boolean includes(List<String> eventTypes, ActorType<?, ?> emitter, String eventType) {
+        int number = MessageCodecs.numberOfStoredEvent(emitter, eventType);
+        return eventTypes.stream().anyMatch(each -> MessageCodecs.numberOfStoredEvent(emitter, each) == number);
     }
 
     /**
