@@ -61,7 +61,7 @@ public @interface Projection {
 
     /**
      * The largest number of events that share a transaction, from 1 to 1,000. Use 1 if a handler depends on the end of its
-     * transaction in a way that Casty can't detect, as with {@code SET LOCAL} or Hibernate Envers.
+     * transaction in a way that Casty can't detect, as with {@code SET LOCAL} in a stored function or an SQL file.
      */
     int batchSize() default 1_000;
 }

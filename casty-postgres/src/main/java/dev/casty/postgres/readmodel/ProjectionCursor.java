@@ -85,7 +85,7 @@ final class ProjectionCursor implements LogStore.Cursor {
     /** Whether the last commit has reached the database. */
     private volatile boolean isCommitProven;
 
-    /** Whether the handlers use a table whose behavior depends on the end of the transaction. */
+    /** Whether the handlers use SQL or a table whose behavior depends on the end of the transaction. */
     private volatile boolean needsOwnCommits;
 
     /** A transaction's statements, between the checks of the session. */
@@ -126,6 +126,9 @@ final class ProjectionCursor implements LogStore.Cursor {
         this.tables = tables;
         this.database = database;
         locks = new PartitionLocks(projection);
+        if (projection.batchSize() > 1) {
+            TransactionScopedSql.findIn(projection.projectionClass()).ifPresent(this::stopBatching);
+        }
     }
 
     @Override
@@ -347,15 +350,15 @@ final class ProjectionCursor implements LogStore.Cursor {
     private void requireIndependentOfCommit(ProjectionSession session) throws SQLException, UnsafeBatch {
         var table = session.commitDependentTable();
         if (table.isPresent()) {
-            needsOwnCommits = true;
-            LoggerFactory.getLogger(projection.projectionClass())
-                    .info(
-                            "The projection {} commits each event separately, because its table {} is temporary or has"
-                                    + " a deferred constraint",
-                            projection.name(),
-                            table.get());
+            stopBatching("its table " + table.get());
             throw new UnsafeBatch();
         }
+    }
+
+    private void stopBatching(String reason) {
+        needsOwnCommits = true;
+        LoggerFactory.getLogger(projection.projectionClass())
+                .info("The projection {} commits each event separately, because {}", projection.name(), reason);
     }
 
     /** Returns false if a transaction that is writing the log now doesn't end soon. */

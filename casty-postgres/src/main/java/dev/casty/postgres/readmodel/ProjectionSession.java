@@ -34,16 +34,24 @@ final class ProjectionSession {
      */
     private static final String MARKER = "default_transaction_read_only";
 
-    /** Finds the tables of this transaction that are checked, changed or emptied by the commit. */
+    /**
+     * Finds a table of this transaction that the commit checks, changes or empties, or whose defaults or triggers have SQL that
+     * matches the parameter.
+     */
     private static final String COMMIT_DEPENDENT = """
-        SELECT oid::regclass::text FROM (
-            SELECT tgrelid FROM pg_trigger WHERE tginitdeferred
-            UNION ALL SELECT oid FROM pg_class WHERE pg_my_temp_schema() <> 0 AND relnamespace = pg_my_temp_schema()
-        ) t (oid)
-        WHERE ARRAY[oid] <@ (
-            SELECT array_agg(relation) FROM pg_locks
-            WHERE pid = pg_backend_pid() AND relation IS NOT NULL AND mode <> 'AccessShareLock')
-        LIMIT 1
+        WITH used AS MATERIALIZED (
+            SELECT relation AS oid, bool_or(mode <> 'RowShareLock') AS is_written FROM pg_locks
+            WHERE pid = pg_backend_pid() AND relation IS NOT NULL AND mode <> 'AccessShareLock' GROUP BY relation
+        )
+        SELECT u.oid::regclass || reason FROM used u, LATERAL (
+            SELECT ' has a deferred constraint' FROM pg_trigger WHERE tgrelid = u.oid AND tginitdeferred
+            UNION ALL SELECT ' is temporary' FROM pg_class WHERE oid = u.oid AND relpersistence = 't'
+            UNION ALL SELECT ' has a default or a trigger that uses ' || (regexp_match(source, ?, 'i'))[1] FROM (
+                SELECT pg_get_expr(adbin, adrelid) FROM pg_attrdef WHERE adrelid = u.oid
+                UNION ALL SELECT prosrc FROM pg_trigger t JOIN pg_proc p ON p.oid = tgfoid WHERE tgrelid = u.oid
+            ) s (source) WHERE is_written
+        ) r (reason)
+        WHERE reason IS NOT NULL LIMIT 1
         """;
 
     /** Finds the locks of this transaction that go beyond reading and writing. Row locks show as a lock on their table. */
@@ -118,9 +126,10 @@ final class ProjectionSession {
         }
     }
 
-    /** Returns a table that this transaction has used, and that has a deferred constraint or is temporary. */
+    /** Describes a table that this transaction has used, and whose behavior depends on where the transaction ends. */
     Optional<String> commitDependentTable() throws SQLException {
-        return query(COMMIT_DEPENDENT, row -> row.getString(1)).stream().findFirst();
+        return query(COMMIT_DEPENDENT, row -> row.getString(1), TransactionScopedSql.PATTERN).stream()
+                .findFirst();
     }
 
     boolean isParallel() {

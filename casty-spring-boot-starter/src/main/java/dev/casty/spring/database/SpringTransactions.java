@@ -26,6 +26,7 @@ record SpringTransactions(PlatformTransactionManager manager, DataSource dataSou
 
     private static final boolean HAS_JPA = isPresent("org.springframework.orm.jpa.EntityManagerHolder")
             && isPresent("jakarta.persistence.EntityManager");
+    private static final boolean HAS_ENVERS = HAS_JPA && isPresent("org.hibernate.envers.Audited");
     private static final boolean HAS_HIKARI = isPresent("com.zaxxer.hikari.HikariDataSource");
 
     /** Returns null if the application has no transaction manager or no data source. */
@@ -68,7 +69,8 @@ record SpringTransactions(PlatformTransactionManager manager, DataSource dataSou
 
     /**
      * A synchronization or an unknown resource waits for the commit, as a MyBatis session, a transactional event listener and
-     * a transaction-aware cache do. A persistence context needs no commit to be written and emptied.
+     * a transaction-aware cache do. A persistence context needs no commit to be written and emptied, unless
+     * Hibernate Envers is present, which writes one revision at the commit.
      */
     @Override
     public boolean endEvent() {
@@ -76,7 +78,8 @@ record SpringTransactions(PlatformTransactionManager manager, DataSource dataSou
         if (!TransactionSynchronizationManager.isSynchronizationActive()
                 || !TransactionSynchronizationManager.getSynchronizations().stream()
                         .allMatch(TimeoutReset.class::isInstance)
-                || !resources.stream().allMatch(SpringTransactions::isConnectionOrPersistenceContext)) {
+                || !resources.stream().allMatch(SpringTransactions::isConnectionOrPersistenceContext)
+                || (HAS_ENVERS && resources.stream().anyMatch(Jpa::isPersistenceContext))) {
             return false;
         }
         if (HAS_JPA) {

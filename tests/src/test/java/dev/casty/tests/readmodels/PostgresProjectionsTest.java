@@ -6,6 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.casty.ActorSystem;
 import dev.casty.AskException;
+import dev.casty.annotation.Ignores;
+import dev.casty.annotation.On;
+import dev.casty.annotation.Projection;
 import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.node.DefaultClusterSystem;
@@ -174,18 +177,63 @@ class PostgresProjectionsTest {
         assertThat(schema.strings("SELECT sales FROM seen ORDER BY 1")).containsExactly("1", "2", "3");
     }
 
-    @Test
-    void aTemporaryTableIsEmptiedAfterEachEvent() {
+    @ParameterizedTest
+    @ValueSource(strings = {"DELETE ROWS", "DROP"})
+    void aTemporaryTableIsEmptiedAfterEachEvent(String action) {
         sales.hook = (serial, connection) -> Receipts.execute(
                 connection,
-                "CREATE TEMP TABLE IF NOT EXISTS scratch (x int) ON COMMIT DELETE ROWS; INSERT INTO scratch VALUES (1);"
-                        + "UPDATE " + schema.name() + ".sale SET till = (SELECT count(*) FROM scratch)");
+                "CREATE TEMP TABLE IF NOT EXISTS scratch (x int) ON COMMIT " + action
+                        + "; INSERT INTO scratch VALUES (1);" + "UPDATE " + schema.name()
+                        + ".sale SET till = (SELECT count(*) FROM scratch)");
         projectThreeSales();
         assertThat(schema.strings("SELECT till FROM sale")).containsExactly("1", "1", "1");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"ALTER TABLE sale ADD stamp timestamptz DEFAULT CURRENT_TIMESTAMP", """
+        ALTER TABLE sale ADD stamp bigint;
+        CREATE FUNCTION stamp() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN NEW.stamp = txid_current(); RETURN NEW; END';
+        CREATE TRIGGER stamping BEFORE INSERT ON sale FOR EACH ROW EXECUTE FUNCTION stamp()
+        """})
+    void aDefaultOrATriggerSeesATransactionForEachEvent(String definition) {
+        schema.execute(definition);
+        projectThreeSales();
+        assertThat(schema.strings("SELECT DISTINCT stamp FROM sale")).hasSize(3);
+    }
+
+    /** Its SQL is in a class that it calls. */
+    @Projection(value = "flags", of = Till.class)
+    @Ignores(Till.Closed.class)
+    record Flags(String table) {
+        @On
+        void sold(Till.Sold sold, Connection connection) throws SQLException {
+            if (sold.serial() == 1) {
+                Flag.set(connection);
+            }
+            Receipts.execute(
+                    connection, "INSERT INTO " + table + " (till) VALUES (current_setting('shop.flag', true))");
+        }
+    }
+
+    interface Flag {
+        static void set(Connection connection) throws SQLException {
+            Receipts.execute(connection, "SET LOCAL shop.flag = 'first'");
+        }
+    }
+
+    @Test
+    void aLocalSettingEndsWithItsEvent() {
+        try (var system = schema.start()) {
+            TillRef.of(system, 1).ask(new Till.Sell(3));
+            system.projections().start(new PostgresProjectionsTest_FlagsProjector(new Flags(schema.name() + ".sale")));
+            assertThat(system.projections().await("flags", TIMEOUT)).isTrue();
+        }
+        assertThat(schema.strings("SELECT till FROM sale ORDER BY arrival")).containsExactly("first", "", "");
+    }
+
     @Test
     void eventsWithoutSuchTablesShareATransaction() {
+        schema.execute("ALTER TABLE sale ADD stamp timestamptz DEFAULT clock_timestamp()");
         projectThreeSales();
         assertThat(schema.strings("SELECT DISTINCT xmin::text FROM sale")).hasSize(1);
     }
