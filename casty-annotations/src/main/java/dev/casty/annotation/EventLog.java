@@ -9,7 +9,7 @@ import java.lang.annotation.Target;
 /**
  * Appends the events of an actor with {@link Emits} to the event log, in the same commit as its state. The log feeds
  * {@linkplain Projection projections} and the method {@code history()}, which the ref gets. It needs PostgreSQL or a
- * simulation.
+ * simulation. Once a process with this annotation has started, releases without it log the class's events too.
  *
  * @since 0.1.0
  */
