@@ -119,17 +119,21 @@ final class LogUpkeep {
     }
 
     private synchronized void reportOmissions(List<LogStore.Progress> progress) {
-        var before = omissions;
         omissions = progress.stream()
                 .filter(each -> !each.ignoredComponents().isEmpty())
-                .map(each -> "the projection " + each.name() + " has applied events without their components "
-                        + each.ignoredComponents() + ", which its release lacked. If it uses them, rebuild it once all"
-                        + " processes have them")
-                .map(text -> warning(text, before))
+                .map(this::omissionOf)
                 .toList();
-        omissions.stream()
-                .filter(each -> !before.contains(each))
-                .forEach(each -> LOG.warn("The health report has a new {}", each.text()));
+    }
+
+    private Health.Reason omissionOf(LogStore.Progress progress) {
+        var text = "the projection " + progress.name() + " has applied events without their components "
+                + progress.ignoredComponents() + ", which its release lacked. If it uses them, rebuild it once all"
+                + " processes have them";
+        var reason = warning(text, omissions);
+        if (!omissions.contains(reason)) {
+            LOG.warn("A report may be wrong, because {}", text);
+        }
+        return reason;
     }
 
     private ProjectionStatus statusOf(LogStore.Progress progress) {
