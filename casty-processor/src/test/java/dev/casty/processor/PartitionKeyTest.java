@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks which emitter keys can be a projection's partition key. */
+/** Checks which values can be a projection's partition key. */
 class PartitionKeyTest {
     private static List<String> errors(Path folder, String parameters) {
         return new SchemaModule(folder)
@@ -26,6 +26,19 @@ class PartitionKeyTest {
         for (var parameters : List.of("String tenant, String id", "TenantId id")) {
             assertThat(errors(folder, parameters)).singleElement().asString().contains("CASTY-0768", "several parts");
         }
+    }
+
+    @Test
+    void aComponentIsSensitiveThroughASupertypeOfItsEvent(@TempDir Path folder) {
+        var errors = new SchemaModule(folder)
+                .update(SchemaModule.cart("@Keyed(\"cart\") @Emits(Sold.class) @EventLog", "Cart(String id) {}") + """
+                    @Sensitive interface Personal {}
+                    record Sold(String buyer) implements Personal {}
+                    @Projection(value = "sales", of = Cart.class, partitions = 2, partitionBy = "buyer")
+                    class Sales { @On void add(Sold sold) {} }
+                    """);
+
+        assertThat(errors).singleElement().asString().contains("CASTY-0768", "@Sensitive");
     }
 
     @Test

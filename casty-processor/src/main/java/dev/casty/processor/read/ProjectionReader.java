@@ -13,6 +13,7 @@ import dev.casty.processor.read.element.Sagas;
 import dev.casty.processor.read.element.SealedTypes;
 import dev.casty.processor.read.element.TypeHierarchy;
 import dev.casty.processor.read.handler.MethodReader;
+import dev.casty.processor.read.type.MarkReader;
 import dev.casty.processor.read.type.TypeReader;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -130,7 +131,7 @@ public final class ProjectionReader {
                 .orElse(null);
         if (component == null) {
             return ProjectionModel.Key.MISSING;
-        } else if (Annotations.has(component, KnownTypes.SENSITIVE) || Annotations.has(event, KnownTypes.SENSITIVE)) {
+        } else if (MarkReader.isSensitive(component) || MarkReader.isSensitiveClass(event)) {
             return ProjectionModel.Key.SENSITIVE;
         }
         return KEY_TYPES.contains(types.read(component.asType(), type)

@@ -64,7 +64,7 @@ public final class MarkReader {
     }
 
     /** Returns whether a class or one of its supertypes is annotated. */
-    static boolean isSensitiveClass(TypeElement type) {
+    public static boolean isSensitiveClass(TypeElement type) {
         return StreamSupport.stream(TypeHierarchy.of(type).classes().spliterator(), false)
                 .anyMatch(each -> Annotations.has(each, KnownTypes.SENSITIVE));
     }
