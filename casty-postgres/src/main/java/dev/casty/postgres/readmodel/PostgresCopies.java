@@ -38,6 +38,16 @@ record PostgresCopies(ConnectionPool pool, LogStore eventLog, LoggedClasses logg
         return exists("outbox");
     }
 
+    @Override
+    public List<String> outboxSignatures(String receiverName) {
+        return pool.run(
+                "looking for an actor's rows in the outbox",
+                connection -> connection.query(
+                        "SELECT DISTINCT signature FROM " + connection.tables().name("outbox") + " WHERE receiver = ?",
+                        row -> row.getString(1),
+                        receiverName));
+    }
+
     private boolean exists(String table) {
         long tables = pool.run(
                 "looking for the " + table + " table",

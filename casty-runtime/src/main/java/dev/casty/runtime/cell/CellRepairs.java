@@ -82,8 +82,8 @@ public final class CellRepairs {
         });
     }
 
-    /** Erases an actor's dead letters for one receiver. The result is as for {@link #rewrite}. */
-    public static CompletableFuture<String> eraseDeadLettersFor(Cell cell, String receiver) {
+    /** Erases a relay's messages for one receiver. The result is as for {@link #rewrite}. */
+    public static CompletableFuture<String> eraseRelayed(Cell cell, String receiver) {
         return inTurn(cell, result -> {
             var persistence = loaded(cell);
             if (persistence == null || !cell.isRunning() || cell.instanceIfAny() == null && persistence.exists()) {
@@ -91,8 +91,8 @@ public final class CellRepairs {
                 return;
             }
             var effects = CellEffects.of(cell, persistence);
-            effects.eraseDeadLettersFor(receiver);
-            var unused = commit(effects).thenAccept(result::complete);
+            var outcome = effects.eraseRelayed(receiver) ? Erasure.PENDING_IN_OUTBOX : "";
+            var unused = commit(effects).thenAccept(failure -> result.complete(failure.isEmpty() ? outcome : failure));
         });
     }
 
@@ -134,6 +134,9 @@ public final class CellRepairs {
         if (pending > 0) {
             return "it was erased, but " + pending + " of its pending effects or dead letters still have their values."
                     + " Repeat this when they are done or dropped";
+        }
+        if (erasure.isPendingInOutbox()) {
+            return "it was erased, but " + Erasure.PENDING_IN_OUTBOX;
         }
         return erasure.hasFoundData() ? "" : NOTHING_STORED;
     }

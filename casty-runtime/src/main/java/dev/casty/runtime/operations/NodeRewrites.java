@@ -96,7 +96,7 @@ record NodeRewrites(ActorAccess actors) {
             return forEach(paths, ActorAccess.JOURNAL_MILLIS, cell -> rewrite(cell, version));
         }
         var receiver = request.unpackString();
-        return forEach(paths, Rewrites.RELAY_MILLIS, cell -> CellRepairs.eraseDeadLettersFor(cell, receiver));
+        return forEach(paths, Rewrites.RELAY_MILLIS, cell -> CellRepairs.eraseRelayed(cell, receiver));
     }
 
     private CompletableFuture<byte[]> forEach(

@@ -38,7 +38,7 @@ record Rewrites(NodeCalls calls, ActorAccess actors, Supplier<TypeIndex> types) 
     }
 
     /**
-     * Has the relay of the outbox erase its dead letters for one receiver, and returns the problem if that fails. A node
+     * Has the relay of the outbox erase its messages for one receiver, and returns the problem if that fails. A node
      * of an older version ignores the receiver, and only commits the relay's state.
      */
     CompletableFuture<List<String>> eraseInOutbox(String receiver) {

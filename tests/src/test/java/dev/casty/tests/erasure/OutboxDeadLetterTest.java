@@ -15,6 +15,7 @@ import dev.casty.tests.readmodels.TestSchema;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import org.awaitility.core.ConditionFactory;
@@ -35,10 +36,14 @@ class OutboxDeadLetterTest {
             record Open() {}
             record Forget() {}
             record Get() {}
+            record Stall() {}
+            boolean isStalled;
             boolean isOpen;
             String paid = "";
             Payee(String id) {}
-            @On @Retry(maxAttempts = 1) void on(Pay pay) {
+            @On void on(Stall stall) { isStalled = !isStalled; }
+            @On @Retry(maxAttempts = 10_000, maxBackoff = "100ms", abortOn = IllegalStateException.class) void on(Pay pay) {
+                if (isStalled) throw new UnsupportedOperationException("stalled");
                 if (!isOpen) throw new IllegalStateException("closed");
                 paid = pay.toString();
             }
@@ -50,6 +55,7 @@ class OutboxDeadLetterTest {
         """;
     private static final String COMMANDS = """
         case "open" -> { PayeeRef.of(system, words[1]).ask(new Payee.Open()); yield ""; }
+        case "stall" -> { PayeeRef.of(system, words[1]).ask(new Payee.Stall()); yield ""; }
         case "forget" -> { PayeeRef.of(system, words[1]).ask(new Payee.Forget()); yield ""; }
         case "get" -> PayeeRef.of(system, words[1]).ask(new Payee.Get());
         """;
@@ -97,7 +103,9 @@ class OutboxDeadLetterTest {
 
         run(earlier, system -> relay(system, 1));
 
-        run(later, system -> assertThat(resend(system, "1")).isEqualTo("Pay[cents=500, currency=EUR, payer=Ada]"));
+        run(
+                later,
+                system -> assertThat(resend(later, system, "1")).isEqualTo("Pay[cents=500, currency=EUR, payer=Ada]"));
     }
 
     @Test
@@ -138,9 +146,59 @@ class OutboxDeadLetterTest {
         });
 
         run(later, system -> {
-            assertThat(resend(system, "1")).isEqualTo("Pay[cents=500, currency=EUR, payer=null]");
-            assertThat(resend(system, "2")).isEqualTo("Pay[cents=500, currency=EUR, payer=Bystander]");
+            assertThat(resend(later, system, "1")).isEqualTo("Pay[cents=500, currency=EUR, payer=null]");
+            assertThat(resend(later, system, "2")).isEqualTo("Pay[cents=500, currency=EUR, payer=Bystander]");
         });
+    }
+
+    @Test
+    void anErasureIsIncompleteWhileTheTableHasASensitiveValue() {
+        pay("1", NAME);
+
+        run(earlier, system -> {
+            assertThat(erase(system, "1")).singleElement().asString().contains("the outbox has a pending message");
+            assertThat(erase(system, "2")).isEmpty();
+        });
+    }
+
+    @Test
+    void aMessageThatWasJustHandledIsErased() {
+        pay("1", NAME);
+
+        run(earlier, system -> {
+            earlier.run(system, "open 1");
+            relayUntil(system, () -> earlier.run(system, "get 1").contains("500"));
+            SOON.until(() -> system.inspector()
+                    .operations()
+                    .effects(EffectFilter.all(), "", 1)
+                    .join()
+                    .effects()
+                    .isEmpty());
+
+            assertThat(erase(system, "1")).isEmpty();
+            assertThat(Markers.in(schema)).isEmpty();
+        });
+    }
+
+    @Test
+    void aMessageThatIsPendingAtTheErasureIsErasedWhenItBecomesADeadLetter() {
+        pay("1", NAME);
+
+        run(earlier, system -> {
+            earlier.run(system, "stall 1");
+            relayUntil(
+                    system, () -> schema.strings("SELECT 1 FROM casty_outbox").isEmpty());
+            assertThat(erase(system, "1")).singleElement().asString().contains("the outbox has a pending message");
+
+            earlier.run(system, "stall 1");
+
+            SOON.until(() -> Markers.in(schema).isEmpty());
+            assertThat(resend(earlier, system, "1")).isEqualTo("Pay[cents=500]");
+        });
+    }
+
+    private static List<String> erase(ActorSystem system, String payee) {
+        return system.inspector().operations().erase("payee-" + payee).join().problems();
     }
 
     private void run(Application release, Consumer<ActorSystem> work) {
@@ -173,12 +231,12 @@ class OutboxDeadLetterTest {
     }
 
     /** Returns the message that the payee gets. */
-    private static String resend(ActorSystem system, String payee) {
-        later.run(system, "open " + payee);
+    private static String resend(Application release, ActorSystem system, String payee) {
+        release.run(system, "open " + payee);
         system.inspector()
                 .operations()
                 .repair(RepairAction.RESEND, EffectFilter.all().toReceiver("/payee-" + payee))
                 .join();
-        return SOON.until(() -> later.run(system, "get " + payee), paid -> !paid.isEmpty());
+        return SOON.until(() -> release.run(system, "get " + payee), paid -> !paid.isEmpty());
     }
 }

@@ -154,9 +154,9 @@ public final class ActorEffects {
         return erasure;
     }
 
-    /** Erases the dead letters for one receiver, with the next commit. */
-    public void eraseDeadLettersFor(String receiver) {
-        Erasure.eraseDeadLettersFor(receiver, activation);
+    /** See {@link Erasure#eraseRelayed}. */
+    public boolean eraseRelayed(String receiver) {
+        return Erasure.eraseRelayed(receiver, activation);
     }
 
     public ReminderSchedule reminderSchedule() {

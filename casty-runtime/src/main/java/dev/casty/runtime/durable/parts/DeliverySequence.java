@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -167,6 +168,14 @@ public final class DeliverySequence {
         deadLetters.set(
                 deadLetters.indexOf(dead),
                 new DeadLetter(new OutboxEntry(this, entry.number(), entry.firstNumber(), message), note));
+    }
+
+    /** Replaces the message of the delivery that was confirmed last. A snapshot must follow. */
+    public void rewriteLastConfirmed(UnaryOperator<StoredMessage> change) {
+        var entry = lastConfirmed;
+        if (entry != null) {
+            lastConfirmed = new OutboxEntry(this, entry.number(), entry.firstNumber(), change.apply(entry.message()));
+        }
     }
 
     void dropDeadLetter(long number) {

@@ -59,6 +59,13 @@ public record PendingErasure(StateParts parts) {
         store(pending());
     }
 
+    /** Remembers some of the pending effects, in addition to earlier ones. A snapshot must follow. */
+    public void add(List<StoredMessage> messages) {
+        var hashes = Objects.requireNonNullElseGet(stored(), TreeSet<Integer>::new);
+        messages.forEach(each -> hashes.add(Arrays.hashCode(each.bytes())));
+        store(hashes);
+    }
+
     /** Forgets the effects that are no longer pending. A snapshot must follow. */
     public void advance() {
         var hashes = Objects.requireNonNull(stored(), "hashes");

@@ -34,6 +34,11 @@ public final class Signatures {
                 && MarkedType.parse(signature).is(Mark.ERASED);
     }
 
+    /** Returns whether the type, or a component at any depth, is marked as sensitive. */
+    public static boolean hasSensitivePart(String signature) {
+        return signature.indexOf(Mark.SENSITIVE.symbol(), endOfType(signature)) >= 0;
+    }
+
     public static String withoutMarks(String signature) {
         return signature.substring(0, endOfType(signature));
     }

@@ -1,5 +1,6 @@
 package dev.casty.runtime.storage.readmodel;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,5 +28,10 @@ public interface StoredCopies {
     /** Whether any release has used the transactional outbox, whose relay keeps the dead letters of its messages. */
     default boolean hasOutbox() {
         return false;
+    }
+
+    /** Returns the distinct signatures of the outbox's rows for an actor. Only if there {@linkplain #hasOutbox is one}. */
+    default List<String> outboxSignatures(String receiverName) {
+        return List.of();
     }
 }

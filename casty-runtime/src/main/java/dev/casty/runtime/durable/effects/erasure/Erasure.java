@@ -8,6 +8,8 @@ import dev.casty.runtime.durable.parts.DeliverySequence;
 import dev.casty.runtime.durable.parts.LogPosition;
 import dev.casty.runtime.durable.parts.PendingErasure;
 import dev.casty.runtime.durable.parts.StoredMessage;
+import dev.casty.runtime.durable.raw.SensitiveComponents;
+import dev.casty.runtime.durable.signature.Signatures;
 import dev.casty.runtime.storage.readmodel.LogRecord;
 import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.StoredCopies;
@@ -20,12 +22,16 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Removes old values from the parts of an actor's state, from its logged events, from its rows in former views and from
- * the outbox's dead letters for it. Confined to the actor's thread.
+ * the outbox's messages for it. Confined to the actor's thread.
  *
  * <p>The log is rewritten before the commit, because it may be too long for one transaction. If the commit then fails, the
  * erasure has not been acknowledged, and repeating it is harmless.
  */
 public final class Erasure implements Rewrite {
+    /** The outcome if the outbox has yet to deliver a message with sensitive values to the actor. */
+    public static final String PENDING_IN_OUTBOX = "the outbox has a pending message with @Sensitive values for it."
+            + " Repeat the erasure when that has been delivered or deleted";
+
     private static final int RECORDS_PER_PAGE = 500;
 
     private final EffectContext activation;
@@ -36,6 +42,7 @@ public final class Erasure implements Rewrite {
     private @Nullable LogPosition lastOldEvent;
 
     private boolean hasFoundData;
+    private boolean isPendingInOutbox;
 
     /** {@code eraseSaga} runs when the handler has returned, and may still change the fields. */
     public Erasure(EffectContext activation, Runnable eraseSaga) {
@@ -63,6 +70,11 @@ public final class Erasure implements Rewrite {
         return hasFoundData;
     }
 
+    /** Whether the outbox has yet to deliver sensitive values to the actor. Known after {@link #prepare}. */
+    public boolean isPendingInOutbox() {
+        return isPendingInOutbox;
+    }
+
     private void eraseCopies(StoredCopies copies) {
         var state = activation.type().state();
         var view = state == null || activation.parts.isDeleted() ? null : state.view();
@@ -75,11 +87,20 @@ public final class Erasure implements Rewrite {
             eraseLogged(log);
         }
         if (activation.type().key() != null && copies.hasOutbox()) {
-            var problems = activation.host.eraseInOutbox().join();
-            if (!problems.isEmpty()) {
+            eraseInOutbox(copies);
+        }
+    }
+
+    /** The table is read first, because its rows move to the relay. */
+    private void eraseInOutbox(StoredCopies copies) {
+        isPendingInOutbox = copies.outboxSignatures(LogRecord.emitterOf(activation.path)).stream()
+                .anyMatch(Signatures::hasSensitivePart);
+        for (var outcome : activation.host.eraseInOutbox().join()) {
+            if (!outcome.endsWith(PENDING_IN_OUTBOX)) {
                 throw new IllegalStateException(activation.path + " can't erase the outbox's dead letters for it: "
-                        + problems.getFirst() + ". Repeat the erasure");
+                        + outcome + ". Repeat the erasure");
             }
+            isPendingInOutbox = true;
         }
     }
 
@@ -137,6 +158,10 @@ public final class Erasure implements Rewrite {
                             activation.path,
                             deadLetters);
         }
+        if (isPendingInOutbox) {
+            LoggerFactory.getLogger(Erasure.class)
+                    .warn("The erasure of {} is incomplete: {}", activation.path, PENDING_IN_OUTBOX);
+        }
         if (!fields.isEmpty()) {
             LoggerFactory.getLogger(Erasure.class)
                     .warn(
@@ -158,17 +183,29 @@ public final class Erasure implements Rewrite {
         }
     }
 
-    /** Erases a relay's dead letters for one receiver, with the next commit. */
-    public static void eraseDeadLettersFor(String receiverPath, EffectContext relay) {
+    /**
+     * Erases a relay's finished messages for one receiver with the next commit, and its pending ones once they are finished.
+     *
+     * @return whether a pending one has a sensitive value
+     */
+    public static boolean eraseRelayed(String receiverPath, EffectContext relay) {
         var erasure = new Erasure(relay, () -> {});
         var name = LogRecord.emitterOf(receiverPath);
+        var pending = new ArrayList<StoredMessage>();
         for (var sequence : erasure.sequences()) {
-            var receiver = sequence.deadLetters().isEmpty() ? null : OutboxRecovery.receiverOf(sequence, relay);
+            var receiver = OutboxRecovery.receiverOf(sequence, relay);
             if (receiver != null && LogRecord.emitterOf(receiver.path()).equals(name)) {
                 erasure.eraseDeadLetters(sequence, any -> true);
+                sequence.rewriteLastConfirmed(each -> erasure.messages.deadLetter(each, receiver.actorType()));
+                sequence.pending().forEach(each -> pending.add(each.message()));
                 relay.host.persistence().snapshotAtEnd();
             }
         }
+        pending.removeIf(each -> !SensitiveComponents.areIn(each.bytes(), each.signature()));
+        if (!pending.isEmpty()) {
+            new PendingErasure(relay.parts).add(pending);
+        }
+        return !pending.isEmpty();
     }
 
     private List<DeliverySequence> sequences() {
