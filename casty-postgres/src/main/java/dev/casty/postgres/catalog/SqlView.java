@@ -50,7 +50,12 @@ final class SqlView {
             list text;
             restore text[];
             command text;
+            unfilled text := (SELECT string_agg(label, ', ') FROM unnest(#labels, #columns) AS w (label, source)
+                WHERE source <> ALL (sources));
         BEGIN
+            IF #exists AND unfilled IS NOT NULL THEN
+                RAISE WARNING 'In %, these columns are null until their release has backfilled them: %', #name, unfilled;
+            END IF;
             IF NOT hasDependents AND NOT #shape <@ #columns THEN
                 restore := ARRAY (
                     SELECT concat('GRANT ', g.privilege_type, target, ' ON ', #name, ' TO ',

@@ -131,6 +131,19 @@ class CatalogTest {
     }
 
     @Test
+    void aScriptNamesTheColumnsThatAreEmptyUntilTheDeployment() throws SQLException {
+        deploy(narrow, 1, 100).close();
+
+        try (var connection = schema.connect();
+                var statement = connection.createStatement()) {
+            statement.execute(script(wide));
+
+            assertThat(String.valueOf(statement.getWarnings()))
+                    .contains("casty_view_debtor", "are null", "owed, since");
+        }
+    }
+
+    @Test
     void theSqlViewFollowsARollbackAndKeepsItsGrantsAndOptions() {
         var role = "reports_" + schema.name();
         var properties = "SELECT concat(relacl, reloptions, obj_description(oid, 'pg_class'), (SELECT attacl FROM"
