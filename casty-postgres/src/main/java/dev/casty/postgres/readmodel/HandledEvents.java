@@ -6,13 +6,23 @@ import dev.casty.spi.Projector;
 /**
  * The statements that record how a projection has handled events since its last rebuild.
  *
- * <p>The retention table has a row {@code (handled) PROJECTION EVENT} for each event class with a handler, and a row
- * {@code (ignored) PROJECTION EVENT.COMPONENT} for each component that a release lacked when it applied an event. Earlier
- * releases ignore these rows, whereas an unknown element among a position's emitters would stop them.
+ * <p>They are rows {@code (KIND) PROJECTION VALUE} in the retention table. Earlier releases ignore these rows, whereas an
+ * unknown element among a position's emitters would stop them. The kinds are:
+ *
+ * <ul>
+ *   <li>{@code handled}: an event class for which any release has had a handler
+ *   <li>{@code passed}: an event class with an event that a release has passed without a handler
+ *   <li>{@code ignored}: a component that a release lacked when it applied an event
+ *   <li>{@code removed}: an emitter of a projection that had made progress when it was removed
+ * </ul>
  */
 final class HandledEvents {
-    /** The array of the classes for the row {@code p} of the projection table. */
-    static final String OF_POSITION = array("handled", "p");
+    /** The arrays of the handled and of the passed classes, for the row {@code p} of the projection table. */
+    static final String OF_POSITION = array("handled", "p") + ", " + array("passed", "p");
+
+    /** The array of the classes that are both handled and passed, for a row {@code n} that has a projection's name. */
+    static final String MISSED = "ARRAY (SELECT unnest(" + array("handled", "n") + ") INTERSECT SELECT unnest("
+            + array("passed", "n") + ") ORDER BY 1)";
 
     /** The array of the ignored components for a row {@code n} that has a projection's name. */
     static final String IGNORED = array("ignored", "n");
@@ -23,9 +33,15 @@ final class HandledEvents {
     /** Takes the projection's name and an array of components. */
     static final String ADD_IGNORED = insert("ignored");
 
+    /** Takes the projection's name and an array of event classes. */
+    static final String ADD_PASSED = insert("passed");
+
+    /** Takes the projection's name and an array of emitter classes. */
+    static final String ADD_REMOVED = insert("removed");
+
     /** Takes the projection's name. */
     static final String CLEAR = "DELETE FROM {retention} WHERE split_part(emitter_type, ' ', 1) IN ('(handled)',"
-            + " '(ignored)') AND split_part(emitter_type, ' ', 2) = ?";
+            + " '(passed)', '(ignored)', '(removed)') AND split_part(emitter_type, ' ', 2) = ?";
 
     private HandledEvents() {}
 

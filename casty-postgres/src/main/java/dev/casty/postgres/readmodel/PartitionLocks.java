@@ -35,14 +35,21 @@ record PartitionLocks(Projector projection) {
     static final String LOCK_LISTED = SELECT + "name = ? AND partition = ANY (?::int[]) FOR UPDATE SKIP LOCKED";
 
     /** A row of the table. */
-    record Partition(int number, int count, long position, List<String> emitters, List<String> handledEvents) {
+    record Partition(
+            int number,
+            int count,
+            long position,
+            List<String> emitters,
+            List<String> handledEvents,
+            List<String> passedEvents) {
         static Partition read(ResultSet row) throws SQLException {
             return new Partition(
                     row.getInt(1),
                     row.getInt(2),
                     row.getLong(3),
                     ProjectionRegistry.strings(row, 4),
-                    ProjectionRegistry.strings(row, 5));
+                    ProjectionRegistry.strings(row, 5),
+                    ProjectionRegistry.strings(row, 6));
         }
 
         String key() {
@@ -94,7 +101,8 @@ record PartitionLocks(Projector projection) {
                         first.count(),
                         isAll ? settleKey(session, rows) : first.key(),
                         rows.stream().collect(Collectors.toMap(Partition::number, Partition::position)),
-                        first.handledEvents()),
+                        first.handledEvents(),
+                        first.passedEvents()),
                 first.emitters());
     }
 

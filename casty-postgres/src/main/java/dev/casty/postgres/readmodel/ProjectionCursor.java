@@ -27,6 +27,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -271,18 +272,16 @@ final class ProjectionCursor implements LogStore.Cursor {
         long end = mayHaveMore ? events.getLast().id() : window.end();
         int applied = 0;
         var outcome = Advance.MOVED;
-        var ignored = new HashSet<String>();
+        var results = new HashSet<Handling.Applied>();
         for (var each : events) {
             var handling = handler.handle(partitions, each, () -> connection);
             if (handling instanceof Handling.Postponed) {
                 outcome = Advance.POSTPONED;
                 end = each.id() - 1;
                 break;
-            } else if (handling instanceof Handling.Applied(var component)) {
+            } else if (handling instanceof Handling.Applied result) {
                 applied++;
-                if (component != null) {
-                    ignored.add(component);
-                }
+                results.add(result);
                 session.requireOpen();
                 outcome = transactions.endEvent() && !needsOwnCommits ? Advance.MOVED : Advance.CUT_SHORT;
                 if (outcome == Advance.CUT_SHORT || applied == limit) {
@@ -297,18 +296,19 @@ final class ProjectionCursor implements LogStore.Cursor {
         if (applied > 1) {
             requireIndependentOfCommit(session);
         }
-        recordIgnored(ignored);
+        note(HandledEvents.ADD_IGNORED, results.stream().map(Handling.Applied::ignoredComponent));
+        note(HandledEvents.ADD_PASSED, results.stream().map(Handling.Applied::passedEvent));
         session.update(MOVE, end, projection.name(), numbers(partitions));
         return outcome;
     }
 
     /** Uses another connection, because parallel partitions would conflict on the rows. A rebuild waits for the caller's lock. */
-    private void recordIgnored(Set<String> components) {
-        if (!components.isEmpty()) {
+    private void note(String insert, Stream<@Nullable String> omissions) {
+        var values = omissions.filter(Objects::nonNull).toArray(String[]::new);
+        if (values.length > 0) {
             pool.run(
-                    "recording the components that a projection has ignored",
-                    connection -> connection.update(
-                            HandledEvents.ADD_IGNORED, projection.name(), components.toArray(String[]::new)));
+                    "recording what a projection has ignored",
+                    connection -> connection.update(insert, projection.name(), values));
         }
     }
 

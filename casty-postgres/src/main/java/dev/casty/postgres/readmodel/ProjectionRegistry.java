@@ -35,14 +35,14 @@ record ProjectionRegistry(DatabaseConnection connection) {
         SELECT n.name, p.position, (SELECT coalesce(max(id), 0) FROM {event}), p.target,
             (SELECT (extract(epoch FROM emitted_at) * 1000)::bigint FROM {event} WHERE id > p.position ORDER BY id LIMIT 1),
             p.error, (SELECT coalesce(min(class), '') FROM started s WHERE s.name = n.name), p.is_complete,
-            ARRAY (SELECT DISTINCT unnest(emitters) FROM {projection} WHERE name = n.name), %s
+            ARRAY (SELECT DISTINCT unnest(emitters) FROM {projection} WHERE name = n.name), %s, %s
         FROM (SELECT name FROM {projection} UNION SELECT name FROM started WHERE NOT is_removed) n, LATERAL (
             SELECT coalesce(min(position), 0) AS position, max(target) AS target, coalesce(min(error), '') AS error,
                 count(*) = max(partitions) AS is_complete
             FROM {projection} WHERE name = n.name
         ) p
         ORDER BY n.name
-        """.formatted(STARTED, HandledEvents.IGNORED);
+        """.formatted(STARTED, HandledEvents.IGNORED, HandledEvents.MISSED);
 
     private static final String ADD_EMITTERS = """
         UPDATE {projection} SET emitters = ARRAY (SELECT DISTINCT unnest(emitters || ?::text[]))
@@ -50,8 +50,14 @@ record ProjectionRegistry(DatabaseConnection connection) {
         """;
 
     /** A projection whose name and class have both changed can't be told from a new one, except by its emitters. */
-    private static final String LOOKALIKES =
-            "SELECT DISTINCT name FROM {projection} WHERE emitters @> ?::text[] AND position > 0 ORDER BY 1";
+    private static final String LOOKALIKES = """
+        SELECT DISTINCT name FROM (
+            SELECT name, emitters FROM {projection} WHERE position > 0
+            UNION ALL SELECT split_part(emitter_type, ' ', 2), array_agg(split_part(emitter_type, ' ', 3)) FROM {retention}
+            WHERE starts_with(emitter_type, '(removed) ') GROUP BY 1
+        ) known
+        WHERE emitters @> ?::text[] ORDER BY 1
+        """;
 
     private record Position(List<String> emitters, int partitions) {}
 
@@ -67,7 +73,8 @@ record ProjectionRegistry(DatabaseConnection connection) {
                         row.getString(6),
                         row.getString(7),
                         row.getBoolean(8) ? Suspension.among(strings(row, 9)).orElse(null) : Suspension.EARLIER_OUTPUT,
-                        strings(row, 10)));
+                        strings(row, 10),
+                        strings(row, 11)));
     }
 
     static List<String> strings(ResultSet row, int column) throws SQLException {
@@ -126,9 +133,9 @@ record ProjectionRegistry(DatabaseConnection connection) {
             warnings.accept("The projection " + projection.name() + " has run before Casty's tables were restored or"
                     + " emptied. Rebuild it if its own tables still have that output");
         } else if (!lookalikes.isEmpty()) {
-            warnings.accept(
-                    "The new projection " + projection.name() + " starts with the oldest event. If it takes over the"
-                            + " tables of one of " + lookalikes + ", remove that projection and rebuild the new one");
+            warnings.accept("The new projection " + projection.name()
+                    + " starts with the oldest event. If it takes over the" + " tables of one of " + lookalikes
+                    + ", rebuild the new one, and remove the old one if it still exists");
         }
     }
 
@@ -153,8 +160,15 @@ record ProjectionRegistry(DatabaseConnection connection) {
 
     /** Returns false if there is no such projection. Must run in a transaction. */
     boolean remove(String name) throws SQLException {
+        var emitters = connection.query(
+                "SELECT DISTINCT unnest(emitters) FROM {projection} WHERE name = ? AND position > 0",
+                row -> row.getString(1),
+                name);
         boolean hadPosition = connection.update("DELETE FROM {projection} WHERE name = ?", name) > 0;
-        connection.update(HandledEvents.CLEAR, name);
+        if (hadPosition) {
+            connection.update(HandledEvents.CLEAR, name);
+            connection.update(HandledEvents.ADD_REMOVED, name, emitters.toArray(String[]::new));
+        }
         boolean wasKnown =
                 connection.update("UPDATE {retention} SET is_purged = true WHERE NOT is_purged AND " + OF_NAME, name)
                         > 0;

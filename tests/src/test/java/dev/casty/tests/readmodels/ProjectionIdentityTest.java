@@ -246,6 +246,51 @@ class ProjectionIdentityTest {
     }
 
     @Test
+    void aHandlerThatIsAddedAfterItsFirstEventIsReportedUntilARebuild() {
+        onEachJournal(system -> {
+            var warning = "has passed events of [" + Till.Closed.class.getName() + "] before it had a handler";
+            var ignoring = new SalesInMemoryProjector(new SalesInMemory());
+            var handling = new Release(ignoring.name(), TILL) {
+                @Override
+                public List<String> handledEvents() {
+                    return List.of(Till.Sold.class.getName(), Till.Closed.class.getName());
+                }
+            };
+            TillRef.of(system, 1).ask(new Till.Close());
+            runToTheEnd(system, ignoring);
+            assertThat(currentHealth(system)).doesNotContain(warning);
+
+            system.projections().start(handling);
+            assertThat(currentHealth(system)).contains(warning);
+            system.projections().rebuild(handling.name());
+            catchUp(system, handling.name());
+            assertThat(currentHealth(system)).doesNotContain(warning);
+        });
+    }
+
+    /** Reading the status refreshes the health report. */
+    private static String currentHealth(ActorSystem system) {
+        assertThat(system.projections().status()).isNotEmpty();
+        return system.health().toString();
+    }
+
+    @Test
+    void aNewProjectionIsWarnedOfARemovedOneWithItsEmitters() {
+        try (var system = TestSchema.create().start();
+                var log = new CapturedLog()) {
+            projectThreeSales(system);
+            system.projections().remove("sales");
+            system.projections().start(new Sensor_ReadingsProjector(new Sensor.Readings()));
+            system.projections().start(new SalesInSqlProjector(new SalesInSql(TestSchema.create())));
+            assertThat(log.lines())
+                    .filteredOn(line -> line.contains("takes over the tables of one of [sales]"))
+                    .singleElement()
+                    .asString()
+                    .contains("sales.sql");
+        }
+    }
+
+    @Test
     void healthMentionsARemovalOnlyForAProjectionThatDoesNotRun() {
         Simulation.run(1, new MemoryJournal(), sim -> {
             var sales = new SalesInMemory();

@@ -8,6 +8,7 @@ import dev.casty.stream.ProjectionStatus;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.Measure;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -120,15 +121,26 @@ final class LogUpkeep {
 
     private synchronized void reportOmissions(List<LogStore.Progress> progress) {
         omissions = progress.stream()
-                .filter(each -> !each.ignoredComponents().isEmpty())
-                .map(this::omissionOf)
+                .flatMap(each -> omissionsOf(each).stream())
+                .map(this::reportOmission)
                 .toList();
     }
 
-    private Health.Reason omissionOf(LogStore.Progress progress) {
-        var text = "the projection " + progress.name() + " has applied events without their components "
-                + progress.ignoredComponents() + ", which its release lacked. If it uses them, rebuild it once all"
-                + " processes have them";
+    private static List<String> omissionsOf(LogStore.Progress progress) {
+        var texts = new ArrayList<String>();
+        if (!progress.ignoredComponents().isEmpty()) {
+            texts.add("the projection " + progress.name() + " has applied events without their components "
+                    + progress.ignoredComponents() + ", which its release lacked. If it uses them, rebuild it once all"
+                    + " processes have them");
+        }
+        if (!progress.missedEvents().isEmpty()) {
+            texts.add("the projection " + progress.name() + " has passed events of " + progress.missedEvents()
+                    + " before it had a handler for them. Rebuild it once all processes have the handler");
+        }
+        return texts;
+    }
+
+    private Health.Reason reportOmission(String text) {
         var reason = warning(text, omissions);
         if (!omissions.contains(reason)) {
             LOG.warn("A report may be wrong, because {}", text);

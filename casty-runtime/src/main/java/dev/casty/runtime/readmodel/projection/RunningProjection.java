@@ -80,14 +80,17 @@ final class RunningProjection {
         if (!partitions.key().isEmpty() && !partitions.includes(record.id(), keyHash(emitter, logged))) {
             return new Handling.NotDue();
         }
-        var unknown = ProjectionChecks.mayHandle(projection, emitter, record.type())
-                ? EventDecoding.unknownComponent(emitter, record)
-                : null;
+        if (!ProjectionChecks.mayHandle(projection, emitter, record.type())) {
+            projection.handle(logged, connection); // fails for a class that is newer than the projection's code
+            var type = EventDecoding.currentName(emitter, record);
+            return new Handling.Applied(null, partitions.passedEvents().contains(type) ? null : type);
+        }
+        var unknown = EventDecoding.unknownComponent(emitter, record);
         if (unknown != null && Math.abs(clock.wallMillis() - record.timeMillis()) < POSTPONE_MILLIS) {
             return new Handling.Postponed();
         }
         projection.handle(logged, connection);
-        return new Handling.Applied(unknown);
+        return new Handling.Applied(unknown, null);
     }
 
     private int keyHash(ActorType<?, ?> emitter, Logged<?> logged) {

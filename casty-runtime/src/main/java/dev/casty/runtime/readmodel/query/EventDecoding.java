@@ -43,12 +43,20 @@ public final class EventDecoding {
 
     /** Returns a component that has a value in a decodable event, and that this release lacks and has not dropped, or null. */
     public static @Nullable String unknownComponent(ActorType<?, ?> emitter, LogRecord record) {
-        var codecs =
-                Objects.requireNonNull(emitter.events(), "events").protocol().codecs();
         var components = UnknownComponents.between(
-                record.signature(), codecs.signature(MessageCodecs.numberOfStoredEvent(emitter, record.type())));
+                record.signature(),
+                codecsOf(emitter).signature(MessageCodecs.numberOfStoredEvent(emitter, record.type())));
         var name = components == null ? null : components.find(record.payload());
         return name == null ? null : record.type() + "." + name;
+    }
+
+    /** Returns the stable name that a decodable event's class has in this release. */
+    public static String currentName(ActorType<?, ?> emitter, LogRecord record) {
+        return codecsOf(emitter).stableName(MessageCodecs.numberOfStoredEvent(emitter, record.type()));
+    }
+
+    private static MessageCodecs codecsOf(ActorType<?, ?> emitter) {
+        return Objects.requireNonNull(emitter.events(), "events").protocol().codecs();
     }
 
     /**

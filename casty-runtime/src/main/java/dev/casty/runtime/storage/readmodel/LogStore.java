@@ -74,6 +74,7 @@ public interface LogStore {
      * @param className the binary name of the class that last started it, or empty if that is unknown
      * @param suspension why it must be rebuilt, or null
      * @param ignoredComponents the components that it has applied events without since its last rebuild, in sorted order
+     * @param missedEvents the event classes that have a handler, but that it has passed without one, in sorted order
      */
     record Progress(
             String name,
@@ -84,7 +85,8 @@ public interface LogStore {
             String error,
             String className,
             @Nullable Suspension suspension,
-            List<String> ignoredComponents) {}
+            List<String> ignoredComponents,
+            List<String> missedEvents) {}
 
     /** Work within a projection's transaction. */
     interface Handler {
@@ -99,8 +101,10 @@ public interface LogStore {
          * The event was applied.
          *
          * @param ignoredComponent a component with a value that this release lacks, qualified by the event's class, or null
+         * @param passedEvent the stable name of the event's class if it has no handler and that isn't recorded yet, or null
          */
-        record Applied(@Nullable String ignoredComponent) implements Handling {}
+        record Applied(
+                @Nullable String ignoredComponent, @Nullable String passedEvent) implements Handling {}
 
         /** The event's partition key shows that it isn't due in these partitions. */
         record NotDue() implements Handling {}

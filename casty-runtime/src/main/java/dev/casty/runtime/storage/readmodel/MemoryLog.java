@@ -38,6 +38,7 @@ public final class MemoryLog implements LogStore {
         private final Set<String> emitters;
         private final Set<String> handledEvents;
         private final Set<String> ignoredComponents = new TreeSet<>();
+        private final Set<String> passedEvents = new TreeSet<>();
         private final long[] ids;
         private final long target;
         private String error = "";
@@ -52,7 +53,17 @@ public final class MemoryLog implements LogStore {
         Positions copy() {
             var copy = new Positions(emitters, handledEvents, ids.clone(), target);
             copy.ignoredComponents.addAll(ignoredComponents);
+            copy.passedEvents.addAll(passedEvents);
             return copy;
+        }
+
+        void note(Handling.Applied applied) {
+            if (applied.ignoredComponent() != null) {
+                ignoredComponents.add(applied.ignoredComponent());
+            }
+            if (applied.passedEvent() != null) {
+                passedEvents.add(applied.passedEvent());
+            }
         }
 
         void pass(Collection<Integer> partitions, long id) {
@@ -153,7 +164,10 @@ public final class MemoryLog implements LogStore {
                     each.error,
                     classes.getOrDefault(name, ""),
                     Suspension.among(each.emitters).orElse(null),
-                    List.copyOf(each.ignoredComponents)));
+                    List.copyOf(each.ignoredComponents),
+                    each.passedEvents.stream()
+                            .filter(each.handledEvents::contains)
+                            .toList()));
         });
         return all;
     }
@@ -241,7 +255,8 @@ public final class MemoryLog implements LogStore {
                     positions.ids.length,
                     "",
                     numbers.stream().collect(Collectors.toMap(each -> each, each -> positions.ids[each])),
-                    List.copyOf(positions.handledEvents));
+                    List.copyOf(positions.handledEvents),
+                    List.copyOf(positions.passedEvents));
             var next = records.tailMap(locked.start(), false).values().stream()
                     .limit(limit)
                     .toList();
@@ -250,8 +265,8 @@ public final class MemoryLog implements LogStore {
                     var handling = handler.handle(locked, each, MemoryLog::noConnection);
                     if (handling instanceof Handling.Postponed) {
                         return Advance.POSTPONED;
-                    } else if (handling instanceof Handling.Applied(var ignored) && ignored != null) {
-                        positions.ignoredComponents.add(ignored);
+                    } else if (handling instanceof Handling.Applied applied) {
+                        positions.note(applied);
                     }
                 }
                 positions.pass(numbers, each.id());
