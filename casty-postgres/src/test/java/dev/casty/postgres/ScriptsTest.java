@@ -2,7 +2,9 @@ package dev.casty.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.sql.SQLException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** The scripts for the table versions can be repeated, and all ways to the newest format lead to the same tables. */
@@ -25,7 +27,7 @@ class ScriptsTest {
     }
 
     @Test
-    void theBaselineCreatesWhatTheUpgradesLeadTo() {
+    void theScriptForNewTablesCreatesWhatTheUpgradesLeadTo() {
         var upgraded = new Sql();
         upgraded.createTables(1);
         upgraded.run((upgraded.journal().script(1) + upgraded.journal().upgradeScript()).repeat(2)
@@ -44,5 +46,55 @@ class ScriptsTest {
         sql.run(sql.journal().script());
 
         assertThat(catalog(sql)).doesNotContain("3").isEqualTo(before);
+    }
+
+    /** Returns the script as a migration tool runs it: without a schema in its names. */
+    private String onSearchPath(String path) {
+        return "SET search_path = " + path + ";" + PostgresJournal.at(sql.url()).script();
+    }
+
+    private boolean createsTablesInFrontOf(Sql other) {
+        sql.run("CREATE SCHEMA IF NOT EXISTS $;" + onSearchPath("$, " + other.schema()));
+        return sql.value("SELECT to_regclass('$.casty_actor')") != null;
+    }
+
+    @Test
+    void theUnusedTablesOfAnotherSchemaAreNotMistakenForThoseOfTheApplication() {
+        var other = new Sql();
+        other.createTables(2);
+        var before = catalog(other);
+
+        assertThat(createsTablesInFrontOf(other)).isTrue();
+        assertThat(catalog(sql)).contains("3");
+        assertThat(catalog(other)).isEqualTo(before);
+    }
+
+    @Test
+    void tablesFurtherDownTheSearchPathAreHiddenOnlyIfTheyBelongToAnotherApplication() {
+        var other = new Sql();
+        other.createTables(2);
+        other.run("INSERT INTO $.casty_actor (key, sequence, changed_at) VALUES ('/a', 1, now())");
+        assertThat(createsTablesInFrontOf(other)).isFalse();
+
+        other.run("INSERT INTO $.casty_writer (id, name) VALUES (-2, '" + sql.schema() + "')");
+        assertThat(createsTablesInFrontOf(other)).isFalse();
+
+        other.run("UPDATE $.casty_writer SET name = '$' WHERE id = -2");
+        assertThat(createsTablesInFrontOf(other)).isTrue();
+    }
+
+    @Test
+    void twoProcessesCanCreateTheTablesAtOnce() throws SQLException {
+        sql.run("CREATE SCHEMA $");
+        try (var first = sql.hold(onSearchPath("$"))) {
+            var second = CompletableFuture.runAsync(() -> sql.run("SET application_name = $;" + onSearchPath("$")));
+            Eventually.holds(() -> assertThat(
+                            sql.run("SELECT wait_event_type FROM pg_stat_activity WHERE application_name = '$'"))
+                    .contains("Lock"));
+            first.commit();
+            second.join();
+        }
+
+        assertThat(catalog(sql)).contains("3");
     }
 }

@@ -182,7 +182,7 @@ public final class Migrator {
         return "the tables " + tables.describe() + (version == 0 ? " don't exist" : " have version " + version)
                 + ", and this program needs " + (version == 0 ? "version " : "") + needed + ". " + reason
                 + ": run the statements of PostgresJournal.script(" + (version == 0 ? "" : version)
-                + ") or " + (version == 0 ? "the file " + Schema.BASELINE : "the files in db/casty-postgres")
+                + ") or " + (version == 0 ? "the file " + Schema.NEW_TABLES : "the files in db/casty-postgres")
                 + ", and grant the user USAGE on the schema and all privileges on"
                 + " the new tables"
                 + (version == 0 ? ". If the tables are in another schema, set schema(...)" : "");

@@ -32,8 +32,11 @@ public final class Schema {
     /**
      * Creates all tables in the newest format. It is not in {@link #FOLDER}, because applications with that location have
      * added {@link #UPGRADE} to their own migrations, and it would fail on a new database.
+     *
+     * <p>It is a Flyway callback, because a version or a baseline would compete with the application's own, and a
+     * repeatable migration would run after those that refer to the tables. It has no checksum, so releases may change it.
      */
-    static final String BASELINE = "db/casty-tables/B0.3__casty_tables.sql";
+    static final String NEW_TABLES = "db/casty-tables/beforeMigrate__casty_tables.sql";
 
     /** In its own folder, so that it reaches only the migration histories of applications that use the outbox. */
     public static final String OUTBOX = "db/casty-outbox/R__casty_outbox.sql";
@@ -61,7 +64,7 @@ public final class Schema {
         if (version < 0 || version > LATEST) {
             throw new IllegalArgumentException("version must be from 0 to " + LATEST + ", but was " + version);
         }
-        return (version == 0 ? read(BASELINE) : "")
+        return (version == 0 ? read(NEW_TABLES) : "")
                 + (version < STATES ? unlessApplied(STATES, steps(ACTORS, STATES)) : "");
     }
 

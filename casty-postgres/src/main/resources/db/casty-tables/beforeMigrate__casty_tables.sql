@@ -1,9 +1,22 @@
 -- All tables in the format of table version 3, for a new database. Existing tables are left as they are.
--- For Flyway this is a baseline migration, which it applies only to an empty history.
+-- For Flyway this is a callback, which runs before the application's migrations and has no place in their history.
 DO '
+DECLARE
+    name_parts text[] := parse_ident(''casty_actor'');
+    home text := coalesce(name_parts[cardinality(name_parts) - 1], current_schema());
 BEGIN
-    IF to_regclass(''casty_actor'') IS NOT NULL THEN
+    -- Flyway holds no lock during a callback, and several processes may start at once.
+    PERFORM pg_advisory_xact_lock(hashtext(''casty:'' || home));
+    IF EXISTS (SELECT FROM pg_tables WHERE schemaname = home AND tablename = name_parts[cardinality(name_parts)]) THEN
         RETURN;
+    END IF;
+
+    -- New tables must not hide those that this application uses further down the search path. Row -2 names the schema
+    -- of their application, unless only early releases have opened them.
+    IF has_table_privilege(to_regclass(''casty_writer''), ''SELECT'') THEN
+        IF coalesce((SELECT name = home FROM casty_writer WHERE id = -2), EXISTS (SELECT FROM casty_actor)) THEN
+            RETURN;
+        END IF;
     END IF;
 
     -- The versions that have been applied.

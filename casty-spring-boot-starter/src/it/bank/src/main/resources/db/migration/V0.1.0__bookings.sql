@@ -4,5 +4,5 @@ CREATE TABLE booking (
     cents integer      NOT NULL
 );
 
--- The application's migrations can refer to Casty's tables.
+-- The application's migrations can refer to Casty's tables, however low their versions are.
 CREATE INDEX account_balance ON casty_state (((state ->> 'balance')::bigint));
