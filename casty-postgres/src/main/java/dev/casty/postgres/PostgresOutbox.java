@@ -10,6 +10,7 @@ import dev.casty.postgres.database.Migrator;
 import dev.casty.postgres.database.Purpose;
 import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.outbox.EnqueuingTarget;
+import dev.casty.postgres.outbox.EnqueuingTarget.Destination;
 import dev.casty.postgres.outbox.OutboxCensus.Count;
 import dev.casty.postgres.outbox.OutboxPoller;
 import dev.casty.postgres.outbox.OutboxSequence;
@@ -36,15 +37,13 @@ import java.util.Objects;
 public final class PostgresOutbox implements AutoCloseable {
     private static final long UNKNOWN = -1;
 
-    private final String table;
+    private final Destination destination;
     private final KeyedMessages messages;
-    private final DatabaseCheck database;
     private final OutboxPoller poller;
 
-    private PostgresOutbox(String table, KeyedMessages messages, DatabaseCheck database, OutboxPoller poller) {
-        this.table = table;
+    private PostgresOutbox(Destination destination, KeyedMessages messages, OutboxPoller poller) {
+        this.destination = destination;
         this.messages = messages;
-        this.database = database;
         this.poller = poller;
     }
 
@@ -85,7 +84,8 @@ public final class PostgresOutbox implements AutoCloseable {
                     connection,
                     sequence,
                     journal.database().timeout());
-            return new PostgresOutbox(connection.tables().name("outbox"), messages, database, poller);
+            var destination = new Destination(connection.tables(), connector, database, sequence);
+            return new PostgresOutbox(destination, messages, poller);
         } catch (SQLException e) {
             throw new JournalException("the outbox of " + journal + " can't be opened: " + SqlErrorKind.describe(e), e);
         }
@@ -110,7 +110,8 @@ public final class PostgresOutbox implements AutoCloseable {
      *       the journal's;
      *   <li>{@link IllegalArgumentException} if the message is not serializable or exceeds 256 KiB, or if the receiver
      *       or a ref in the message is not a keyed actor of the system;
-     *   <li>{@link JournalException}, caused by the {@link SQLException}, if the statement fails. Roll back.
+     *   <li>{@link JournalException}, caused by the {@link SQLException}, if the statement fails, or if the
+     *       table's sequence is behind after a move and can't be advanced. Roll back.
      * </ul>
      *
      * @param connection a connection to the journal's database
@@ -125,7 +126,7 @@ public final class PostgresOutbox implements AutoCloseable {
             throw new IllegalArgumentException(
                     "the receiver of an outbox message must be @Durable and @Keyed, but was " + receiver);
         }
-        return (R) type.ref(new EnqueuingTarget(connection, table, database, messages, ref));
+        return (R) type.ref(new EnqueuingTarget(connection, destination, messages, ref));
     }
 
     /** Polls the table now instead of within 200 ms. Call it after a commit to reduce latency. Does not block. */

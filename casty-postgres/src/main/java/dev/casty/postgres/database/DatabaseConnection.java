@@ -153,6 +153,13 @@ public final class DatabaseConnection implements ConnectionHolder {
         start = TransactionStart.limited(condition);
     }
 
+    /** Adds to the connector's condition, at no cost of a further statement. Must precede {@link #guard}. */
+    void restrictFurther(String condition) throws SQLException {
+        if (!serverCondition.contains(condition)) {
+            restrict(serverCondition + " AND " + condition);
+        }
+    }
+
     /**
      * Makes every later transaction depend on a further condition in the database and on one in this process. If either
      * is false, the transaction does nothing and fails as if the connection were broken.
@@ -192,7 +199,7 @@ public final class DatabaseConnection implements ConnectionHolder {
         return rows;
     }
 
-    private static <T> List<T> rows(PreparedStatement statement, RowMapper<T> mapper) throws SQLException {
+    static <T> List<T> rows(PreparedStatement statement, RowMapper<T> mapper) throws SQLException {
         var rows = new ArrayList<T>();
         try (var result = statement.getResultSet()) {
             while (result.next()) {

@@ -3,8 +3,10 @@ package dev.casty.postgres.outbox;
 import dev.casty.ActorSystem;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.KeyedMessages;
+import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.DatabaseCheck;
 import dev.casty.postgres.database.SqlErrorKind;
+import dev.casty.postgres.database.Tables;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.Target;
 import java.sql.Connection;
@@ -15,10 +17,13 @@ import org.jspecify.annotations.Nullable;
 
 /** The target of a ref whose {@code send} inserts a row on the application's connection. */
 public record EnqueuingTarget(
-        Connection connection, String table, DatabaseCheck database, KeyedMessages messages, GeneratedRef receiver)
+        Connection connection, Destination destination, KeyedMessages messages, GeneratedRef receiver)
         implements Target {
     private static final int MAX_MESSAGE_BYTES = 256 * 1024;
     private static final String UNDEFINED_TABLE = "42P01";
+
+    /** The outbox table, and the checks that precede the first insert on each server. */
+    public record Destination(Tables tables, Connector journal, DatabaseCheck database, OutboxSequence sequence) {}
 
     @Override
     public void tell(Object message) {
@@ -32,40 +37,42 @@ public record EnqueuingTarget(
                 throw new IllegalStateException("a message to " + receiver + " must be enqueued in a transaction, but"
                         + " the connection is in auto-commit mode");
             }
-            var server = database.lastAccepted();
-            if (!insert(encoded, server)) {
-                insertAfterCheck(encoded, server);
+            var verified = destination.sequence().verified();
+            // The row count is also zero if a trigger has redirected the row, which must not be inserted twice.
+            if (!insert(encoded, verified) && !OutboxSequence.holds(connection, verified)) {
+                insertAfterChecks(encoded);
             }
         } catch (SQLException e) {
             var hint = UNDEFINED_TABLE.equals(e.getSQLState())
                     ? ". The connection must belong to the journal's database"
                     : "";
             throw new JournalException(
-                    "a message to " + receiver + " can't be inserted into " + table + ": " + SqlErrorKind.describe(e)
+                    "a message to " + receiver + " can't be inserted into " + table() + ": " + SqlErrorKind.describe(e)
                             + hint,
                     e);
         }
     }
 
-    /** The row count is also zero if a trigger has redirected the row, which must not be inserted twice. */
-    private void insertAfterCheck(KeyedMessages.Encoded message, String expected) throws SQLException {
-        var actual = database.require(connection, () -> "a message to " + receiver + " must be enqueued");
-        if (!actual.equals(expected)) {
-            insert(message, actual); // a transaction stays on its server
-        }
+    private void insertAfterChecks(KeyedMessages.Encoded message) throws SQLException {
+        destination.database().require(connection, () -> "a message to " + receiver + " must be enqueued");
+        destination.sequence().require(connection, destination.tables(), destination.journal());
+        insert(message, "true"); // a transaction stays on its server
     }
 
-    /** Inserts the row if the connection leads to this server, which costs no additional round trip. */
-    private boolean insert(KeyedMessages.Encoded message, String server) throws SQLException {
-        try (var insert = connection.prepareStatement("INSERT INTO " + table
+    private String table() {
+        return destination.tables().name("outbox");
+    }
+
+    /** Inserts the row if the condition holds, which costs no additional round trip. */
+    private boolean insert(KeyedMessages.Encoded message, String condition) throws SQLException {
+        try (var insert = connection.prepareStatement("INSERT INTO " + table()
                 + " (receiver, receiver_type, message_type, signature, payload) SELECT ?, ?, ?, ?, ? WHERE "
-                + DatabaseCheck.SERVER + " = ?")) {
+                + condition)) {
             insert.setString(1, message.receiver());
             insert.setString(2, message.receiverType());
             insert.setString(3, message.messageType());
             insert.setString(4, message.signature());
             insert.setBytes(5, message.payload());
-            insert.setString(6, server);
             return insert.executeUpdate() > 0;
         }
     }

@@ -12,7 +12,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Checks that the event log, its sequence, the projections' positions and the actors' states belong together, which a move or a
- * partial restore can break. It runs on each new connection of the writer, and periodically, because a pooler hides a move.
+ * partial restore can break. It runs on each new connection of the writer, which can't outlive a move, and periodically, because
+ * tables can also be restored in place.
  *
  * <p>To compare the log with the states, one statement stores the id of the newest event in two places: the retention table,
  * which is restored with the log, and the writer table, which is restored with the states. These checkpoints differ only if the
@@ -30,13 +31,13 @@ public final class LogReconciliation {
             "(emitted_at, hash, emitter, emitter_type, position, type, signature, payload)"
                     + " VALUES (now(), 0, '', '', '0', '', '', '')");
 
-    /** An event got a used id if the retention had passed that id, or if it is much younger than the last event of the log. */
+    /** An event got a used id if the retention had passed that id, or if it is younger than the last event of the log. */
     private static final String SKIPPING = """
         SELECT DISTINCT p.name
         FROM (SELECT id, emitted_at, emitter_type FROM {event} WHERE id <= ? ORDER BY id DESC LIMIT 10000) e
         JOIN {projection} p ON e.emitter_type = ANY (p.emitters) AND e.id <= p.position
         WHERE e.id <= (SELECT checked_to FROM {retention} r WHERE r.emitter_type = e.emitter_type)
-            OR e.emitted_at > (SELECT emitted_at FROM {event} ORDER BY id DESC LIMIT 1) + interval '1 minute'
+            OR e.emitted_at > (SELECT emitted_at FROM {event} ORDER BY id DESC LIMIT 1)
         """;
 
     /** These positions have outlived their log, so the projections have applied events that no longer exist. */
@@ -76,6 +77,7 @@ public final class LogReconciliation {
 
     /** Repairs what it can before a writer uses the connection, and fails if new events would make things worse. */
     public static void require(DatabaseConnection connection) throws SQLException {
+        SEQUENCE.pin(connection);
         var problem = new LogReconciliation(connection).run(true);
         if (problem.isPresent()) {
             throw SqlErrorKind.otherDatabase(problem.get());

@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Test;
 class LogReconciliationTest {
     private static final String NAME = "sales.sql";
     private static final String RESET_SEQUENCE = "ALTER TABLE casty_event ALTER id RESTART;";
+    private static final String MOVE_OUTBOX =
+            "DELETE FROM casty_outbox WHERE position = 1; ALTER TABLE casty_outbox ALTER position RESTART";
     private static final String PURGE =
             "DELETE FROM casty_event; UPDATE casty_retention SET (checked_to, is_purged) = (3, true) WHERE"
                     + " emitter_type = '"
@@ -75,6 +77,28 @@ class LogReconciliationTest {
             schema.execute(PURGE + RESET_SEQUENCE
                     + "SELECT pg_terminate_backend(backend, 10000) FROM casty_writer WHERE id = 0");
             assertThat(sell(system, 1)).containsExactly("1", "2", "3", "4");
+        }
+    }
+
+    /** Behind a pooler, the connections survive a move. */
+    @Test
+    void noEventGetsAUsedIdOnAConnectionThatOutlivesItsSequence() {
+        try (var system = schema.start()) {
+            TillRef.of(system, 1).ask(new Till.Sell(3));
+            schema.execute("DELETE FROM casty_event WHERE id = 1;" + RESET_SEQUENCE);
+            TillRef.of(system, 1).ask(new Till.Sell(2));
+            assertThat(schema.strings("SELECT id FROM casty_event ORDER BY id")).containsExactly("2", "3", "4", "5");
+        }
+    }
+
+    /** An earlier release doesn't notice a move, and the retention of another class may have freed the id. */
+    @Test
+    void aProjectionIsSuspendedIfAnEventIsYoungerThanTheEndOfTheLog() {
+        sellThreeAndStop();
+        schema.execute("UPDATE casty_event SET emitted_at = now() + interval '1 second' WHERE id = 1;"
+                + "SELECT setval('casty_event_id_seq', 1)");
+        try (var system = start()) {
+            assertSuspended(system, NAME, "has skipped events");
         }
     }
 
@@ -193,7 +217,7 @@ class LogReconciliationTest {
                 var outbox = PostgresOutbox.open(journal, system)) {
             enqueue(outbox, system, 3);
         }
-        schema.execute("DELETE FROM casty_outbox WHERE position = 1; ALTER TABLE casty_outbox ALTER position RESTART");
+        schema.execute(MOVE_OUTBOX);
     }
 
     @Test
@@ -204,7 +228,20 @@ class LogReconciliationTest {
                 var outbox = PostgresOutbox.open(journal, system)) {
             enqueue(outbox, system, 2);
             assertThat(schema.strings("SELECT position FROM casty_outbox ORDER BY enqueued_at"))
-                    .containsExactly("2", "3", "4", "5");
+                    .containsExactly("2", "3", "1000004", "1000005");
+        }
+    }
+
+    @Test
+    void theFirstMessageAfterAMoveAdvancesTheSequenceAlthoughItsTransactionLocksTheTable() throws SQLException {
+        var journal = schema.journal();
+        try (var system = ActorSystem.builder().journal(journal).build();
+                var outbox = PostgresOutbox.open(journal, system)) {
+            enqueue(outbox, system, 3);
+            schema.execute(MOVE_OUTBOX);
+            enqueue(outbox, system, 2);
+            assertThat(schema.strings("SELECT position FROM casty_outbox ORDER BY enqueued_at"))
+                    .containsExactly("2", "3", "1000004", "1000005");
         }
     }
 
@@ -221,21 +258,27 @@ class LogReconciliationTest {
                     + schema.name() + "'");
             outbox.wake();
             await().untilAsserted(() -> assertThat(schema.strings("SELECT last_value FROM casty_outbox_position_seq"))
-                    .containsExactly("50"));
+                    .containsExactly("1000050"));
         }
     }
 
     @Test
-    void anOutboxThatCannotAdvanceItsSequenceSaysSoAndDrains() throws SQLException {
+    void anOutboxThatCannotAdvanceItsSequenceRefusesMessagesUntilItHasDrained() throws SQLException {
         copyOutboxWithoutItsSequence();
         var journal = unprivileged();
         try (var log = new CapturedLog();
                 var system = ActorSystem.builder().journal(journal).build();
-                var outbox = PostgresOutbox.start(journal, system)) {
+                var outbox = PostgresOutbox.open(journal, system)) {
+            assertThat(log.lines()).anyMatch(line -> line.contains("are refused") && line.contains("setval"));
+            assertThatThrownBy(() -> enqueue(outbox, system, 1))
+                    .isInstanceOf(JournalException.class)
+                    .hasMessageContaining("setval");
+
+            outbox.startRelay();
             assertThat(system.health().toString()).contains("the outbox has a sequence that is behind");
-            assertThat(log.lines()).anyMatch(line -> line.contains("may overtake") && line.contains("setval"));
-            outbox.wake();
             await().until(() -> schema.strings("SELECT id FROM casty_outbox").isEmpty());
+            enqueue(outbox, system, 1);
+            assertThat(system.health().toString()).doesNotContain("sequence");
         }
     }
 }
