@@ -86,8 +86,8 @@ class LogReconciliationTest {
         try (var system = schema.start()) {
             TillRef.of(system, 1).ask(new Till.Sell(3));
             schema.execute("DELETE FROM casty_event WHERE id = 1;" + RESET_SEQUENCE);
-            TillRef.of(system, 1).ask(new Till.Sell(2));
-            assertThat(schema.strings("SELECT id FROM casty_event ORDER BY id")).containsExactly("2", "3", "4", "5");
+            TillRef.of(system, 1).ask(new Till.Sell(1));
+            assertThat(schema.strings("SELECT id FROM casty_event ORDER BY id")).containsExactly("2", "3", "4");
         }
     }
 
