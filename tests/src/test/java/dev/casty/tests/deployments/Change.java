@@ -82,7 +82,7 @@ enum Change {
                     return List.of(place.part.name());
                 });
             case DROP ->
-                one(program, places(program, before, each -> each.type() instanceof Scalar), place -> {
+                one(program, droppable(program, before), place -> {
                     place.parts.remove(place.part);
                     program.dropped.put(place.part.name(), place.holder);
                     return List.of(place.part.name());
@@ -113,6 +113,18 @@ enum Change {
         return places.stream()
                 .filter(each -> filter.test(each.part) && !program.migrates(each.part.name()))
                 .filter(each -> before.parts().anyMatch(old -> old.name().equals(each.part.name())));
+    }
+
+    /** The schema check doesn't let the elements of a set lose a component, because they might become equal. */
+    private static Stream<Place> droppable(Program program, Program before) {
+        var inSets = Stream.concat(before.parts(), program.parts())
+                .map(Part::type)
+                .filter(each -> each instanceof Many many && many.shape() == Shape.SET)
+                .flatMap(Program::productsIn)
+                .map(Product::name)
+                .toList();
+        return places(program, before, each -> each.type() instanceof Scalar)
+                .filter(each -> !inSets.contains(each.holder));
     }
 
     private static Stream<String> renamable(Program program) {
