@@ -369,6 +369,14 @@ public final class Packer {
         }
     }
 
+    /** Like {@link #markRequired}, for a component whose zero or false differs from a missing value. For generated code. */
+    public void markRequiredBoxed() {
+        if (isForPeer) {
+            packString(Unpacker.REQUIRED);
+            packBoolean(true);
+        }
+    }
+
     /** Makes this packer leave out {@code @Sensitive} components, and returns it. */
     public Packer erasing() {
         isErasing = true;

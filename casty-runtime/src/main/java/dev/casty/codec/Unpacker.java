@@ -38,6 +38,7 @@ public final class Unpacker extends BoundedInput {
     private int requiredAt = -1;
 
     private boolean isKeyRequired;
+    private boolean isRequiredBoxed;
 
     private @Nullable String ignored;
     private boolean ignoresRequired;
@@ -404,13 +405,19 @@ public final class Unpacker extends BoundedInput {
         ValueSkipper.skip(this);
         if (isComponent && key.equals(REQUIRED)) {
             requiredAt = offset();
-        } else if (isComponent && first != 0 && first != Format.NIL && first != Format.FALSE && !ignoresRequired) {
+            isRequiredBoxed = first != Format.NIL;
+        } else if (isComponent && hasValue(first) && !ignoresRequired) {
             ignored = key;
             ignoresRequired = isKeyRequired;
         }
     }
 
-    /** Returns the key of a map entry that was skipped although its value was not nil, false or zero, or null if there is none. */
+    private boolean hasValue(int firstByte) {
+        boolean isZero = firstByte == 0 || firstByte == Format.FALSE;
+        return firstByte != Format.NIL && (!isZero || isKeyRequired && isRequiredBoxed);
+    }
+
+    /** Returns the key of a map entry that was skipped although it had a value, or null if there is none. */
     public @Nullable String ignoredComponent() {
         return ignored;
     }

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CanaryTest {
@@ -171,10 +172,10 @@ class CanaryTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "@Required"})
-    void anOldNodeIgnoresANewComponentOnlyIfItIsNotRequired(String annotation, @TempDir Path folder)
+    @CsvSource({"String, words[3]", "@Required String, words[3]", "@Required Long, (Long) 0L"})
+    void anOldNodeIgnoresANewComponentOnlyIfItIsNotRequired(String declaration, String value, @TempDir Path folder)
             throws IOException {
-        var withNote = WalletReleases.withNote(folder, annotation);
+        var withNote = WalletReleases.withNote(folder, declaration, value);
         inCluster(euros, true, 1, cluster -> {
             cluster.deploy(withNote, 0);
             cluster.depositAndCheck();
@@ -189,7 +190,7 @@ class CanaryTest {
                     rejected++;
                 }
             }
-            assertThat(rejected > 0).isEqualTo(!annotation.isEmpty());
+            assertThat(rejected > 0).isEqualTo(declaration.startsWith("@Required"));
         });
     }
 

@@ -52,10 +52,10 @@ final class WalletReleases {
     }
 
     /** The first release, with a note in each deposit. */
-    static Application withNote(Path folder, String annotation) throws IOException {
+    static Application withNote(Path folder, String declaration, String value) throws IOException {
         return Application.compile(
                 folder,
-                WALLET.formatted("", ", " + annotation + " String note", EUROS),
-                COMMANDS.formatted(", words.length > 3 ? words[3] : null"));
+                WALLET.formatted("", ", " + declaration + " note", EUROS),
+                COMMANDS.formatted(", words.length > 3 ? " + value + " : null"));
     }
 }

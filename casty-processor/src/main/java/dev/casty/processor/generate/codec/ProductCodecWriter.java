@@ -89,7 +89,8 @@ final class ProductCodecWriter {
                 method.beginControlFlow("if (out.keepsSensitive())");
             }
             if (each.isRequired()) {
-                method.addStatement("out.markRequired()");
+                boolean isBoxed = each.type().withoutAnnotations().isBoxedPrimitive();
+                method.addStatement(isBoxed ? "out.markRequiredBoxed()" : "out.markRequired()");
             }
             method.addStatement("out.packKey($L)", key(each));
             var member = kotlin == null ? each.name() + "()" : kotlin.read(each);
