@@ -205,6 +205,7 @@ public sealed interface Durability {
             boolean isDeclaredState,
             boolean isQueryable,
             boolean isSensitive,
+            boolean isRequired,
             boolean rejectsNull,
             Sharing sharing,
             Origin origin) {
@@ -228,6 +229,7 @@ public sealed interface Durability {
                     isDeclaredState,
                     isQueryable,
                     isSensitive,
+                    isRequired,
                     rejectsNull,
                     found,
                     origin);

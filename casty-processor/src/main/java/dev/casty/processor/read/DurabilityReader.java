@@ -159,6 +159,7 @@ final class DurabilityReader {
                 Annotations.suppresses(field, PROVIDED_STATE),
                 Annotations.has(field, KnownTypes.QUERYABLE),
                 MarkReader.isSensitive(field),
+                MarkReader.isRequired(field),
                 KotlinClass.nullability(field).rejectsNull(),
                 Durability.Sharing.NONE,
                 types.origin(field));

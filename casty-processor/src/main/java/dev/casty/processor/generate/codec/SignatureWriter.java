@@ -169,6 +169,7 @@ public final class SignatureWriter {
         markDropped(group, behavior.declaration().name());
         for (var each : behavior.restoredFields()) {
             mark(SENSITIVE, group, each.stableName(), each.isSensitive());
+            mark(REQUIRED, group, each.stableName(), each.isRequired());
             mark(
                     BOXED,
                     group,

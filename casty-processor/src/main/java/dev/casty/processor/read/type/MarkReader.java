@@ -50,7 +50,11 @@ public final class MarkReader {
             Element declaration, String name, String stableName, TypeMirror resolved, TypeName type) {
         var owner = (TypeElement) Objects.requireNonNull(declaration.getEnclosingElement(), "owner");
         boolean isSensitive = isSensitiveClass(owner) || isSensitive(declaration, resolved);
-        return new TypeShape.Component(name, stableName, type, isSensitive, Annotations.has(declaration, REQUIRED));
+        return new TypeShape.Component(name, stableName, type, isSensitive, isRequired(declaration));
+    }
+
+    public static boolean isRequired(Element variable) {
+        return Annotations.has(variable, REQUIRED);
     }
 
     /** Returns whether a field or component is annotated, or has a sensitive type. */

@@ -488,8 +488,8 @@ public final class StateTracker<A> {
                             ? null
                             : fields.get(field).encodeFully(actor).value();
                 },
-                name -> type.numberOf(name) >= 0
-                        && fields.get(type.numberOf(name)).holdsSequence(),
+                name -> type.numberOf(name) < 0
+                        || fields.get(type.numberOf(name)).holdsSequence(),
                 type);
     }
 

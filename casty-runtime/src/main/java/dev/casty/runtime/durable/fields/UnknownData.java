@@ -44,7 +44,7 @@ record UnknownData(SortedMap<String, StoredField> fields) {
         if (current == null) {
             return Signatures.hasMarks(field.signature) && !type.dropped().contains(name);
         }
-        var components = UnknownComponents.between(field.signature, current);
+        var components = between(name, field, current);
         try {
             var required = components == null ? null : components.findRequired(field.whole());
             if (required != null) {
@@ -82,7 +82,7 @@ record UnknownData(SortedMap<String, StoredField> fields) {
      * Returns the data after a handler.
      *
      * @param changed returns the new value of a field that the class has, or null if it is unchanged
-     * @param isOrdered whether such a field holds a list or a deque
+     * @param isOrdered whether such a value is a list, a deque or the behavior stack
      * @throws StateException if that value has no place for an unknown component
      */
     UnknownData after(Function<String, byte @Nullable []> changed, Predicate<String> isOrdered, StateType<?> type) {
@@ -121,7 +121,14 @@ record UnknownData(SortedMap<String, StoredField> fields) {
 
     private static UnknownComponents components(String name, StoredField field, StateType<?> type) {
         var current = Objects.requireNonNull(signature(name, type), "signature");
-        return Objects.requireNonNull(UnknownComponents.between(field.signature, current), "components");
+        return Objects.requireNonNull(between(name, field, current), "components");
+    }
+
+    /** The signature of the behaviors describes one element of their stack. */
+    private static @Nullable UnknownComponents between(String name, StoredField field, String current) {
+        return name.equals(EntryWriter.BEHAVIORS)
+                ? UnknownComponents.between(Signatures.listOf(field.signature), Signatures.listOf(current))
+                : UnknownComponents.between(field.signature, current);
     }
 
     private static StoredField carried(

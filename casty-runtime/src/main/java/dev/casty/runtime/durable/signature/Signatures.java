@@ -39,6 +39,11 @@ public final class Signatures {
         return signature.indexOf(Mark.SENSITIVE.symbol(), endOfType(signature)) >= 0;
     }
 
+    /** Returns the signature of a list of such values. */
+    public static String listOf(String signature) {
+        return '[' + signature;
+    }
+
     public static String withoutMarks(String signature) {
         return signature.substring(0, endOfType(signature));
     }
