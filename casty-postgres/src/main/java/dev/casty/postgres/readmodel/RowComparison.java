@@ -27,9 +27,9 @@ final class RowComparison implements Backfill.Target<Row> {
     /** A row that was replaced after its state was read proves nothing. */
     @SuppressWarnings("InlineFormatString") // too long to inline
     private static final String DIFFERENCES = """
-        SELECT s.key, d.name FROM (SELECT %s, unnest(?::text[]) AS seen) s,
+        SELECT s.key, d.name, d.type, d.stored, d.computed FROM (SELECT %s, unnest(?::text[]) AS seen) s,
             LATERAL (SELECT * FROM %s WHERE key = s.key AND xmin::text = s.seen OFFSET 0) r,
-            LATERAL (VALUES ('listed', r.listed <> s.listed)%s) d (name, differs)
+            LATERAL (VALUES ('listed', r.listed <> s.listed, 'bool', NULL, NULL)%s) d (name, differs, type, stored, computed)
         WHERE d.differs
         """;
 
@@ -40,8 +40,12 @@ final class RowComparison implements Backfill.Target<Row> {
     private final IntPredicate isEnough;
     private int compared;
 
-    /** A stored value that this release doesn't compute. */
-    record Difference(String key, String column) {}
+    /**
+     * A stored value that this release doesn't compute.
+     *
+     * @param mayBeOrder whether {@link IterationOrder} can explain it
+     */
+    record Difference(String key, String column, boolean mayBeOrder) {}
 
     /** {@code isEnough} gets the number of rows compared so far. */
     RowComparison(
@@ -78,12 +82,15 @@ final class RowComparison implements Backfill.Target<Row> {
         var sql = DIFFERENCES.formatted(
                 table.arrays(),
                 table.placeholder(),
-                table.each(column -> "('%1$s', r.%1$s IS DISTINCT FROM %2$s)"
-                        .formatted(column.name(), column.from("s." + column.name()))));
+                table.each(column -> "('%1$s', r.%1$s IS DISTINCT FROM %2$s, '%3$s', r.%1$s::text, s.%1$s)"
+                        .formatted(column.name(), column.from("s." + column.name()), column.type())));
         connection
                 .query(
                         sql,
-                        row -> new Difference(row.getString(1), row.getString(2)),
+                        row -> new Difference(
+                                row.getString(1),
+                                row.getString(2),
+                                IterationOrder.explains(row.getString(3), row.getString(4), row.getString(5))),
                         rows.parameters(batch).toArray())
                 .forEach(differences);
         compared += batch.size();

@@ -73,10 +73,7 @@ final class SpotCheck {
             var since = earlier == null ? Instant.now() : earlier.warning().since();
             finding = new Finding(differences.getFirst().key(), Health.Reason.warning(problem, since));
             if (earlier == null) {
-                LOG.warn(
-                        "Queries may return outdated values, because {}. Otherwise make the method depend only on the"
-                                + " key and the persisted fields",
-                        problem);
+                LOG.warn("Queries may return outdated values, because {}", problem);
             }
         }
         repeatAtNanos = System.nanoTime() + REPEAT_INTERVAL.toNanos();
@@ -106,6 +103,7 @@ final class SpotCheck {
                     table.view().name(),
                     e);
         }
+        differences.removeIf(Difference::mayBeOrder);
         return differences;
     }
 
@@ -123,13 +121,14 @@ final class SpotCheck {
     private String describe(List<Difference> differences) {
         var example = differences.getFirst().key();
         var labels = table.columns().stream()
-                .filter(each -> differences.contains(new Difference(example, each.name())))
+                .filter(each -> differences.contains(new Difference(example, each.name(), false)))
                 .map(ViewTable.Column::label)
                 .collect(Collectors.joining(", "));
-        boolean isListedAlike = !differences.contains(new Difference(example, RowComparison.LISTED));
+        boolean isListedAlike = !differences.contains(new Difference(example, RowComparison.LISTED, false));
         return "the view " + table.view().name() + " has rows that its method doesn't compute, such as that of "
                 + example + (isListedAlike ? " (" + labels + ")" : "")
-                + ". If the method has changed, raise @View(version)";
+                + ". If the method has changed, raise @View(version). Otherwise make it depend only on the key and the"
+                + " persisted fields, and not on the iteration order of a HashMap or HashSet";
     }
 
     Stream<Health.Reason> health() {

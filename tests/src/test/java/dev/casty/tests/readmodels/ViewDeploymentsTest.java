@@ -348,12 +348,14 @@ class ViewDeploymentsTest {
             List.of("move 1 ROME", "move 2 Paris", "count Paris").forEach(run::apply);
             await().atMost(TIMEOUT).until(() -> !schema.strings(IS_COMPLETE).isEmpty());
         });
+        // A permutation is no finding, so the warning must not name the city
+        schema.execute("UPDATE casty_rows_member SET city_text = reverse(city_text)");
         try (var system = edited.as(schema::start)) {
             await().atMost(TIMEOUT).until(() -> !warnings(system).isEmpty());
             assertThat(warnings(system))
                     .singleElement()
                     .asString()
-                    .contains("/member-2 (upper)", "raise @View(version)");
+                    .contains("/member-2 (upper)", "raise @View(version)", "iteration order");
         }
     }
 
