@@ -49,10 +49,10 @@ record ProjectionRegistry(DatabaseConnection connection) {
         WHERE name = ? AND NOT emitters @> ?::text[]
         """;
 
-    /** A projection whose name and class have both changed can't be told from a new one, except by its emitters. */
+    /** A projection whose name and class have both changed can't be told from a new one, except by its emitters. The parameters are the names to leave out unless they were removed, and the emitters. */
     private static final String LOOKALIKES = """
         SELECT DISTINCT name FROM (
-            SELECT name, emitters FROM {projection} WHERE position > 0
+            SELECT name, emitters FROM {projection} WHERE position > 0 AND name <> ALL (?::text[])
             UNION ALL SELECT split_part(emitter_type, ' ', 2), array_agg(split_part(emitter_type, ' ', 3)) FROM {retention}
             WHERE starts_with(emitter_type, '(removed) ') GROUP BY 1
         ) known
@@ -120,7 +120,11 @@ record ProjectionRegistry(DatabaseConnection connection) {
         boolean mayHaveOutput = (isForgotten && hasHistory)
                 || ProjectionChecks.mayHaveOutput(projection, classes, progress(), hasHistory);
         var emitters = projection.emitters().toArray(String[]::new);
-        var lookalikes = connection.query(LOOKALIKES, row -> row.getString(1), (Object) emitters);
+        var inThisRelease = classes.entrySet().stream()
+                .filter(each -> hasClass(projection, each.getValue()))
+                .map(Map.Entry::getKey)
+                .toArray(String[]::new);
+        var lookalikes = connection.query(LOOKALIKES, row -> row.getString(1), inThisRelease, emitters);
         connection.update(
                 ProjectionCursor.CREATE + " DO NOTHING",
                 projection.name(),
@@ -137,6 +141,11 @@ record ProjectionRegistry(DatabaseConnection connection) {
                     + " starts with the oldest event. If it takes over the" + " tables of one of " + lookalikes
                     + ", rebuild the new one, and remove the old one if it still exists");
         }
+    }
+
+    /** Looks on a projection's class path, because another projection may start later or run in another process. */
+    private static boolean hasClass(Projector projection, String className) {
+        return projection.projectionClass().getResource("/" + className.replace('.', '/') + ".class") != null;
     }
 
     /** Stops a projection in all processes until it is rebuilt. */

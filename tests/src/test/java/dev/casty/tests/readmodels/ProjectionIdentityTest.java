@@ -291,6 +291,22 @@ class ProjectionIdentityTest {
     }
 
     @Test
+    void aNewProjectionIsWarnedOnlyOfOthersThatThisReleaseLacks() {
+        var schema = TestSchema.create();
+        try (var system = schema.start();
+                var log = new CapturedLog()) {
+            projectThreeSales(system);
+            runToTheEnd(system, new SalesInSqlProjector(new SalesInSql(schema)));
+            assertThat(log.lines()).noneMatch(line -> line.contains("takes over the tables"));
+
+            schema.execute("UPDATE casty_retention SET emitter_type = '(projection) sales shop.Deleted'"
+                    + " WHERE starts_with(emitter_type, '(projection) sales ')");
+            system.projections().start(new Release("third", TILL));
+            assertThat(log.lines()).anyMatch(line -> line.contains("takes over the tables of one of [sales],"));
+        }
+    }
+
+    @Test
     void healthMentionsARemovalOnlyForAProjectionThatDoesNotRun() {
         Simulation.run(1, new MemoryJournal(), sim -> {
             var sales = new SalesInMemory();
