@@ -36,7 +36,8 @@ final class ProjectionSession {
 
     /**
      * Finds a table of this transaction that the commit checks, changes or empties, or whose defaults or triggers have SQL that
-     * matches the parameter.
+     * matches the first parameter. The second applies only to the defaults of indexed columns, where equal times could
+     * collide or tie. The columns of an index's expressions are listed only in {@code pg_depend}.
      */
     private static final String COMMIT_DEPENDENT = """
         WITH used AS MATERIALIZED (
@@ -50,6 +51,12 @@ final class ProjectionSession {
                 SELECT pg_get_expr(adbin, adrelid) FROM pg_attrdef WHERE adrelid = u.oid
                 UNION ALL SELECT prosrc FROM pg_trigger t JOIN pg_proc p ON p.oid = tgfoid WHERE tgrelid = u.oid
             ) s (source) WHERE is_written
+            UNION ALL SELECT ' has an indexed column whose default uses '
+                || (regexp_match(pg_get_expr(adbin, adrelid), ?, 'i'))[1]
+            FROM pg_attrdef WHERE adrelid = u.oid AND is_written AND EXISTS (
+                SELECT FROM pg_index WHERE indrelid = adrelid AND (adnum = ANY (indkey) OR EXISTS (
+                    SELECT FROM pg_depend WHERE classid = 'pg_class'::regclass AND objid = indexrelid
+                        AND refobjid = adrelid AND refobjsubid = adnum)))
         ) r (reason)
         WHERE reason IS NOT NULL LIMIT 1
         """;
@@ -128,7 +135,8 @@ final class ProjectionSession {
 
     /** Describes a table that this transaction has used, and whose behavior depends on where the transaction ends. */
     Optional<String> commitDependentTable() throws SQLException {
-        return query(COMMIT_DEPENDENT, row -> row.getString(1), TransactionScopedSql.PATTERN).stream()
+        return query(COMMIT_DEPENDENT, row -> row.getString(1), TransactionScopedSql.STATE, TransactionScopedSql.TIME)
+                .stream()
                 .findFirst();
     }
 

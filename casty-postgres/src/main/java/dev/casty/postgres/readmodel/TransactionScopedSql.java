@@ -20,15 +20,21 @@ import org.slf4j.LoggerFactory;
  * <p>PostgreSQL lists neither a transaction's statements nor its custom settings, and a framework's connection can't be
  * observed. The search therefore reads the string constants of a projection's class, and of the application's classes that it
  * calls. It goes no deeper, because that would reach most of the application.
- * A false match costs only the batching.
+ * A false match costs the batching, which makes a rebuild many times slower.
  */
 final class TransactionScopedSql {
-    /** A regular expression without regard to case, which has the same meaning in Java and in PostgreSQL. */
-    static final String PATTERN = "(?<![a-z0-9_])(set\\s+(local|constraints)(?=\\s)"
-            + "|(set_config|now|transaction_timestamp|txid_current|pg_current_xact_id)(?=\\s*\\()"
+    /** The SQL that counts everywhere. Both expressions ignore case, and mean the same in Java and in PostgreSQL. */
+    static final String STATE = "(?<![a-z0-9_])(set\\s+(local|constraints)(?=\\s)"
+            + "|(set_config|txid_current|pg_current_xact_id)(?=\\s*\\())";
+
+    /** The time functions. They are common and mostly harmless, so they count only in writes and indexed defaults. */
+    static final String TIME = "(?<![a-z0-9_])((now|transaction_timestamp)(?=\\s*\\()"
             + "|(current_time|current_timestamp|localtimestamp)(?![a-z0-9_]))";
 
-    private static final Pattern COMPILED = Pattern.compile(PATTERN, Pattern.CASE_INSENSITIVE);
+    private static final Pattern IN_ANY_STRING = Pattern.compile(STATE, Pattern.CASE_INSENSITIVE);
+    private static final Pattern IN_WRITE = Pattern.compile(STATE + "|" + TIME, Pattern.CASE_INSENSITIVE);
+    private static final Pattern WRITE = Pattern.compile(
+            "\\b((insert|merge)\\s+into|update\\s.*?\\bset)\\b", Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
 
     private static final Pattern ORGANIZATION = Pattern.compile("((com|org|net|io)/)?[^/]+/");
 
@@ -41,10 +47,14 @@ final class TransactionScopedSql {
                 .distinct()
                 .filter(name -> organization(name).equals(organization(own)))
                 .flatMap(name -> ConstantPool.read(projection, name).texts().stream()
-                        .flatMap(text -> COMPILED.matcher(text).results())
-                        .map(MatchResult::group)
+                        .flatMap(TransactionScopedSql::matches)
                         .map(match -> name.replace('/', '.') + " uses " + match))
                 .findFirst();
+    }
+
+    static Stream<String> matches(String sql) {
+        var pattern = WRITE.matcher(sql).find() ? IN_WRITE : IN_ANY_STRING;
+        return pattern.matcher(sql).results().map(MatchResult::group);
     }
 
     /** Returns the beginning of a package, which tells the application from libraries that know every SQL function. */

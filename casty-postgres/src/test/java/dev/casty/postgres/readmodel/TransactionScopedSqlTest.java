@@ -4,14 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TransactionScopedSqlTest {
-    private static final Pattern PATTERN = Pattern.compile(TransactionScopedSql.PATTERN, Pattern.CASE_INSENSITIVE);
-
     interface Ordinary {
         default List<Object> values() {
             return List.of(Instant.now(), 1L << 40, 0.5, "UPDATE t SET local_time = clock_timestamp(), known = snow()");
@@ -36,10 +33,22 @@ class TransactionScopedSqlTest {
                 "set\nlocal role clerk",
                 "SET CONSTRAINTS ALL DEFERRED",
                 "SELECT pg_catalog.set_config('shop.tenant', ?, true)",
-                "VALUES (CURRENT_TIMESTAMP)",
+                "INSERT INTO t VALUES (CURRENT_TIMESTAMP)",
+                "WITH n AS (SELECT now() AS at) update t\nset stamp = n.at FROM n",
+                "MERGE INTO t USING s ON false WHEN NOT MATCHED THEN INSERT VALUES (now())",
                 "SELECT txid_current ()"
             })
     void statementsThatDependOnTheTransactionMatch(String sql) {
-        assertThat(sql).containsPattern(PATTERN);
+        assertThat(TransactionScopedSql.matches(sql)).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT sum(v) FROM t WHERE last_update > now() - interval '7 days'",
+                "SELECT id FROM t WHERE due < CURRENT_TIMESTAMP OFFSET 1 FOR UPDATE SKIP LOCKED"
+            })
+    void theTimeInAQueryDoesNotMatch(String sql) {
+        assertThat(TransactionScopedSql.matches(sql)).isEmpty();
     }
 }

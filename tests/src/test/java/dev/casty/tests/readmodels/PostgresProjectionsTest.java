@@ -190,11 +190,16 @@ class PostgresProjectionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ALTER TABLE sale ADD stamp timestamptz DEFAULT CURRENT_TIMESTAMP", """
-        ALTER TABLE sale ADD stamp bigint;
-        CREATE FUNCTION stamp() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN NEW.stamp = txid_current(); RETURN NEW; END';
-        CREATE TRIGGER stamping BEFORE INSERT ON sale FOR EACH ROW EXECUTE FUNCTION stamp()
-        """})
+    @ValueSource(
+            strings = {
+                "ALTER TABLE sale ADD stamp timestamptz DEFAULT CURRENT_TIMESTAMP; CREATE INDEX ON sale (till, stamp)",
+                "ALTER TABLE sale ADD stamp timestamptz DEFAULT now(); CREATE INDEX ON sale (timezone('UTC', stamp))",
+                """
+                ALTER TABLE sale ADD stamp bigint;
+                CREATE FUNCTION stamp() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN NEW.stamp = txid_current(); RETURN NEW; END';
+                CREATE TRIGGER stamping BEFORE INSERT ON sale FOR EACH ROW EXECUTE FUNCTION stamp()
+                """
+            })
     void aDefaultOrATriggerSeesATransactionForEachEvent(String definition) {
         schema.execute(definition);
         projectThreeSales();
@@ -233,7 +238,13 @@ class PostgresProjectionsTest {
 
     @Test
     void eventsWithoutSuchTablesShareATransaction() {
-        schema.execute("ALTER TABLE sale ADD stamp timestamptz DEFAULT clock_timestamp()");
+        schema.execute("""
+            ALTER TABLE sale ADD stamp timestamptz DEFAULT clock_timestamp(), ADD created timestamptz DEFAULT now(),
+                ADD updated timestamptz;
+            CREATE INDEX ON sale (stamp);
+            CREATE FUNCTION touch() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN NEW.updated = now(); RETURN NEW; END';
+            CREATE TRIGGER touching BEFORE INSERT ON sale FOR EACH ROW EXECUTE FUNCTION touch()
+            """);
         projectThreeSales();
         assertThat(schema.strings("SELECT DISTINCT xmin::text FROM sale")).hasSize(1);
     }
