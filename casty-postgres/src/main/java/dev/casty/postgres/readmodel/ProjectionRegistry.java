@@ -49,7 +49,10 @@ record ProjectionRegistry(DatabaseConnection connection) {
         WHERE name = ? AND NOT emitters @> ?::text[]
         """;
 
-    /** A projection whose name and class have both changed can't be told from a new one, except by its emitters. The parameters are the names to leave out unless they were removed, and the emitters. */
+    /**
+     * A projection whose name and class have both changed can't be told from a new one, except by its emitters.
+     * The parameters are the names to leave out unless they were removed, and the emitters.
+     */
     private static final String LOOKALIKES = """
         SELECT DISTINCT name FROM (
             SELECT name, emitters FROM {projection} WHERE position > 0 AND name <> ALL (?::text[])

@@ -29,7 +29,8 @@ final class RowComparison implements Backfill.Target<Row> {
     private static final String DIFFERENCES = """
         SELECT s.key, d.name, d.type, d.stored, d.computed FROM (SELECT %s, unnest(?::text[]) AS seen) s,
             LATERAL (SELECT * FROM %s WHERE key = s.key AND xmin::text = s.seen OFFSET 0) r,
-            LATERAL (VALUES ('listed', r.listed <> s.listed, 'bool', NULL, NULL)%s) d (name, differs, type, stored, computed)
+            LATERAL (VALUES ('listed', r.listed <> s.listed, 'bool', NULL, NULL)%s)
+                d (name, differs, type, stored, computed)
         WHERE d.differs
         """;
 
