@@ -17,8 +17,9 @@ import dev.casty.spi.Projector;
  * </ul>
  */
 final class HandledEvents {
-    /** The arrays of the handled and of the passed classes, for the row {@code p} of the projection table. */
-    static final String OF_POSITION = array("handled", "p") + ", " + array("passed", "p");
+    /** The arrays of the handled classes, the passed ones and the ignored components, for the row {@code p} of the projection table. */
+    static final String OF_POSITION =
+            array("handled", "p") + ", " + array("passed", "p") + ", " + array("ignored", "p");
 
     /** The array of the classes that are both handled and passed, for a row {@code n} that has a projection's name. */
     static final String MISSED = "ARRAY (SELECT unnest(" + array("handled", "n") + ") INTERSECT SELECT unnest("

@@ -41,7 +41,8 @@ record PartitionLocks(Projector projection) {
             long position,
             List<String> emitters,
             List<String> handledEvents,
-            List<String> passedEvents) {
+            List<String> passedEvents,
+            List<String> ignoredComponents) {
         static Partition read(ResultSet row) throws SQLException {
             return new Partition(
                     row.getInt(1),
@@ -49,7 +50,8 @@ record PartitionLocks(Projector projection) {
                     row.getLong(3),
                     ProjectionRegistry.strings(row, 4),
                     ProjectionRegistry.strings(row, 5),
-                    ProjectionRegistry.strings(row, 6));
+                    ProjectionRegistry.strings(row, 6),
+                    ProjectionRegistry.strings(row, 7));
         }
 
         String key() {
@@ -102,7 +104,8 @@ record PartitionLocks(Projector projection) {
                         isAll ? settleKey(session, rows) : first.key(),
                         rows.stream().collect(Collectors.toMap(Partition::number, Partition::position)),
                         first.handledEvents(),
-                        first.passedEvents()),
+                        first.passedEvents(),
+                        first.ignoredComponents()),
                 first.emitters());
     }
 

@@ -15,6 +15,7 @@ import dev.casty.spi.Projector;
 import dev.casty.stream.ProjectionTransactions;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -27,7 +28,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -134,6 +134,22 @@ final class ProjectionCursor implements LogStore.Cursor {
 
     @Override
     public Advance advance(int worker, int limit, LogStore.Handler handler) throws Exception {
+        var omissions = new ArrayList<Handling.Unrecorded>();
+        var outcome = advanceOnce(worker, limit, (partitions, event, connection) -> {
+            var handling = handler.handle(partitions, event, connection);
+            if (handling instanceof Handling.Unrecorded omission) {
+                omissions.add(omission);
+            }
+            return handling;
+        });
+        for (var each : omissions) {
+            record(HandledEvents.ADD_IGNORED, each.ignoredComponent());
+            record(HandledEvents.ADD_PASSED, each.passedEvent());
+        }
+        return outcome;
+    }
+
+    private Advance advanceOnce(int worker, int limit, LogStore.Handler handler) throws Exception {
         if (!busy.remove(worker) && !hasWork(worker)) {
             return Advance.IDLE;
         }
@@ -272,16 +288,14 @@ final class ProjectionCursor implements LogStore.Cursor {
         long end = mayHaveMore ? events.getLast().id() : window.end();
         int applied = 0;
         var outcome = Advance.MOVED;
-        var results = new HashSet<Handling.Applied>();
         for (var each : events) {
             var handling = handler.handle(partitions, each, () -> connection);
-            if (handling instanceof Handling.Postponed) {
-                outcome = Advance.POSTPONED;
+            if (handling instanceof Handling.Postponed || handling instanceof Handling.Unrecorded) {
+                outcome = handling instanceof Handling.Postponed ? Advance.POSTPONED : Advance.MOVED;
                 end = each.id() - 1;
                 break;
-            } else if (handling instanceof Handling.Applied result) {
+            } else if (handling instanceof Handling.Applied) {
                 applied++;
-                results.add(result);
                 session.requireOpen();
                 outcome = transactions.endEvent() && !needsOwnCommits ? Advance.MOVED : Advance.CUT_SHORT;
                 if (outcome == Advance.CUT_SHORT || applied == limit) {
@@ -296,19 +310,19 @@ final class ProjectionCursor implements LogStore.Cursor {
         if (applied > 1) {
             requireIndependentOfCommit(session);
         }
-        note(HandledEvents.ADD_IGNORED, results.stream().map(Handling.Applied::ignoredComponent));
-        note(HandledEvents.ADD_PASSED, results.stream().map(Handling.Applied::passedEvent));
         session.update(MOVE, end, projection.name(), numbers(partitions));
         return outcome;
     }
 
-    /** Uses another connection, because parallel partitions would conflict on the rows. A rebuild waits for the caller's lock. */
-    private void note(String insert, Stream<@Nullable String> omissions) {
-        var values = omissions.filter(Objects::nonNull).toArray(String[]::new);
-        if (values.length > 0) {
+    /**
+     * Runs between two transactions. Within one, parallel partitions would conflict on the row, and waiting for a second
+     * connection would deadlock once the partitions hold all of a pool's.
+     */
+    private void record(String insert, @Nullable String omission) {
+        if (omission != null) {
             pool.run(
                     "recording what a projection has ignored",
-                    connection -> connection.update(insert, projection.name(), values));
+                    connection -> connection.update(insert, projection.name(), new String[] {omission}));
         }
     }
 

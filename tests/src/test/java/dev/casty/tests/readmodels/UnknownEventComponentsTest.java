@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.casty.ActorSystem;
+import dev.casty.depth.PgBouncer;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.Simulation;
 import dev.casty.tests.outage.CapturedLog;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeAll;
@@ -99,6 +103,35 @@ class UnknownEventComponentsTest {
                     .isTrue();
             assertThat(healthAfterCatchingUp(sim.system())).doesNotContain(WARNING);
         });
+    }
+
+    @Test
+    void recordingAnOmissionNeedsNoSecondConnection(@TempDir Path directory) throws IOException, SQLException {
+        PgBouncer.assumeInstalled();
+        var schema = TestSchema.create();
+        try (var system = withFee.as(schema::start)) {
+            List.of("paid 10", "noted 0").forEach(each -> withFee.run(system, each));
+        }
+        schema.execute("UPDATE casty_event SET emitted_at = emitted_at - interval '1 h'");
+        try (var pooler = new PgBouncer(schema.url(), directory)) {
+            var pooled = new TestSchema(pooler.url(), schema.name());
+            var held = new ArrayList<Connection>();
+            try (var system = withoutFee.as(pooled::start)) {
+                while (held.size() < PgBouncer.SERVER_CONNECTIONS - 1) {
+                    held.add(pooled.connect());
+                    held.getLast().setAutoCommit(false);
+                    held.getLast().setSavepoint(); // starts the transaction, which occupies a server connection
+                }
+
+                withoutFee.run(system, "project");
+
+                assertThat(healthAfterCatchingUp(system)).contains(WARNING);
+            } finally {
+                for (var each : held) {
+                    each.close();
+                }
+            }
+        }
     }
 
     @Test

@@ -83,14 +83,18 @@ final class RunningProjection {
         if (!ProjectionChecks.mayHandle(projection, emitter, record.type())) {
             projection.handle(logged, connection); // fails for a class that is newer than the projection's code
             var type = EventDecoding.currentName(emitter, record);
-            return new Handling.Applied(null, partitions.passedEvents().contains(type) ? null : type);
+            return partitions.passedEvents().contains(type)
+                    ? new Handling.Applied()
+                    : new Handling.Unrecorded(null, type);
         }
         var unknown = EventDecoding.unknownComponent(emitter, record);
         if (unknown != null && Math.abs(clock.wallMillis() - record.timeMillis()) < POSTPONE_MILLIS) {
             return new Handling.Postponed();
+        } else if (unknown != null && !partitions.ignoredComponents().contains(unknown)) {
+            return new Handling.Unrecorded(unknown, null);
         }
         projection.handle(logged, connection);
-        return new Handling.Applied(unknown, null);
+        return new Handling.Applied();
     }
 
     private int keyHash(ActorType<?, ?> emitter, Logged<?> logged) {

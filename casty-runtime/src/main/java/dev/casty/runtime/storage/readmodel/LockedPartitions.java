@@ -13,9 +13,15 @@ import java.util.function.IntToLongFunction;
  * @param positions the id of the last event that each locked partition has passed, by its number; never empty
  * @param handledEvents the stable names of the event classes that any release has had a handler for since the last rebuild
  * @param passedEvents those of the classes whose events it has passed without a handler since then
+ * @param ignoredComponents the components that a release has lacked when it applied an event since then
  */
 public record LockedPartitions(
-        int count, String key, Map<Integer, Long> positions, List<String> handledEvents, List<String> passedEvents) {
+        int count,
+        String key,
+        Map<Integer, Long> positions,
+        List<String> handledEvents,
+        List<String> passedEvents,
+        List<String> ignoredComponents) {
     /** Returns the position of the slowest locked partition. */
     public long start() {
         return Collections.min(positions.values());

@@ -97,13 +97,16 @@ public interface LogStore {
 
     /** What a {@link Handler} has done with an event. */
     sealed interface Handling {
+        record Applied() implements Handling {}
+
         /**
-         * The event was applied.
+         * The store must record what this release leaves out before the event can be applied, so the transaction must end
+         * before it.
          *
          * @param ignoredComponent a component with a value that this release lacks, qualified by the event's class, or null
-         * @param passedEvent the stable name of the event's class if it has no handler and that isn't recorded yet, or null
+         * @param passedEvent the stable name of the event's class if it has no handler, or null
          */
-        record Applied(
+        record Unrecorded(
                 @Nullable String ignoredComponent, @Nullable String passedEvent) implements Handling {}
 
         /** The event's partition key shows that it isn't due in these partitions. */

@@ -57,12 +57,12 @@ public final class MemoryLog implements LogStore {
             return copy;
         }
 
-        void note(Handling.Applied applied) {
-            if (applied.ignoredComponent() != null) {
-                ignoredComponents.add(applied.ignoredComponent());
+        void record(Handling.Unrecorded omission) {
+            if (omission.ignoredComponent() != null) {
+                ignoredComponents.add(omission.ignoredComponent());
             }
-            if (applied.passedEvent() != null) {
-                passedEvents.add(applied.passedEvent());
+            if (omission.passedEvent() != null) {
+                passedEvents.add(omission.passedEvent());
             }
         }
 
@@ -256,7 +256,8 @@ public final class MemoryLog implements LogStore {
                     "",
                     numbers.stream().collect(Collectors.toMap(each -> each, each -> positions.ids[each])),
                     List.copyOf(positions.handledEvents),
-                    List.copyOf(positions.passedEvents));
+                    List.copyOf(positions.passedEvents),
+                    List.copyOf(positions.ignoredComponents));
             var next = records.tailMap(locked.start(), false).values().stream()
                     .limit(limit)
                     .toList();
@@ -265,8 +266,9 @@ public final class MemoryLog implements LogStore {
                     var handling = handler.handle(locked, each, MemoryLog::noConnection);
                     if (handling instanceof Handling.Postponed) {
                         return Advance.POSTPONED;
-                    } else if (handling instanceof Handling.Applied applied) {
-                        positions.note(applied);
+                    } else if (handling instanceof Handling.Unrecorded omission) {
+                        positions.record(omission);
+                        return Advance.MOVED;
                     }
                 }
                 positions.pass(numbers, each.id());
