@@ -11,6 +11,8 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -172,6 +174,32 @@ class ExportTest {
         assertThat(run("export", journal, "/carts/eve", file).err())
                 .isEqualTo("casty-journal: /carts/eve was not exported: its state was deleted\n");
         assertThat(file).doesNotExist();
+    }
+
+    @Test
+    void addingAFieldKeepsTheMarksOfTheOthers() throws IOException {
+        try (var system = ActorSystem.builder()
+                .askTimeout(Duration.ofMinutes(1))
+                .journal(FileJournal.at(journal))
+                .build()) {
+            system.actor("order-17", OrderRef.spec()).ask(new Order.Add("teapot", new BigDecimal("29.99")));
+        }
+        run("export", journal, "/order-17", file);
+        var exported = Files.readString(file);
+        var marks = Pattern.compile("\"\\w+\": \"[^\"]*\\|[^\"]*\"")
+                .matcher(exported)
+                .results()
+                .map(MatchResult::group)
+                .toList();
+        replaceInFile("\"@marks\":", "\"note\": \"by hand\", \"@marks\":");
+        var empty = Files.createDirectory(directory.resolve("empty"));
+        Files.writeString(file, Files.readString(file).replaceFirst("\"@\": \"[^\"]*\",", ""));
+        assertThat(run("import", empty, file, "--yes").status()).isZero();
+
+        Files.delete(file);
+        run("export", empty, "/order-17", file);
+        assertThat(marks).isNotEmpty();
+        assertThat(Files.readString(file)).contains(marks).contains("\"note\": \".|\"");
     }
 
     @Test

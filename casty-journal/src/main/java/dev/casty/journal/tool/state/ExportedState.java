@@ -40,7 +40,7 @@ public record ExportedState(String path, byte[] snapshot) {
         var items = List.of(
                 item(FORMAT, new Leaf(String.valueOf(VERSION))),
                 item(ACTOR, new Leaf(Text.quoted(path))),
-                item(STATE, MessagePackFormatter.format(MarksKey.exported(snapshot), PrintLimits.NONE)));
+                item(STATE, MessagePackFormatter.format(ExportedMarks.exported(snapshot), PrintLimits.NONE)));
         return new Group("{}", items, 0).text(0) + System.lineSeparator();
     }
 
@@ -68,7 +68,7 @@ public record ExportedState(String path, byte[] snapshot) {
                     case STATE -> {
                         int start = in.offset();
                         in.skip();
-                        state = MarksKey.stored(Arrays.copyOfRange(bytes, start, in.offset()));
+                        state = ExportedMarks.stored(Arrays.copyOfRange(bytes, start, in.offset()));
                     }
                     default -> throw new UsageException("unexpected key \"" + Text.printable(key) + "\"");
                 }
