@@ -96,7 +96,7 @@ public final class EventEmitter {
             throw cannotEmit(
                     event, "an event must not exceed " + MAX_EVENT_BYTES + " bytes, but this one has " + bytes.length);
         }
-        return new StoredMessage(codecs.stableName(number), codecs.signature(number), bytes);
+        return StoredMessage.of(event, codecs, number, bytes);
     }
 
     private IllegalArgumentException cannotEmit(Object event, String reason) {

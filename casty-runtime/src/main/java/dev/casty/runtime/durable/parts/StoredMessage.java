@@ -6,6 +6,7 @@ import dev.casty.codec.Surroundings;
 import dev.casty.codec.Unpacker;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
 import dev.casty.runtime.durable.raw.MessageReader;
+import dev.casty.runtime.durable.raw.OriginalForm;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.MessageCodecs;
 import io.netty.buffer.ByteBufUtil;
@@ -47,6 +48,18 @@ public record StoredMessage(
 
     public StoredMessage(String type, String signature, byte[] bytes) {
         this(type, signature, bytes, null);
+    }
+
+    /**
+     * Returns a message that this release has encoded, with any unknown components that it had in storage.
+     *
+     * @throws CodecException if one of those would be lost
+     */
+    public static StoredMessage of(Object message, MessageCodecs codecs, int number, byte[] bytes) {
+        var original = OriginalForm.of(message);
+        return original == null
+                ? new StoredMessage(codecs.stableName(number), codecs.signature(number), bytes)
+                : new StoredMessage(codecs.stableName(number), original.signature(), original.carryInto(bytes));
     }
 
     public StoredMessage withTerms(DeliveryTerms decided) {

@@ -13,7 +13,6 @@ import dev.casty.runtime.durable.parts.DeadLetterNote;
 import dev.casty.runtime.durable.parts.DeliverySequence;
 import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.durable.parts.StoredMessage;
-import dev.casty.runtime.durable.raw.OriginalForm;
 import dev.casty.runtime.durable.raw.RequiredComponentException;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Addresses;
@@ -174,7 +173,7 @@ public final class EffectContext {
     // ---- messages
 
     /**
-     * Encodes a message for an actor of the given type, with any components that it had in storage and this release lacks.
+     * Encodes a message for an actor of the given type.
      *
      * @throws IllegalArgumentException if such an actor does not accept the message
      * @throws CodecException if the message is not serializable
@@ -187,10 +186,7 @@ public final class EffectContext {
         var codecs = receiver.codecs();
         var codec = codecs.message(number);
         var bytes = host.persistence().state().encode(out -> codec.write(out, message));
-        var original = OriginalForm.of(message);
-        return original == null
-                ? new StoredMessage(codecs.stableName(number), codecs.signature(number), bytes)
-                : new StoredMessage(codecs.stableName(number), original.signature(), original.carryInto(bytes));
+        return StoredMessage.of(message, codecs, number, bytes);
     }
 
     /** Whether a delivery passes one of this actor's events to a follower. */
