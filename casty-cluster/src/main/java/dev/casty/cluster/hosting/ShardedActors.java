@@ -19,7 +19,9 @@ import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.wire.Primitives;
 import dev.casty.codec.CodecException;
+import dev.casty.journal.Entry;
 import dev.casty.runtime.actor.host.HostedActor;
+import dev.casty.runtime.durable.inspection.ReservedFields;
 import dev.casty.spi.ActorType;
 import java.util.List;
 import java.util.Map;
@@ -180,6 +182,18 @@ public final class ShardedActors implements ShardActors, HostedActors {
         var spec = starting.get(root);
         var resident = residents.get(root);
         return resident == null ? spec : specOf(resident);
+    }
+
+    /** Implements {@link ResidentSpecs#specOf(String, Entry.Kind, byte[])}. A key is not erased, so it stays. */
+    public @Nullable EncodedSpec spec(String key, Entry.Kind kind, byte[] payload) {
+        var spec = spec(key);
+        var resident = kind == Entry.Kind.SNAPSHOT ? residents.get(key) : null;
+        if (spec == null || resident == null || !resident.cell.wasErased() || resident.target.isKeyed()) {
+            return spec;
+        }
+        return spec.hasArguments() && ReservedFields.isTombstone(List.of(new Entry(kind, payload)))
+                ? spec.withoutArguments()
+                : spec;
     }
 
     EncodedSpec specOf(Resident resident) {

@@ -47,17 +47,6 @@ public final class ShardedEntry {
         return wrap(Entry.Kind.SNAPSHOT, payload, encoded);
     }
 
-    /**
-     * Like {@link #wrap}, for an entry that a running actor appends. Its tombstone doesn't get the constructor's arguments,
-     * because they may be personal data, and the next spawn supplies new ones.
-     */
-    public static Entry wrapAppended(Entry.Kind kind, byte[] payload, EncodedSpec encoded) {
-        boolean dropsArguments = kind == Entry.Kind.SNAPSHOT
-                && !encoded.isImplied()
-                && ReservedFields.isTombstone(List.of(new Entry(kind, payload)));
-        return wrap(kind, payload, dropsArguments ? encoded.withoutArguments() : encoded);
-    }
-
     /** Adds the sharded framing to an entry that the actor wrote. */
     public static Entry wrap(Entry.Kind kind, byte[] payload, EncodedSpec encoded) {
         return switch (kind) {

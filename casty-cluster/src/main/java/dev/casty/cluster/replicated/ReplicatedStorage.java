@@ -137,7 +137,7 @@ public final class ReplicatedStorage implements ShardStorage {
     private StateJournal newActorJournal(ShardServices actors, boolean wakesActors) {
         return new ReplicatedJournal(
                 name -> name.consistency() == Consistency.ONE ? eventual : quorums,
-                actors::specOf,
+                actors,
                 context.loop(),
                 context.limits(),
                 wakesActors,

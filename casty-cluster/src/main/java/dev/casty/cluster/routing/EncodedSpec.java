@@ -8,6 +8,7 @@ import dev.casty.ActorSpec;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.wire.PayloadCodec;
 import dev.casty.codec.Unpacker;
+import dev.casty.runtime.durable.spec.ConstructorSignature;
 import dev.casty.runtime.durable.spec.EncodedArguments;
 import dev.casty.runtime.durable.spec.PlanCodec;
 import dev.casty.spi.ActorType;
@@ -89,11 +90,6 @@ public final class EncodedSpec {
         return new EncodedSpec(type, new byte[0], bound);
     }
 
-    /** Whether the actor's name implies this spec, which therefore has no argument but the key. */
-    public boolean isImplied() {
-        return encoder != null;
-    }
-
     public void write(ByteBuf out) {
         writeString(out, type);
         out.writeBoolean(bound);
@@ -123,6 +119,13 @@ public final class EncodedSpec {
     /** Deserializes the spec. */
     public ActorSpec<?> spec(ActorType<?, ?> actorType, Addresses addresses) {
         return read(actorType, new Unpacker(Unpooled.wrappedBuffer(bytes()), addresses), addresses);
+    }
+
+    public boolean hasArguments() {
+        return bytes().length > 0
+                && !ConstructorSignature.parse(arguments().signature())
+                        .parameters()
+                        .isEmpty();
     }
 
     /** Returns the serialized constructor arguments. */

@@ -4,6 +4,7 @@ import dev.casty.AskException;
 import dev.casty.cluster.hosting.CoordinatedHosting;
 import dev.casty.cluster.hosting.HostingStrategy;
 import dev.casty.cluster.hosting.OwnerHints;
+import dev.casty.cluster.hosting.ResidentSpecs;
 import dev.casty.cluster.hosting.ShardActivator;
 import dev.casty.cluster.hosting.ShardedActorLocator;
 import dev.casty.cluster.hosting.ShardedActors;
@@ -24,6 +25,7 @@ import dev.casty.cluster.storage.PeerStorages;
 import dev.casty.cluster.wakeup.PendingWakeUps;
 import dev.casty.cluster.wakeup.ShardWaker;
 import dev.casty.cluster.wakeup.SingletonMonitor;
+import dev.casty.journal.Entry;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Stored;
 import java.util.concurrent.CompletableFuture;
@@ -36,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * Creates, starts and stops the components that run a node's sharded actors, whichever {@link ShardStorage} holds their
  * states. Confined to the event loop unless stated otherwise.
  */
-public final class ShardServices {
+public final class ShardServices implements ResidentSpecs {
     private final ShardContext context;
     private final ShardStorage storage;
     private final long storageId;
@@ -152,9 +154,14 @@ public final class ShardServices {
         return strategyOf(name).residence(key, name);
     }
 
-    /** See {@link ShardedActors#spec}. */
+    @Override
     public @Nullable EncodedSpec specOf(String key) {
         return actors.spec(key);
+    }
+
+    @Override
+    public @Nullable EncodedSpec specOf(String key, Entry.Kind kind, byte[] payload) {
+        return actors.spec(key, kind, payload);
     }
 
     /** See {@link ShardedActors#retire}. */

@@ -69,7 +69,7 @@ public final class SharedJournalStorage implements ShardStorage, StoragePeers {
         return new SharedStateJournal(
                 states,
                 shard -> owners.ownershipToken(shard),
-                actors::specOf,
+                actors,
                 context.closing(),
                 actors::onDeletion,
                 actors::retire);

@@ -1,6 +1,7 @@
 package dev.casty.cluster.sharedjournal;
 
 import dev.casty.cluster.hosting.DeferredCreations;
+import dev.casty.cluster.hosting.ResidentSpecs;
 import dev.casty.cluster.hosting.ShardedEntry;
 import dev.casty.cluster.hosting.StateJournal;
 import dev.casty.cluster.routing.EncodedSpec;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class SharedStateJournal implements StateJournal {
     private final SharedStateStore states;
     private final Function<Shard, @Nullable Object> ownerships;
-    private final Function<String, @Nullable EncodedSpec> specs;
+    private final ResidentSpecs specs;
     private final BooleanSupplier closing;
     private final Consumer<String> onDelete;
     private final DeferredCreations creations;
@@ -50,7 +51,7 @@ public final class SharedStateJournal implements StateJournal {
     public SharedStateJournal(
             SharedStateStore states,
             Function<Shard, @Nullable Object> ownerships,
-            Function<String, @Nullable EncodedSpec> specs,
+            ResidentSpecs specs,
             BooleanSupplier closing,
             Consumer<String> onDelete,
             Consumer<String> retire) {
@@ -90,7 +91,7 @@ public final class SharedStateJournal implements StateJournal {
     }
 
     private void appendCreation(String key, long sequence, Entry creation, Receipt receipt) {
-        var owner = owner(key, specs.apply(key), receipt);
+        var owner = owner(key, specs.specOf(key), receipt);
         if (owner != null) {
             owner.append(key, sequence, creation, receipt);
         }
@@ -151,12 +152,12 @@ public final class SharedStateJournal implements StateJournal {
             onDelete.accept(key);
         }
         creations.flush(key);
-        var spec = specs.apply(key);
+        var spec = specs.specOf(key, kind, payload);
         var owner = owner(key, spec, receipt);
         if (owner != null && spec != null) {
             // The first change is the whole state, and a snapshot records the spec.
             boolean isFirstChange = withoutSpec.remove(key) && kind == Entry.Kind.CHANGE;
-            var entry = ShardedEntry.wrapAppended(isFirstChange ? Entry.Kind.SNAPSHOT : kind, payload, spec);
+            var entry = ShardedEntry.wrap(isFirstChange ? Entry.Kind.SNAPSHOT : kind, payload, spec);
             owner.append(key, sequence, entry, receipt);
         }
     }
@@ -168,7 +169,7 @@ public final class SharedStateJournal implements StateJournal {
             return;
         }
         creations.flush(key);
-        var owner = owner(key, specs.apply(key), change);
+        var owner = owner(key, specs.specOf(key), change);
         if (owner != null) {
             owner.append(key, sequence, change);
         }
@@ -241,7 +242,7 @@ public final class SharedStateJournal implements StateJournal {
 
     @Override
     public int maxPayloadBytes(String key) {
-        return ShardedEntry.maxPayloadBytes(states.journal().maxPayloadBytes(key), specs.apply(key));
+        return ShardedEntry.maxPayloadBytes(states.journal().maxPayloadBytes(key), specs.specOf(key));
     }
 
     @Override

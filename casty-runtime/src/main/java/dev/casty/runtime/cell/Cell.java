@@ -370,6 +370,12 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
     // ---- stopping
 
     @Override
+    public boolean wasErased() {
+        var persistence = persistence();
+        return persistence != null && persistence.wasErased();
+    }
+
+    @Override
     public boolean isTerminating() {
         return (stopRequested || isStopping()) && (isStopped() || !outlivesStop());
     }

@@ -68,6 +68,8 @@ public final class Persistence {
     /** The erasure with which the running handler ends, or null. */
     private @Nullable Rewrite erasure;
 
+    private volatile boolean wasErased;
+
     /** Whether the next commit must replace all earlier entries. */
     private boolean needsSnapshot;
 
@@ -224,6 +226,7 @@ public final class Persistence {
         erasure = null;
         if (rewrite != null) {
             rewrite.prepare();
+            wasErased = true;
         }
         return rewrite;
     }
@@ -384,6 +387,11 @@ public final class Persistence {
     /** Erases the storage if the running handler or hook returns normally, or else with the next {@link #commit}. */
     public void eraseAtEnd(Rewrite rewrite) {
         erasure = rewrite;
+    }
+
+    /** Whether this activation has begun an erasure. Thread-safe. */
+    public boolean wasErased() {
+        return wasErased;
     }
 
     /** Makes the next {@link #commit} write a snapshot, if it has an instance or the state is a tombstone. */

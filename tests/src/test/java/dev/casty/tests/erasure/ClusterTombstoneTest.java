@@ -14,7 +14,7 @@ import dev.casty.tests.patience.PatientCluster;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** A cluster stores an actor's constructor arguments with its state, but not with its tombstone. */
+/** A cluster stores an actor's constructor arguments with its state, but not with the tombstone of an erased one. */
 class ClusterTombstoneTest {
     @Actor
     @Durable
@@ -22,7 +22,7 @@ class ClusterTombstoneTest {
     static final class Guest {
         record Visit() {}
 
-        record Forget() {}
+        record Forget(boolean erases) {}
 
         final transient String name;
         int visits;
@@ -38,7 +38,9 @@ class ClusterTombstoneTest {
 
         @On
         void forget(Forget forget, ClusterTombstoneTest_GuestContext ctx) {
-            ctx.erase();
+            if (forget.erases()) {
+                ctx.erase();
+            }
             ctx.deleteState();
         }
     }
@@ -50,13 +52,23 @@ class ClusterTombstoneTest {
         withGuest(NAME, guest -> guest.once("first").ask(new Guest.Visit()));
         assertThat(Markers.in(journal)).isNotEmpty();
 
-        withGuest(NAME, guest -> guest.once("last").ask(new Guest.Forget()));
+        withGuest(NAME, guest -> guest.once("last").ask(new Guest.Forget(true)));
 
         assertThat(Markers.in(journal)).isEmpty();
         withGuest("Ada", guest -> {
             assertThat(guest.ask(new Guest.Visit())).isEqualTo("Ada 1");
-            guest.once("last").ask(new Guest.Forget()); // a repetition, which the tombstone has remembered
+            guest.once("last").ask(new Guest.Forget(true)); // a repetition, which the tombstone has remembered
             assertThat(guest.ask(new Guest.Visit())).isEqualTo("Ada 2");
+        });
+    }
+
+    @Test
+    void withoutAnErasureAMessageStartsTheNextIncarnation() {
+        withGuest("Ada", guest -> {
+            guest.once("first").ask(new Guest.Visit());
+            guest.once("last").ask(new Guest.Forget(false));
+
+            assertThat(guest.ask(new Guest.Visit())).isEqualTo("Ada 1");
         });
     }
 

@@ -1,10 +1,10 @@
 package dev.casty.cluster.replicated.journal;
 
 import dev.casty.cluster.hosting.DeferredCreations;
+import dev.casty.cluster.hosting.ResidentSpecs;
 import dev.casty.cluster.hosting.ShardedEntry;
 import dev.casty.cluster.hosting.StateJournal;
 import dev.casty.cluster.messaging.MessageLimits;
-import dev.casty.cluster.routing.EncodedSpec;
 import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.shard.StateUnavailableException;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReplicatedJournal implements StateJournal {
     private final Function<ShardedName, StateReplication> strategies;
-    private final Function<String, @Nullable EncodedSpec> specs;
+    private final ResidentSpecs specs;
     private final Loop loop;
     private final MessageLimits limits;
     private final boolean wakesActors;
@@ -50,7 +50,7 @@ public final class ReplicatedJournal implements StateJournal {
      */
     public ReplicatedJournal(
             Function<ShardedName, StateReplication> strategies,
-            Function<String, @Nullable EncodedSpec> specs,
+            ResidentSpecs specs,
             Loop loop,
             MessageLimits limits,
             boolean wakesActors,
@@ -146,14 +146,14 @@ public final class ReplicatedJournal implements StateJournal {
         var merged = strategy.merging(key);
         creations.flush(key);
         loop.execute(() -> {
-            var spec = specs.apply(key);
+            var spec = specs.specOf(key, kind, payload);
             var notCreated = creations.failure(key);
             if (notCreated != null) {
                 receipt.failed(notCreated);
             } else if (spec == null) {
                 receipt.failed(strategy.superseded(key));
             } else {
-                var entry = ShardedEntry.wrapAppended(kind, payload, spec);
+                var entry = ShardedEntry.wrap(kind, payload, spec);
                 strategy.append(
                         new StateReplication.StateChange(key, name, sequence, entry, tokenOf(key), merged, receipt));
             }
@@ -199,7 +199,7 @@ public final class ReplicatedJournal implements StateJournal {
 
     @Override
     public int maxPayloadBytes(String key) {
-        return ShardedEntry.maxPayloadBytes(limits.maxMessageBytes(), specs.apply(key));
+        return ShardedEntry.maxPayloadBytes(limits.maxMessageBytes(), specs.specOf(key));
     }
 
     @Override

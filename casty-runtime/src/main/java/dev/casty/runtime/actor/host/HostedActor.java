@@ -31,6 +31,9 @@ public interface HostedActor extends Target, ActorEndpoint, Watchable {
     /** Whether the actor is stopping or has stopped, so that its name is free for a successor. */
     boolean isTerminating();
 
+    /** Whether the actor's storage has been erased since it was activated. Thread-safe. */
+    boolean wasErased();
+
     /** Whether the actor has stopped permanently. */
     boolean isStopped();
 
