@@ -135,10 +135,9 @@ public final class CellRepairs {
             return "it was erased, but " + pending + " of its pending effects or dead letters still have their values."
                     + " Repeat this when they are done or dropped";
         }
-        if (erasure.isPendingInOutbox()) {
-            return "it was erased, but " + Erasure.PENDING_IN_OUTBOX;
-        }
-        return erasure.hasFoundData() ? "" : NOTHING_STORED;
+        return erasure.gap()
+                .map(each -> "it was erased, but " + each)
+                .orElse(erasure.hasFoundData() ? "" : NOTHING_STORED);
     }
 
     private static @Nullable Persistence loaded(Cell cell) {

@@ -68,9 +68,14 @@ public final class LoadedState {
         decode(entries).restore(other);
     }
 
-    /** Returns the names of the stored fields whose values the instance doesn't have. */
+    /** Returns the names of the stored fields that the class lacks. */
     public List<String> unknownFields() {
         return tracker == null ? List.of() : tracker.unknownFields();
+    }
+
+    /** See {@link StateTracker#originalFields}. */
+    public List<String> originalFields() {
+        return tracker == null ? List.of() : tracker.originalFields();
     }
 
     /** Returns the names of an instance's fields that have a sensitive value. */

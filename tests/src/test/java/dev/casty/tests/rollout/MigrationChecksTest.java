@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.casty.inspect.MigrationResult;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.Simulation;
+import dev.casty.tests.outage.CapturedLog;
 import dev.casty.tests.readmodels.Application;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -318,10 +319,14 @@ class MigrationChecksTest {
     }
 
     @Test
-    void anErasureKeepsAnOriginalThatIsNotSensitive() {
+    void anErasureKeepsAnOriginalThatIsNotSensitiveAndSaysSo() {
         run(first, "Faulty add 12.75");
 
-        run(migrating, "Faulty erase", "Faulty visit");
+        try (var log = new CapturedLog()) {
+            run(migrating, "Faulty erase", "Faulty visit");
+
+            assertThat(log.lines()).anyMatch(each -> each.contains("is incomplete") && each.contains("@Revert"));
+        }
 
         assertThat(run(first, "Faulty get")).isEqualTo("12.75");
     }

@@ -37,7 +37,6 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -305,10 +304,14 @@ public final class StateTracker<A> {
         return candidates.isEmpty() ? UnknownData.NONE : UnknownData.among(candidates, type);
     }
 
-    /** Returns the names of the stored fields that snapshots keep, although the instance doesn't have their values. */
+    /** Returns the names of the stored fields that the class lacks, and that snapshots keep. */
     public List<String> unknownFields() {
-        var originals = reversion == null ? Stream.<String>empty() : reversion.originals();
-        return Stream.concat(unknown.unknownFields(type).stream(), originals).toList();
+        return unknown.unknownFields(type);
+    }
+
+    /** Returns the names of the fields whose stored values are kept because reverting doesn't restore them. */
+    public List<String> originalFields() {
+        return reversion == null ? List.of() : reversion.originals().toList();
     }
 
     private void migrate(Map<String, StoredField> others) {

@@ -16,6 +16,7 @@ import dev.casty.runtime.storage.readmodel.StoredCopies;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -43,6 +44,7 @@ public final class Erasure implements Rewrite {
 
     private boolean hasFoundData;
     private boolean isPendingInOutbox;
+    private List<String> keptOriginals = List.of();
 
     /** {@code eraseSaga} runs when the handler has returned, and may still change the fields. */
     public Erasure(EffectContext activation, Runnable eraseSaga) {
@@ -70,9 +72,15 @@ public final class Erasure implements Rewrite {
         return hasFoundData;
     }
 
-    /** Whether the outbox has yet to deliver sensitive values to the actor. Known after {@link #prepare}. */
-    public boolean isPendingInOutbox() {
-        return isPendingInOutbox;
+    /** Returns why personal data may remain, apart from the actor's own pending effects. Known after {@link #apply}. */
+    public Optional<String> gap() {
+        if (keptOriginals.isEmpty()) {
+            return isPendingInOutbox ? Optional.of(PENDING_IN_OUTBOX) : Optional.empty();
+        }
+        return Optional.of(
+                "the fields " + keptOriginals + " keep original values that the @Revert method can't restore. If those"
+                        + " are personal data, mark them @Sensitive in the migration's old"
+                        + " record, and erase again");
     }
 
     private void eraseCopies(StoredCopies copies) {
@@ -143,6 +151,9 @@ public final class Erasure implements Rewrite {
                 && activation.type().key() == null) {
             activation.storeSpec();
         }
+        keptOriginals = parts.isDeleted()
+                ? List.of()
+                : activation.host.persistence().state().originalFields();
         reportKept(pending.countDeadLetters());
     }
 
@@ -158,15 +169,13 @@ public final class Erasure implements Rewrite {
                             activation.path,
                             deadLetters);
         }
-        if (isPendingInOutbox) {
-            LoggerFactory.getLogger(Erasure.class)
-                    .warn("The erasure of {} is incomplete: {}", activation.path, PENDING_IN_OUTBOX);
-        }
+        gap().ifPresent(each -> LoggerFactory.getLogger(Erasure.class)
+                .warn("The erasure of {} is incomplete: {}", activation.path, each));
         if (!fields.isEmpty()) {
             LoggerFactory.getLogger(Erasure.class)
                     .warn(
-                            "The erasure of {} has kept the fields {}, whose values this release doesn't have and"
-                                    + " which are not @Sensitive. If they were removed, discard them with @Dropped",
+                            "The erasure of {} has kept the fields {}, which this release doesn't have and which are"
+                                    + " not @Sensitive. If they were removed, discard them with @Dropped",
                             activation.path,
                             fields);
         }
