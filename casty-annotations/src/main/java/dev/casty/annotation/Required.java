@@ -14,7 +14,7 @@ import java.lang.annotation.Target;
  * <p>The annotation is recorded with stored messages and events, so the same holds for those after a rollback, and an
  * actor whose state has such a value doesn't start. It may be removed once no earlier release can run.
  *
- * <p>In Kotlin, a default value of a required number or boolean must therefore be zero or false.
+ * <p>In Kotlin, a false or zero counts too if the constructor parameter has another default value.
  *
  * @since 0.1.0
  */

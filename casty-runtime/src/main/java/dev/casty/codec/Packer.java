@@ -356,24 +356,26 @@ public final class Packer {
         return this;
     }
 
-    /** Returns how many map entries {@link #markRequired} writes. For generated code. */
+    /** Returns how many map entries {@link #markRequired()} writes. For generated code. */
     public int requiredMarks() {
         return isForPeer ? 1 : 0;
     }
 
     /** Writes the map entry that precedes a {@code @Required} component, if the reader is another node. For generated code. */
     public void markRequired() {
-        if (isForPeer) {
-            packString(Unpacker.REQUIRED);
-            packNil();
-        }
+        markRequired(false);
     }
 
-    /** Like {@link #markRequired}, for a component whose zero or false differs from a missing value. For generated code. */
-    public void markRequiredBoxed() {
-        if (isForPeer) {
-            packString(Unpacker.REQUIRED);
+    /** Like {@link #markRequired()}, and records whether zero or false differs from a missing value. For generated code. */
+    public void markRequired(boolean zeroCounts) {
+        if (!isForPeer) {
+            return;
+        }
+        packString(Unpacker.REQUIRED);
+        if (zeroCounts) {
             packBoolean(true);
+        } else {
+            packNil();
         }
     }
 

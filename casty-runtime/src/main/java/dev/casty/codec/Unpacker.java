@@ -38,7 +38,7 @@ public final class Unpacker extends BoundedInput {
     private int requiredAt = -1;
 
     private boolean isKeyRequired;
-    private boolean isRequiredBoxed;
+    private boolean zeroCounts;
 
     private @Nullable String ignored;
     private boolean ignoresRequired;
@@ -405,7 +405,7 @@ public final class Unpacker extends BoundedInput {
         ValueSkipper.skip(this);
         if (isComponent && key.equals(REQUIRED)) {
             requiredAt = offset();
-            isRequiredBoxed = first != Format.NIL;
+            zeroCounts = first != Format.NIL;
         } else if (isComponent && hasValue(first) && !ignoresRequired) {
             ignored = key;
             ignoresRequired = isKeyRequired;
@@ -414,7 +414,7 @@ public final class Unpacker extends BoundedInput {
 
     private boolean hasValue(int firstByte) {
         boolean isZero = firstByte == 0 || firstByte == Format.FALSE;
-        return firstByte != Format.NIL && (!isZero || isKeyRequired && isRequiredBoxed);
+        return firstByte != Format.NIL && (!isZero || isKeyRequired && zeroCounts);
     }
 
     /** Returns the key of a map entry that was skipped although it had a value, or null if there is none. */

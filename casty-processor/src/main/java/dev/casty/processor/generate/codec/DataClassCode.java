@@ -94,6 +94,31 @@ final class DataClassCode {
         return code.build();
     }
 
+    // out.requiredMarks() > 0 && value.getPieces() == 0
+    //         && ((Line) CartDispatchDefaults.newLine(value.getArticle(), value.getPieces(), 1 << 1)).getPieces() != 0
+    /** Only the constructor knows a default value, so it is called, but only for a zero that goes to another node. */
+    Optional<CodeBlock> hasNonZeroDefault(Component component) {
+        var property = property(component);
+        int index = data.parameters().indexOf(property);
+        if (index < 0 || !property.hasDefault() || !component.type().isPrimitive()) {
+            return Optional.empty();
+        }
+        var arguments = data.parameters().stream()
+                .map(each -> CodeBlock.of("value.$L", each.read()))
+                .collect(CodeBlock.joining(", "));
+        var masks = IntStream.range(0, KotlinDefaults.masks(data))
+                .mapToObj(each -> each == index / Integer.SIZE ? "1 << " + index % Integer.SIZE : "0")
+                .collect(Collectors.joining(", "));
+        return Optional.of(CodeBlock.of(
+                "out.requiredMarks() > 0 && value.$1L == $2L\n&& (($3T) $4L($5L, $6L)).$1L != $2L",
+                property.read(),
+                component.type().withoutAnnotations().equals(TypeName.BOOLEAN) ? "false" : "0",
+                Erasure.of(type),
+                codecs.defaults().constructor(type, data),
+                arguments,
+                masks));
+    }
+
     // if (article == null) {
     //     throw new CodecException("Line.article is not nullable, ...");
     // }

@@ -89,8 +89,7 @@ final class ProductCodecWriter {
                 method.beginControlFlow("if (out.keepsSensitive())");
             }
             if (each.isRequired()) {
-                boolean isBoxed = each.type().withoutAnnotations().isBoxedPrimitive();
-                method.addStatement(isBoxed ? "out.markRequiredBoxed()" : "out.markRequired()");
+                method.addStatement("out.markRequired($L)", zeroCounts(each).orElse(CodeBlock.of("")));
             }
             method.addStatement("out.packKey($L)", key(each));
             var member = kotlin == null ? each.name() + "()" : kotlin.read(each);
@@ -100,6 +99,14 @@ final class ProductCodecWriter {
             }
         }
         return method.addStatement("out.leave()").build();
+    }
+
+    /** Returns the condition under which a component's zero or false differs from a missing value, if it ever does. */
+    private Optional<CodeBlock> zeroCounts(Component component) {
+        if (component.type().withoutAnnotations().isBoxedPrimitive()) {
+            return Optional.of(CodeBlock.of("true"));
+        }
+        return kotlin == null ? Optional.empty() : kotlin.hasNonZeroDefault(component);
     }
 
     // @Override
