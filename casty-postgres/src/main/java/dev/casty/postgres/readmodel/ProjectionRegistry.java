@@ -141,7 +141,7 @@ record ProjectionRegistry(DatabaseConnection connection) {
                     + " emptied. Rebuild it if its own tables still have that output");
         } else if (!lookalikes.isEmpty()) {
             warnings.accept("The new projection " + projection.name()
-                    + " starts with the oldest event. If it takes over the" + " tables of one of " + lookalikes
+                    + " starts with the oldest event. If it takes over the tables of one of " + lookalikes
                     + ", rebuild the new one, and remove the old one if it still exists");
         }
     }
