@@ -2,6 +2,7 @@ package dev.casty.cluster.replicated.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.cluster.hosting.ResidentSpecs;
 import dev.casty.cluster.messaging.MessageLimits;
 import dev.casty.cluster.routing.EncodedSpec;
 import dev.casty.cluster.shard.Shard;
@@ -27,13 +28,25 @@ class ReplicatedJournalTest {
     private boolean closing;
     private final ReplicatedJournal journal = new ReplicatedJournal(
             name -> strategy,
-            key -> new EncodedSpec("Cart", new byte[0], true),
+            new FixedSpec(new EncodedSpec("Cart", new byte[0], true)),
             new SimulatedLoop(new VirtualScheduler()),
             new MessageLimits(100),
             true,
             () -> closing,
             key -> {},
             key -> {});
+
+    private record FixedSpec(EncodedSpec spec) implements ResidentSpecs {
+        @Override
+        public EncodedSpec specOf(String key) {
+            return spec;
+        }
+
+        @Override
+        public EncodedSpec specOf(String key, Entry.Kind kind, byte[] payload) {
+            return spec;
+        }
+    }
 
     /** A strategy whose ownership token the test can replace. */
     private static final class FakeStrategy implements StateReplication {
