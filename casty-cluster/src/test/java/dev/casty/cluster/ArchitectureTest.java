@@ -118,15 +118,7 @@ class ArchitectureTest {
             entry("replicated.paxos", Set.of(API, "authority", "storage", "transport", "wire")),
             entry(
                     "replicated.journal",
-                    Set.of(
-                            "authority",
-                            "hosting",
-                            "lease",
-                            "messaging",
-                            "replicated.versions",
-                            "routing",
-                            "shard",
-                            "transport")),
+                    Set.of("authority", "hosting", "lease", "messaging", "replicated.versions", "shard", "transport")),
             entry(
                     "replicated.keys",
                     Set.of("hosting", "link", "membership", "routing", "shard", "storage", "transport", "wire")),
