@@ -148,6 +148,10 @@ public final class DatabaseConnection implements ConnectionHolder {
 
     /** Makes every later transaction depend on the connector's condition, whatever {@link #guard} adds to it. */
     void restrict(String condition) throws SQLException {
+        setCondition(condition);
+    }
+
+    private void setCondition(String condition) throws SQLException {
         closeStatements();
         serverCondition = condition;
         start = TransactionStart.limited(condition);
@@ -156,7 +160,7 @@ public final class DatabaseConnection implements ConnectionHolder {
     /** Adds to the connector's condition, at no cost of a further statement. Must precede {@link #guard}. */
     void restrictFurther(String condition) throws SQLException {
         if (!serverCondition.contains(condition)) {
-            restrict(serverCondition + " AND " + condition);
+            setCondition(serverCondition + " AND " + condition);
         }
     }
 
