@@ -24,10 +24,8 @@ import dev.casty.runtime.durable.signature.Signatures;
 import dev.casty.runtime.durable.tracked.EditRecorder;
 import dev.casty.runtime.storage.readmodel.Attachments;
 import dev.casty.runtime.storage.readmodel.LogRecord;
-import dev.casty.runtime.storage.readmodel.ViewRow;
 import dev.casty.spi.Restored;
 import dev.casty.spi.StateType;
-import dev.casty.spi.ViewType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -79,14 +77,8 @@ public final class StateTracker<A> {
     /** Created on first use. */
     private @Nullable StateParts parts;
 
-    /** The last row that this activation has computed, and whether the next entry has to store it. */
-    private @Nullable ViewRow row;
-
-    private boolean isRowUnwritten;
-
-    private boolean erasesRow;
-
-    private UnfitValues unfit = UnfitValues.NONE;
+    /** Present only if the class has a view. */
+    private final @Nullable ViewRowTracker<A> row;
 
     /** Whether a field that was added to the class has an initial value that the journal must get. */
     private boolean hasUnstoredValue;
@@ -105,6 +97,8 @@ public final class StateTracker<A> {
             fields.add(FieldTracker.of(type, field, encoder, recorder));
         }
         isSelfContained = fields.stream().noneMatch(CollectionTracker.class::isInstance);
+        var view = type.view();
+        row = view == null ? null : new ViewRowTracker<>(view);
         migration = type.version() > 1 ? new StateMigration(type, encoder) : null;
     }
 
@@ -276,8 +270,9 @@ public final class StateTracker<A> {
         recorder.reset();
         boolean hasStoredFields = !isDeleted() && fields.stream().anyMatch(FieldTracker::isStored);
         hasUnstoredValue = hasStoredFields && fields.stream().anyMatch(each -> !each.isStored() && !each.isZero(actor));
-        var view = type.view();
-        unfit = view != null && hasStoredFields ? UnfitValues.of(view, actor) : UnfitValues.NONE;
+        if (row != null) {
+            row.restored(actor, hasStoredFields);
+        }
         return stack;
     }
 
@@ -435,22 +430,16 @@ public final class StateTracker<A> {
         var all = coalesced == null ? own : coalesced;
         var changes = new ChangeEntry(own, all, EntryWriter.write(type, all, encoder), queryable(actor));
         boolean changesFields = !isTypeStored || isDeleted() || hasAny(fieldChanges);
-        var view = changesFields ? type.view() : null;
-        var nextUnfit = view == null || unfit.isEmpty() ? unfit : UnfitValues.of(view, actor);
-        var newRow = view == null ? null : rowAfterChange(view, actor, nextUnfit);
+        var rowUpdate = row != null && changesFields ? row.afterChange(actor) : null;
         if (reversion != null && changesFields) {
             reversion.update(fields, actor, nextUnknown);
         }
-        if (newRow != null) {
-            // The first change of an activation always writes the row, because the stored one may be from another
-            // release.
-            isRowUnwritten |= !newRow.equals(row);
-            row = newRow;
+        if (row != null && rowUpdate != null) {
+            row.accept(rowUpdate);
         }
         isTypeStored = true;
         namesClass = true;
         hasUnstoredValue = false;
-        unfit = nextUnfit;
         unknown = nextUnknown;
         isUnknownUnwritten |= touchesUnknown;
         if (newBehaviors != null) {
@@ -471,13 +460,6 @@ public final class StateTracker<A> {
             parts.accept();
         }
         return changes;
-    }
-
-    /** Throws if the change is the reason why the row can't be computed. */
-    private ViewRow rowAfterChange(ViewType<A, ?> view, A actor, UnfitValues nextUnfit) {
-        return !nextUnfit.isEmpty() && unfit.includes(nextUnfit)
-                ? ViewRow.omitted(view)
-                : new ViewRow(view, view.values(actor));
     }
 
     private UnknownData unknownAfter(A actor, @Nullable FieldChange @Nullable [] changed, byte @Nullable [] stack) {
@@ -505,39 +487,27 @@ public final class StateTracker<A> {
         });
     }
 
-    /** Makes the next entry replace the row completely. An actor whose row can't be computed loses it. */
+    /** See {@link ViewRowTracker#rewrite}. */
     public void rewriteRow(A actor) {
-        var view = type.view();
-        if (view != null) {
-            try {
-                row = new ViewRow(view, view.values(actor));
-            } catch (RuntimeException e) {
-                row = ViewRow.omitted(view);
-            }
-            isRowUnwritten = true;
-            erasesRow = true;
+        if (row != null) {
+            row.rewrite(actor);
         }
     }
 
-    /** Removes the actor from its view with the next entry. */
+    /** See {@link ViewRowTracker#unlist}. */
     public void unlist() {
-        var view = type.view();
-        if (view != null) {
-            row = new ViewRow(view, null);
-            isRowUnwritten = true;
+        if (row != null) {
+            row.unlist();
         }
     }
 
     /** Returns the row and the events that the entry which is about to be appended must commit. */
     public Attachments takeAttachments() {
         var events = parts != null && parts.hasEvents() ? parts.events().takeRecords() : List.<LogRecord>of();
-        if (!isRowUnwritten && events.isEmpty()) {
-            return Attachments.NONE;
+        if (row != null && row.isUnwritten()) {
+            return row.take(events);
         }
-        var attachments = new Attachments(isRowUnwritten ? row : null, events, erasesRow);
-        isRowUnwritten = false;
-        erasesRow = false;
-        return attachments;
+        return events.isEmpty() ? Attachments.NONE : new Attachments(null, events, false);
     }
 
     private static boolean hasAny(@Nullable FieldChange[] changes) {
