@@ -135,9 +135,10 @@ public final class CellRepairs {
             return "it was erased, but " + pending + " of its pending effects or dead letters still have their values."
                     + " Repeat this when they are done or dropped";
         }
-        return erasure.gap()
-                .map(each -> "it was erased, but " + each)
-                .orElse(erasure.hasFoundData() ? "" : NOTHING_STORED);
+        if (!erasure.problems().isEmpty()) {
+            return "it was erased, but " + String.join("; and ", erasure.problems());
+        }
+        return erasure.hasFoundData() ? "" : NOTHING_STORED;
     }
 
     private static @Nullable Persistence loaded(Cell cell) {

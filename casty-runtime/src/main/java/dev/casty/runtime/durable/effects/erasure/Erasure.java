@@ -16,7 +16,6 @@ import dev.casty.runtime.storage.readmodel.StoredCopies;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -43,8 +42,7 @@ public final class Erasure implements Rewrite {
     private @Nullable LogPosition lastOldEvent;
 
     private boolean hasFoundData;
-    private boolean isPendingInOutbox;
-    private List<String> keptOriginals = List.of();
+    private final List<String> problems = new ArrayList<>();
 
     /** {@code eraseSaga} runs when the handler has returned, and may still change the fields. */
     public Erasure(EffectContext activation, Runnable eraseSaga) {
@@ -72,15 +70,9 @@ public final class Erasure implements Rewrite {
         return hasFoundData;
     }
 
-    /** Returns why personal data may remain, apart from the actor's own pending effects. Known after {@link #apply}. */
-    public Optional<String> gap() {
-        if (keptOriginals.isEmpty()) {
-            return isPendingInOutbox ? Optional.of(PENDING_IN_OUTBOX) : Optional.empty();
-        }
-        return Optional.of(
-                "the fields " + keptOriginals + " keep original values that the @Revert method can't restore. If those"
-                        + " are personal data, mark them @Sensitive in the migration's old"
-                        + " record, and erase again");
+    /** Returns the reasons why personal data may remain, apart from the actor's own effects. Known after {@link #apply}. */
+    public List<String> problems() {
+        return List.copyOf(problems);
     }
 
     private void eraseCopies(StoredCopies copies) {
@@ -101,14 +93,17 @@ public final class Erasure implements Rewrite {
 
     /** The table is read first, because its rows move to the relay. */
     private void eraseInOutbox(StoredCopies copies) {
-        isPendingInOutbox = copies.outboxSignatures(LogRecord.emitterOf(activation.path)).stream()
+        boolean isPending = copies.outboxSignatures(LogRecord.emitterOf(activation.path)).stream()
                 .anyMatch(Signatures::hasSensitivePart);
         for (var outcome : activation.host.eraseInOutbox().join()) {
             if (!outcome.endsWith(PENDING_IN_OUTBOX)) {
-                throw new IllegalStateException(activation.path + " can't erase the outbox's dead letters for it: "
+                throw new IllegalStateException(activation.path + " can't erase the outbox's messages for it: "
                         + outcome + ". Repeat the erasure");
             }
-            isPendingInOutbox = true;
+            isPending = true;
+        }
+        if (isPending) {
+            problems.add(PENDING_IN_OUTBOX);
         }
     }
 
@@ -151,9 +146,13 @@ public final class Erasure implements Rewrite {
                 && activation.type().key() == null) {
             activation.storeSpec();
         }
-        keptOriginals = parts.isDeleted()
+        var originals = parts.isDeleted()
                 ? List.of()
                 : activation.host.persistence().state().originalFields();
+        if (!originals.isEmpty()) {
+            problems.add("the fields " + originals + " keep original values that the @Revert method can't restore. If"
+                    + " those are personal data, mark them @Sensitive in the migration's old record, and erase again");
+        }
         reportKept(pending.countDeadLetters());
     }
 
@@ -169,7 +168,7 @@ public final class Erasure implements Rewrite {
                             activation.path,
                             deadLetters);
         }
-        gap().ifPresent(each -> LoggerFactory.getLogger(Erasure.class)
+        problems.forEach(each -> LoggerFactory.getLogger(Erasure.class)
                 .warn("The erasure of {} is incomplete: {}", activation.path, each));
         if (!fields.isEmpty()) {
             LoggerFactory.getLogger(Erasure.class)
