@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A release that is rolled back to keeps the fields and components that it lacks, or refuses to lose them. */
 class UnknownDataTest {
     private static final String ACTORS = """
-        @Actor @Durable @Keyed("wallet") %s
+        @Actor @Durable @Keyed("wallet") @Emits(Wallet.Tip.class) %s
         final class Wallet {
             %s
             record Do(String what, String key) {}
@@ -81,6 +81,7 @@ class UnknownDataTest {
             @On @Retry(maxAttempts = 12) void on(Tip tip, WalletContext ctx) {
                 if (isStashing) { ctx.stash(); return; }
                 if (!isOpen) throw new IllegalStateException("closed");
+                ctx.emit(tip);
                 if (!isForwarding) tips += tip;
                 else ctx.deliverTo(WalletRef.of(ctx.system(), "waiter")).send(tip);
             }
@@ -294,6 +295,20 @@ class UnknownDataTest {
                 "do waiter stash");
 
         assertThat(run(later, "get waiter", "tips waiter")).isEqualTo("Tip[cents=3, currency=JPY]");
+    }
+
+    @Test
+    void aDeliveryKeepsItsUnknownComponentAsAnEvent(@TempDir Path folder) throws IOException {
+        var commands = COMMANDS + """
+            case "logged" -> WalletRef.of(system, words[1]).history().page(9).map(each -> each.event()).items();
+            """;
+        var before = Application.compile(folder, ACTORS.formatted("@EventLog", EARLIER.formatted(""), ""), commands);
+        var after = Application.compile(folder, ACTORS.formatted("@EventLog", LATER, ", String currency"), commands);
+        run(after, "do a tip");
+
+        assertThat(run(before, "do payee open", "get a", "logged payee")).isEqualTo("[Tip[cents=3]]");
+
+        assertThat(run(after, "logged payee")).isEqualTo("[Tip[cents=3, currency=JPY]]");
     }
 
     @Test
