@@ -38,6 +38,8 @@ public final class Unpacker extends BoundedInput {
     private int requiredAt = -1;
 
     private boolean isKeyRequired;
+
+    /** Whether a zero or false in the last required component differs from a missing value. */
     private boolean zeroCounts;
 
     private @Nullable String ignored;

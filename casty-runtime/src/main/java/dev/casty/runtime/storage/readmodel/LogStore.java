@@ -95,7 +95,7 @@ public interface LogStore {
                 throws Exception;
     }
 
-    /** What a {@link Handler} has done with an event. */
+    /** The outcome of passing an event to a {@link Handler}. */
     sealed interface Handling {
         record Applied() implements Handling {}
 
