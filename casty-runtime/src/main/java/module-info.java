@@ -66,6 +66,11 @@ module dev.casty {
             dev.casty.cluster,
             dev.casty.postgres,
             dev.casty.testkit;
+    exports dev.casty.runtime.storage.request to
+            dev.casty.cluster,
+            dev.casty.journal.tool,
+            dev.casty.postgres,
+            dev.casty.testkit;
     exports dev.casty.runtime.system to
             dev.casty.testkit;
     exports dev.casty.runtime.time to

@@ -507,7 +507,7 @@ public final class StateTracker<A> {
         if (row != null && row.isUnwritten()) {
             return row.take(events);
         }
-        return events.isEmpty() ? Attachments.NONE : new Attachments(null, events, false);
+        return events.isEmpty() ? Attachments.NONE : new Attachments(null, events, List.of(), false);
     }
 
     private static boolean hasAny(@Nullable FieldChange[] changes) {

@@ -70,7 +70,7 @@ final class ViewRowTracker<A> {
 
     /** Returns the unwritten row, together with the events of the same entry. */
     Attachments take(List<LogRecord> events) {
-        var attachments = new Attachments(row, events, erases);
+        var attachments = new Attachments(row, events, List.of(), erases);
         isUnwritten = false;
         erases = false;
         return attachments;

@@ -40,7 +40,7 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
     private static final long TOMBSTONE_REPLY_BYTES = 1 << 20;
 
     private static final StoredReply DISCARDED = StoredReply.none("");
-    private static final StoredReply ERASED = StoredReply.none(RequestStatus.ERASED);
+    static final StoredReply ERASED = StoredReply.none(RequestStatus.ERASED);
 
     private final TreeSet<Request> byExpiry = new TreeSet<>(RequestTable::compareExpiry);
 

@@ -38,7 +38,7 @@ public record StoredReply(State state, StoredMessage value, String reason) {
 
     public static final StoredReply PENDING = new StoredReply(State.PENDING, NOTHING, "");
 
-    private static final StoredReply ACKNOWLEDGED = new StoredReply(State.DONE, NOTHING, "");
+    static final StoredReply ACKNOWLEDGED = new StoredReply(State.DONE, NOTHING, "");
 
     /** Takes the place of the signature for a declared refusal. Earlier releases ignore an exception's signature. */
     private static final String DECLARED = "!";
@@ -103,6 +103,10 @@ public record StoredReply(State state, StoredMessage value, String reason) {
 
     public boolean isPending() {
         return state == State.PENDING;
+    }
+
+    boolean isAcknowledgement() {
+        return state == State.DONE && bytes() == 0;
     }
 
     /** Returns the approximate size of the reply or the refusal. */

@@ -13,6 +13,7 @@ import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.ReadModels;
 import dev.casty.runtime.storage.readmodel.StoredCopies;
 import dev.casty.runtime.storage.readmodel.ViewStore;
+import dev.casty.runtime.storage.request.RequestStore;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.JournalWrite;
 import java.util.List;
@@ -134,6 +135,11 @@ public abstract class ForwardingJournal implements OpenJournal, ReadModels, Scru
     @Override
     public @Nullable LogStore logStore() {
         return ReadModels.logOf(delegate);
+    }
+
+    @Override
+    public @Nullable RequestStore requestStore() {
+        return ReadModels.requestsOf(delegate);
     }
 
     @Override

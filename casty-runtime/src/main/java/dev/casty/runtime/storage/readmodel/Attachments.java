@@ -1,6 +1,7 @@
 package dev.casty.runtime.storage.readmodel;
 
 import dev.casty.journal.Receipt;
+import dev.casty.runtime.storage.request.RequestRow;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -10,10 +11,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param row the actor's new row, or null if it is unchanged
  * @param events the events to log, oldest first
+ * @param requests the requests that the entry answers
  * @param erases whether the entry is an erasure, after which nothing may remain of the actor's earlier rows
  */
-public record Attachments(@Nullable ViewRow row, List<LogRecord> events, boolean erases) {
-    public static final Attachments NONE = new Attachments(null, List.of(), false);
+public record Attachments(@Nullable ViewRow row, List<LogRecord> events, List<RequestRow> requests, boolean erases) {
+    public static final Attachments NONE = new Attachments(null, List.of(), List.of(), false);
 
     /** A receipt whose entry may have attachments. Those of a draft are final once it is finished. */
     public interface Carrier {
@@ -32,6 +34,7 @@ public record Attachments(@Nullable ViewRow row, List<LogRecord> events, boolean
         return new Attachments(
                 later.row == null ? row : later.row,
                 Stream.concat(events.stream(), later.events.stream()).toList(),
+                Stream.concat(requests.stream(), later.requests.stream()).toList(),
                 erases || later.erases);
     }
 
@@ -39,6 +42,9 @@ public record Attachments(@Nullable ViewRow row, List<LogRecord> events, boolean
     public long bytes() {
         long bytes = row == null ? 0 : row.bytes();
         for (var each : events) {
+            bytes += each.bytes();
+        }
+        for (var each : requests) {
             bytes += each.bytes();
         }
         return bytes;
