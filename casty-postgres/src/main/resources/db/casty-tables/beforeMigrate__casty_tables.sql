@@ -1,4 +1,4 @@
--- All tables in the format of table version 3, for a new database. Existing tables are left as they are.
+-- All tables in the format of table version 4, for a new database. Existing tables are left as they are.
 -- For Flyway this is a callback, which runs before the application's migrations and has no place in their history.
 DO '
 DECLARE
@@ -54,7 +54,7 @@ BEGIN
         sequence bigint NOT NULL,
         -- A large payload is split over several rows, and piece 0 has the values of the next three columns.
         piece integer NOT NULL,
-        piece_count integer,
+        piece_total integer,
         -- Whether the first entry is a snapshot.
         snapshot boolean,
         -- The number of entries in the payload. If there are several, each is preceded by its length in 4 bytes.
@@ -102,6 +102,23 @@ BEGIN
     ) WITH (fillfactor = 80, autovacuum_vacuum_scale_factor = 0.05);
     CREATE INDEX casty_state_type ON casty_state (type);
 
-    INSERT INTO casty_version (version) VALUES (1), (2), (3);
+    -- One row per answered once(id) request, written in the same transaction as the change of its handler.
+    CREATE TABLE casty_request (
+        -- A hash of the actor, followed by a hash of the actor and the id.
+        hash uuid PRIMARY KEY,
+        -- When the row may be deleted.
+        expires_at timestamptz NOT NULL,
+        -- The path of the actor without the scope of a cluster, and the id with all but printable ASCII escaped.
+        actor text COLLATE "C" NOT NULL,
+        id text COLLATE "C" NOT NULL,
+        -- The stable name of the class of the message.
+        message text NOT NULL,
+        -- The hash of the message, and its outcome, which is empty for an acknowledgement. Null after an erasure.
+        fingerprint bytea,
+        reply bytea
+    ) WITH (autovacuum_vacuum_scale_factor = 0.05, vacuum_truncate = false);
+    CREATE INDEX casty_request_expires_at ON casty_request (expires_at);
+
+    INSERT INTO casty_version (version) VALUES (1), (2), (3), (4);
 END
 ';

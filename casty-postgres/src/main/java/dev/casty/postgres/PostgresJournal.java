@@ -14,6 +14,7 @@ import dev.casty.postgres.database.Purpose;
 import dev.casty.postgres.database.ReadModelTables;
 import dev.casty.postgres.database.Schema;
 import dev.casty.postgres.database.SqlErrorKind;
+import dev.casty.postgres.database.TableFormat;
 import dev.casty.postgres.database.Tables;
 import dev.casty.postgres.journal.OpenOptions;
 import dev.casty.postgres.journal.PostgresLog;
@@ -176,7 +177,7 @@ public final class PostgresJournal implements SharedJournal {
 
     /**
      * Returns the DDL that creates the tables, or adds those that an earlier version lacks. It is idempotent.
-     * It never includes the {@link #upgradeScript} for existing tables.
+     * It never includes an {@linkplain #upgradeScriptTo upgrade} of the format of existing tables.
      *
      * @param version 0 if there are no tables, 1 if {@code casty_version} doesn't list version 2, and otherwise its
      *     highest version
@@ -187,29 +188,52 @@ public final class PostgresJournal implements SharedJournal {
     }
 
     /**
-     * Upgrades existing tables to version 3, in which a change writes one row instead of two. New tables have that
-     * version from the start. <b>This can't be undone, and earlier releases of Casty can't use the tables afterward.</b>
+     * Upgrades existing tables to version 3, and never further. It is short for {@link #upgradeTablesTo
+     * upgradeTablesTo(3)}.
      *
-     * <p>Processes of this release may run meanwhile, and switch to the new format by themselves. No data is rewritten.
-     * A process of an earlier release that has been silent for the {@link #lease} counts as stopped, and can neither
-     * read nor write if it resumes. The user must own the tables; {@link #migrate} has no effect on this method.
-     *
-     * <p>Blocks for up to a lease, plus 20 s if another session, such as a backup, holds a lock on the tables.
-     *
-     * @return false if the tables have version 3 already, or don't exist
-     * @throws JournalException if a process of an earlier release is running, or the tables can't be changed. A retry
-     *     is safe
+     * @return false if the tables have version 3 or a later one, or don't exist
      */
     public boolean upgradeTables() {
-        return TableUpgrade.run(database, lease);
+        return upgradeTablesTo(Schema.TAILS);
     }
 
     /**
-     * Returns the DDL of {@link #upgradeTables}, for a migration tool or an administrator. It is idempotent.
-     * It fails if a process of an earlier release has used the tables within the last minute and has not shut down.
+     * Upgrades existing tables to a version, including the versions before it. In version 3, a change writes one row
+     * instead of two. Version 4 stores the ids of {@code once} requests in a table, so that each lasts for its whole
+     * retention time and takes no memory. New tables have version 4 from the start. <b>This can't be undone, and releases
+     * of Casty that lack the version can't use the tables afterward.</b>
+     *
+     * <p>Processes of this release may run meanwhile, and switch to the new format by themselves. No data is rewritten.
+     * A process of an earlier release that has been silent for the {@link #lease} counts as stopped, and can neither
+     * read nor write if it resumes. The user must own the tables, and for version 4 be allowed to create one in their
+     * schema; {@link #migrate} has no effect on this method. The new table gets the grants of {@code casty_entry}.
+     *
+     * <p>Blocks for up to a lease, plus 20 s if another session, such as a backup, holds a lock on the tables.
+     *
+     * @param version 3 or 4
+     * @return false if the tables have this version or a later one, or don't exist
+     * @throws JournalException if a process of an earlier release is running, or the tables can't be changed. A retry
+     *     is safe
+     * @throws IllegalArgumentException if no upgrade leads to this version
      */
+    public boolean upgradeTablesTo(int version) {
+        return TableUpgrade.run(database, TableFormat.ofUpgrade(version), lease);
+    }
+
+    /** Returns the DDL of {@link #upgradeTables}. It is short for {@link #upgradeScriptTo upgradeScriptTo(3)}. */
     public String upgradeScript() {
-        return new Schema(database.tables()).upgrade();
+        return upgradeScriptTo(Schema.TAILS);
+    }
+
+    /**
+     * Returns the DDL of {@link #upgradeTablesTo}, for a migration tool or an administrator. It is idempotent.
+     * It fails if a process of an earlier release has used the tables within the last minute and has not shut down.
+     *
+     * @param version 3 or 4
+     * @throws IllegalArgumentException if no upgrade leads to this version
+     */
+    public String upgradeScriptTo(int version) {
+        return new Schema(database.tables()).upgrade(TableFormat.ofUpgrade(version));
     }
 
     /**

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +45,12 @@ class RidingLoadsTest {
         boolean isCommit = roundTrip.contains("batch AS MATERIALIZED");
         if (roundTrip.contains("ROWS UNBOUNDED PRECEDING")) {
             reads.add(isCommit ? "with a commit" : "alone");
+        }
+        if (roundTrip.contains("WHERE hash = ANY")) {
+            reads.add(
+                    isCommit
+                            ? "lookup with a commit"
+                            : roundTrip.contains("UNBOUNDED") ? "lookup with states" : "lookup alone");
         }
         if (isCommit) {
             beforeCommit.getAndSet(() -> {}).run();
@@ -79,6 +86,24 @@ class RidingLoadsTest {
                 .map(RidingLoadsTest::text)
                 .containsExactly("small", "");
         assertThat(reads).containsExactly("with a commit");
+    }
+
+    @Test
+    void lookupsShareItTooAndLeaveALargeReplyToTheReaders() {
+        open(PATIENT);
+        var large = "x".repeat(5000);
+        Requests.answer(journal, 2, Requests.row("/small", "one", "paid"), Requests.row("/small", "large", large))
+                .join();
+
+        var lookups = duringACommit(() -> {
+            var unused = append(journal, "/small", 3, Kind.CHANGE, "x");
+            return Stream.of("one", "new", "large")
+                    .map(id -> Requests.of(journal).find("/small", id))
+                    .toList();
+        });
+
+        assertThat(lookups).map(each -> Requests.reply(each.join())).containsExactly("paid", "unknown", large);
+        assertThat(reads).containsExactly("lookup with a commit", "lookup alone", "lookup alone");
     }
 
     @Test

@@ -30,12 +30,12 @@ class ScriptsTest {
     void theScriptForNewTablesCreatesWhatTheUpgradesLeadTo() {
         var upgraded = new Sql();
         upgraded.createTables(1);
-        upgraded.run((upgraded.journal().script(1) + upgraded.journal().upgradeScript()).repeat(2)
+        upgraded.run((upgraded.journal().script(1) + upgraded.journal().upgradeScriptTo(4)).repeat(2)
                 + "ALTER TABLE $.casty_state ADD actor_key text[]");
 
         sql.run(sql.journal().script().repeat(2));
 
-        assertThat(catalog(sql)).contains("3").isEqualTo(catalog(upgraded));
+        assertThat(catalog(sql)).contains("3", "4").isEqualTo(catalog(upgraded));
     }
 
     @Test

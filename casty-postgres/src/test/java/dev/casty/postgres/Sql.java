@@ -29,8 +29,11 @@ record Sql(String url, String schema) {
 
     /** Returns the journal, whose tables will have the given format. */
     PostgresJournal journal(TableFormat format) {
-        if (format == TableFormat.ENTRY_ROWS) {
+        if (!format.hasRequests()) {
             createTables(2);
+        }
+        if (format == TableFormat.TAILS) {
+            run(journal().upgradeScript());
         }
         return journal();
     }

@@ -69,9 +69,9 @@ class TableVersionsTest {
             Ledger.append(open, "/a", 2, Kind.DELETION, "").join();
             Ledger.append(open, "/b", 1, Kind.CHANGE, "one").join();
         }
-        assertThat(versions()).isEqualTo("1 3");
+        assertThat(versions()).isEqualTo("1 3 4");
         fillCart();
-        assertThat(versions()).isEqualTo("1 2 3");
+        assertThat(versions()).isEqualTo("1 2 3 4");
         assertThat(sql("SELECT state->'items'->>'tea' FROM $.casty_state")).isEqualTo("1");
     }
 
@@ -80,7 +80,7 @@ class TableVersionsTest {
         new Sql(TestDatabase.url(), schema).createTables(1);
         fillCart();
         journal.refreshStates();
-        sql(journal.script(2) + journal.script(3) + "SELECT 1");
+        sql(journal.script(2) + journal.script(3) + journal.script(4) + "SELECT 1");
 
         assertThat(versions()).isEqualTo("1 2");
     }
@@ -111,9 +111,9 @@ class TableVersionsTest {
     @Test
     void incompatibleTablesOfALaterVersionAreRejected() {
         fillCart();
-        sql("INSERT INTO $.casty_version (version) VALUES (4)");
+        sql("INSERT INTO $.casty_version (version) VALUES (5)");
         assertThatThrownBy(journal::open)
                 .isInstanceOf(JournalException.class)
-                .hasMessageContaining("have version 4, but this release of Casty supports only versions up to 3");
+                .hasMessageContaining("have version 5, but this release of Casty supports only versions up to 4");
     }
 }

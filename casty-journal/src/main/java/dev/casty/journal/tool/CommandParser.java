@@ -47,8 +47,8 @@ final class CommandParser {
             "rename-cluster URL FROM TO",
             "URL is the database that the nodes share, FROM is the cluster id that its tables record, and TO is the new"
                     + " id");
-    private static final Syntax UPGRADE_TABLES =
-            new Syntax("upgrade-tables URL --yes", "URL is the database, with a user who owns the tables");
+    private static final Syntax UPGRADE_TABLES = new Syntax(
+            "upgrade-tables URL --yes [--version-4]", "URL is the database, with a user who owns the tables");
 
     private final List<StateForm> forms;
     private final Progress progress;
@@ -150,7 +150,7 @@ final class CommandParser {
 
     private Command upgradeTables(Parsed in) {
         if (location(in) instanceof DatabaseLocation database) {
-            return new UpgradeTablesCommand(database, in.has(YES));
+            return new UpgradeTablesCommand(database, in.has("--version-4") ? 4 : 3, in.has(YES));
         }
         throw UPGRADE_TABLES.usageWithHint();
     }

@@ -37,7 +37,8 @@ final class Help {
               --yes                 performs the rescue; the default is a dry run
           rename-cluster URL FROM TO
                                     assigns the tables of the cluster FROM, or a copy of them, to the cluster id TO
-          upgrade-tables URL --yes  switches the tables to the latest format, which earlier releases of Casty can't use
+          upgrade-tables URL --yes  switches the tables to version 3, which earlier releases of Casty can't use
+              --version-4           switches them to version 4 instead, which has a table for request ids
           live COMMAND URL ...      inspects and repairs a running system through its dashboard; see `live --help`
           help, --version
 

@@ -56,7 +56,9 @@ class UpgradeTablesTest {
 
         assertThat(run("upgrade-tables", url).err()).contains("rules out a rollback", "Add --yes");
         assertThat(run("upgrade-tables", url, "--yes").out()).contains("the tables were upgraded");
-        assertThat(run("upgrade-tables", url, "--yes").out()).contains("have the latest version already");
+        assertThat(run("upgrade-tables", url, "--yes").out()).contains("have version 3 already", "--version-4");
+        assertThat(run("upgrade-tables", url, "--yes", "--version-4").out()).contains("the tables were upgraded");
+        assertThat(run("upgrade-tables", url, "--yes", "--version-4").out()).contains("have version 4 already");
     }
 
     @Test

@@ -41,6 +41,7 @@ public final class Connector {
     private final Purpose purpose;
     private final PrivilegeCheck privileges;
     private final Step extraCheck;
+    private final RequestTableWatch requestTable = new RequestTableWatch();
     private final Set<Backend> abandoned = ConcurrentHashMap.newKeySet();
     private volatile @Nullable Tables resolved;
     private volatile @Nullable TableIdentity identity;
@@ -134,8 +135,9 @@ public final class Connector {
             }
             terminateAbandoned(connection);
             migrate(connection, migration);
-            privileges.verify(connection);
+            connection.use(requestTable);
             connection.use(TableFormat.read(connection));
+            privileges.verify(connection);
             if (known == null) {
                 identity = TableIdentity.read(connection).orElse(null);
             }

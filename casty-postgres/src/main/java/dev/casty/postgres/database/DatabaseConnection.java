@@ -34,7 +34,8 @@ public final class DatabaseConnection implements ConnectionHolder {
     private final SequencedMap<String, PreparedStatement> standalone = new LinkedHashMap<>(16, 0.75f, true);
     private final SequencedMap<String, PreparedStatement> transactional = new LinkedHashMap<>(16, 0.75f, true);
     private Tables tables;
-    private TableFormat format = TableFormat.TAILS;
+    private TableFormat format = TableFormat.REQUESTS;
+    private RequestTableWatch requestTable = new RequestTableWatch();
     private Duration timeout;
     private Backend backend = new Backend(ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE), 0, "epoch");
     private boolean cachesPlans = true;
@@ -102,6 +103,16 @@ public final class DatabaseConnection implements ConnectionHolder {
 
     void use(TableFormat current) {
         format = current;
+        requestTable.saw(current);
+    }
+
+    void use(RequestTableWatch watch) {
+        requestTable = watch;
+    }
+
+    /** Returns what all connections of this one's connector have seen of the table of requests. */
+    public RequestTableWatch requestTable() {
+        return requestTable;
     }
 
     /** Returns the format that the tables had when this connection last looked. See {@link TableFormat#run}. */
@@ -182,25 +193,46 @@ public final class DatabaseConnection implements ConnectionHolder {
         return rows(run(sql, parameters), mapper);
     }
 
-    /** Runs a query in a round trip of its own. */
-    public void query(Piggyback query) throws SQLException {
-        try (var result = run(query.sql(), query.parameters().toArray()).getResultSet()) {
-            query.accept(result);
+    /** Runs one or more queries in a round trip of their own. */
+    public void query(List<? extends Piggyback> queries) throws SQLException {
+        var first = queries.getFirst();
+        var others = queries.subList(1, queries.size());
+        var statement = runWith(others, first.sql(), first.parameters());
+        try (var result = statement.getResultSet()) {
+            first.accept(result);
         }
+        passResults(statement, others);
     }
 
-    /** Runs a statement and a second one in one round trip, and returns the rows of the first. */
-    public <T> List<T> queryWith(Piggyback second, String sql, RowMapper<T> mapper, List<Object> parameters)
+    /** Runs a statement and further queries in one round trip, and returns the rows of the statement. */
+    public <T> List<T> queryWith(
+            List<? extends Piggyback> others, String sql, RowMapper<T> mapper, List<Object> parameters)
             throws SQLException {
-        var all = new ArrayList<>(parameters);
-        all.addAll(second.parameters());
-        var statement = run(sql + ";" + second.sql(), all.toArray());
+        var statement = runWith(others, sql, parameters);
         var rows = rows(statement, mapper);
-        statement.getMoreResults();
-        try (var result = statement.getResultSet()) {
-            second.accept(result);
-        }
+        passResults(statement, others);
         return rows;
+    }
+
+    private PreparedStatement runWith(List<? extends Piggyback> others, String sql, List<Object> parameters)
+            throws SQLException {
+        var allSql = sql;
+        var all = new ArrayList<>(parameters);
+        for (var each : others) {
+            allSql += ";" + each.sql();
+            all.addAll(each.parameters());
+        }
+        return run(allSql, all.toArray());
+    }
+
+    private static void passResults(PreparedStatement statement, List<? extends Piggyback> queries)
+            throws SQLException {
+        for (var each : queries) {
+            statement.getMoreResults();
+            try (var result = statement.getResultSet()) {
+                each.accept(result);
+            }
+        }
     }
 
     static <T> List<T> rows(PreparedStatement statement, RowMapper<T> mapper) throws SQLException {

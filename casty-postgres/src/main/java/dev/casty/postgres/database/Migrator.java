@@ -36,7 +36,8 @@ public final class Migrator {
     }
 
     /**
-     * Returns the version of the tables apart from {@link Schema#TAILS}, which no program needs, or 0 if there are none.
+     * Returns the version of the tables apart from their {@link TableFormat}, which no program depends on, or 0 if there
+     * are none.
      *
      * @throws JournalException if the version is newer than this release
      */
@@ -44,8 +45,8 @@ public final class Migrator {
         if (!exists("version")) {
             return 0;
         }
-        int version = (int) connection.queryLong(
-                "SELECT max(version) FROM {version} WHERE version <> " + Schema.TAILS + " AND version < " + ADDITIONS);
+        int version = (int) connection.queryLong("SELECT max(version) FROM {version} WHERE version NOT IN ("
+                + Schema.TAILS + ", " + Schema.REQUESTS + ") AND version < " + ADDITIONS);
         if (version > Schema.LATEST) {
             throw new JournalException("the tables " + tables.describe() + " have version " + version
                     + ", but this release of Casty supports only versions up to " + Schema.LATEST
@@ -93,21 +94,22 @@ public final class Migrator {
     }
 
     /**
-     * Applies {@link Schema#TAILS} to existing tables, and returns false if they have it already. Several processes may
+     * Switches existing tables to a format, and returns false if they have it or a later one. Several processes may
      * call this concurrently.
      *
      * @throws JournalException if the user may not change the tables, or they remain locked
      */
-    public boolean upgrade() throws SQLException {
+    public boolean upgrade(TableFormat format) throws SQLException {
         try {
             var blockers = new LongTransactions();
-            return withRetries(MAX_WAIT, () -> applyUpgrade(blockers));
+            return withRetries(MAX_WAIT, () -> applyUpgrade(format, blockers));
         } catch (SQLException e) {
             var failure = "the tables " + tables.describe() + " were not upgraded, because ";
             if (SqlErrorKind.isPermissionDenied(e)) {
                 throw new JournalException(
                         failure + "this user may not change them (" + SqlErrorKind.describe(e) + "). Connect as their"
-                                + " owner, or run PostgresJournal.upgradeScript() or the file " + Schema.UPGRADE,
+                                + " owner, or run PostgresJournal.upgradeScriptTo(" + format.version()
+                                + ") or the file " + Schema.upgradeFile(format),
                         e);
             } else if (SqlErrorKind.isLockConflict(e)) {
                 throw new JournalException(
@@ -120,14 +122,14 @@ public final class Migrator {
         }
     }
 
-    private boolean applyUpgrade(LongTransactions blockers) throws SQLException {
-        if (TableFormat.read(connection) == TableFormat.TAILS) {
+    private boolean applyUpgrade(TableFormat format, LongTransactions blockers) throws SQLException {
+        if (TableFormat.read(connection).version() >= format.version()) {
             return false;
         }
         blockers.requireNone(connection, tables.name("actor"));
         blockers.requireNone(connection, tables.name("entry"));
         connection.execute(tables.expand("LOCK TABLE {actor}, {entry} IN SHARE UPDATE EXCLUSIVE MODE"));
-        connection.execute(new Schema(tables).upgrade());
+        connection.execute(new Schema(tables).upgrade(format));
         return true;
     }
 

@@ -33,13 +33,13 @@ final class PrivilegeCheck {
         WHERE nspname = ?::name AND NOT has_schema_privilege(oid, 'USAGE')
         """;
 
-    private final List<Need> needs;
+    private final List<Need> allNeeds;
     private final Set<Need> logged = ConcurrentHashMap.newKeySet();
 
     private record Missing(Need need, String user) {}
 
     PrivilegeCheck(Purpose purpose) {
-        needs = purpose.needs();
+        allNeeds = purpose.needs();
     }
 
     /** Fails if the schema exists and the user may not access it. */
@@ -55,6 +55,11 @@ final class PrivilegeCheck {
     /** Fails if a required privilege is missing, and logs each other missing privilege once. */
     void verify(DatabaseConnection connection) throws SQLException {
         var tables = connection.tables();
+        // Before version 4, a table of that name is left over from a restore, or is not Casty's.
+        var needs = allNeeds.stream()
+                .filter(each ->
+                        connection.format().hasRequests() || !each.table().equals("request"))
+                .toList();
         var missing = connection.query(
                 MISSING,
                 row -> new Missing(needs.get(row.getInt(1) - 1), row.getString(2)),

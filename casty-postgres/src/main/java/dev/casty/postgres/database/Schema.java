@@ -24,14 +24,17 @@ public final class Schema {
      */
     public static final int TAILS = 3;
 
-    static final int LATEST = TAILS;
+    /** The version with {@link TableFormat#REQUESTS}. It needs {@link #TAILS}, and is applied under the same rules. */
+    public static final int REQUESTS = 4;
+
+    static final int LATEST = REQUESTS;
 
     private static final String FOLDER = "db/casty-postgres/";
     private static final List<String> FILES = List.of("V0.1__casty_actors.sql", "V0.2__casty_states.sql");
 
     /**
      * Creates all tables in the newest format. It is not in {@link #FOLDER}, because applications with that location have
-     * added {@link #UPGRADE} to their own migrations, and it would fail on a new database.
+     * added {@link #TO_TAILS} to their own migrations, and it would fail on a new database.
      *
      * <p>It is a Flyway callback, because a version or a baseline would compete with the application's own, and a
      * repeatable migration would run after those that refer to the tables. It has no checksum, so releases may change it.
@@ -42,7 +45,10 @@ public final class Schema {
     public static final String OUTBOX = "db/casty-outbox/R__casty_outbox.sql";
 
     /** In its own folder, because a migration tool must not apply it just because a new release is deployed. */
-    static final String UPGRADE = "db/casty-upgrade/casty_version_3.sql";
+    private static final String TO_TAILS = "db/casty-upgrade/casty_version_3.sql";
+
+    /** In yet another folder, because applications may apply all files in that of {@link #TO_TAILS}. */
+    private static final String TO_REQUESTS = "db/casty-version-4/casty_version_4.sql";
 
     private final Tables tables;
 
@@ -68,9 +74,15 @@ public final class Schema {
                 + (version < STATES ? unlessApplied(STATES, steps(ACTORS, STATES)) : "");
     }
 
-    /** Returns a repeatable statement that applies {@link #TAILS} to existing tables. */
-    public String upgrade() {
-        return unlessApplied(TAILS, read(UPGRADE));
+    /** Returns a repeatable statement that switches existing tables to a format, unless they have it or a later one. */
+    public String upgrade(TableFormat format) {
+        var toTails = unlessApplied(TAILS, read(TO_TAILS));
+        return format.hasRequests() ? block("BEGIN\n" + toTails + read(TO_REQUESTS) + "END\n") : toTails;
+    }
+
+    /** Returns the name of the file that leads to a format from the previous one. */
+    static String upgradeFile(TableFormat format) {
+        return format.hasRequests() ? TO_REQUESTS : TO_TAILS;
     }
 
     /** The files themselves can't be made repeatable, because migration tools have stored their checksums. */
@@ -89,12 +101,12 @@ public final class Schema {
         return "'" + text.replace("'", "''") + "'";
     }
 
-    /** Returns the statements that lead from one version to a later one. New tables also get {@link #TAILS}. */
+    /** Returns the statements that lead from one version to a later one. New tables also get the newest format. */
     public String steps(int from, int to) {
         var steps = IntStream.range(from, to)
                 .mapToObj(step -> read(FOLDER + FILES.get(step)))
                 .collect(Collectors.joining());
-        return from == 0 ? steps + read(UPGRADE) : steps;
+        return from == 0 ? steps + read(TO_TAILS) + read(TO_REQUESTS) : steps;
     }
 
     /** Returns a file from the jar, with the configured names. */

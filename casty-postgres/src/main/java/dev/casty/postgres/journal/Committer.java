@@ -7,6 +7,7 @@ import dev.casty.journal.QueryableStates;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.Reconnecting;
 import dev.casty.postgres.database.SqlErrorKind;
+import dev.casty.postgres.database.Tables;
 import dev.casty.postgres.database.ViewTable;
 import dev.casty.postgres.journal.batch.BatchWrite;
 import dev.casty.postgres.journal.batch.EntryRun;
@@ -15,6 +16,8 @@ import dev.casty.postgres.journal.lease.LeaseLostException;
 import dev.casty.postgres.journal.lease.WriterLease;
 import dev.casty.postgres.journal.lease.WriterSession;
 import dev.casty.postgres.journal.query.LoadBatch;
+import dev.casty.postgres.journal.query.Query;
+import dev.casty.postgres.journal.request.RequestColumns;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collection;
@@ -41,7 +44,7 @@ final class Committer implements AutoCloseable {
     private final WriterLease lease;
     private final WriterHealth health;
     private final long timeoutNanos;
-    private final String tables;
+    private final Tables tables;
     private final QueryableStates states;
     private final Collection<ViewTable> views;
     private final NullStateLog nullStates = new NullStateLog();
@@ -82,7 +85,7 @@ final class Committer implements AutoCloseable {
         this.health = health;
         resolved = first;
         lease = first.lease();
-        tables = first.connection().tables().describe();
+        tables = first.connection().tables();
         timeoutNanos = timeout.toNanos();
     }
 
@@ -97,10 +100,9 @@ final class Committer implements AutoCloseable {
         return terminalFailure;
     }
 
-    /** Returns whether a batch that is in doubt may still change this key. */
-    boolean isInDoubt(String key) {
-        return inDoubt != null
-                && inDoubt.runs().stream().anyMatch(each -> each.key().equals(key));
+    /** Returns whether a batch that is in doubt may still change the result of this query. */
+    boolean isInDoubt(Query<?> query) {
+        return inDoubt != null && inDoubt.runs().stream().anyMatch(query::dependsOn);
     }
 
     /** Runs the work once on the writer's connection. */
@@ -273,7 +275,7 @@ final class Committer implements AutoCloseable {
         if (runs.size() != 1) {
             write(runs.subList(0, runs.size() / 2));
             write(runs.subList(runs.size() / 2, runs.size()));
-        } else if (runs.getFirst().reduceQueryableState()) {
+        } else if (!RequestColumns.isDuplicate(error, tables) && runs.getFirst().reduceQueryableState()) {
             warnOfState(runs.getFirst().key(), error);
             write(runs);
         } else {
@@ -317,12 +319,12 @@ final class Committer implements AutoCloseable {
     }
 
     private String describeOutage(SQLException error) {
-        return "the tables " + tables + " can't be written: " + SqlErrorKind.describe(error)
+        return "the tables " + tables.describe() + " can't be written: " + SqlErrorKind.describe(error)
                 + WriterHealth.outlook(error);
     }
 
     private String describeFullDisk(SQLException error) {
-        return "the disk of the tables " + tables + " is full: " + SqlErrorKind.describe(error)
+        return "the disk of the tables " + tables.describe() + " is full: " + SqlErrorKind.describe(error)
                 + ". Entries are refused until space is freed";
     }
 

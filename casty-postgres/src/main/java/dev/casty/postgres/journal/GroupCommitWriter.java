@@ -4,10 +4,12 @@ import dev.casty.journal.JournalException;
 import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.journal.batch.EntryRun;
 import dev.casty.postgres.journal.batch.PendingEntry;
+import dev.casty.postgres.journal.query.ActorQuery;
 import dev.casty.postgres.journal.query.DueQuery;
 import dev.casty.postgres.journal.query.LoadBatch;
 import dev.casty.postgres.journal.query.Query;
 import dev.casty.postgres.journal.query.ReaderPool;
+import dev.casty.postgres.journal.query.RequestQuery;
 import dev.casty.postgres.journal.query.RidingLoads;
 import dev.casty.postgres.journal.query.RidingLoads.Load;
 import dev.casty.postgres.journal.query.StateQuery;
@@ -20,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /**
  * The thread that group-commits entries: the longer a commit takes, the more entries share the next one. It also sends
@@ -50,6 +53,7 @@ final class GroupCommitWriter implements AutoCloseable {
     private final ReaderPool readers;
     private final JournalMetrics metrics;
     private final WriterHealth health;
+    private final Consumer<List<EntryRun>> onWritten;
     private final long heartbeatNanos;
     private final TaskQueue<QueuedTask> queue = new TaskQueue<>(MAX_BATCH_ENTRIES, MAX_BATCH_BYTES);
     private final PendingKeys pending = new PendingKeys();
@@ -74,7 +78,9 @@ final class GroupCommitWriter implements AutoCloseable {
             JournalMetrics metrics,
             WriterHealth health,
             Duration heartbeat,
-            Duration maxRide) {
+            Duration maxRide,
+            Consumer<List<EntryRun>> onWritten) {
+        this.onWritten = onWritten;
         this.committer = committer;
         this.readers = readers;
         this.metrics = metrics;
@@ -98,13 +104,20 @@ final class GroupCommitWriter implements AutoCloseable {
         entry.complete();
     }
 
-    /** Runs a query once the earlier entries that affect it have a known outcome. */
+    /**
+     * Runs a query once the earlier entries that affect it have a known outcome. The lookup of a request waits only for
+     * entries whose receipts have failed, because its actor remembers the ids in the others.
+     */
     void read(Query<?> query) {
-        boolean mustWait = query instanceof StateQuery state ? pending.mayContain(state.key()) : !pending.isEmpty();
+        boolean mustWait = switch (query) {
+            case StateQuery state -> pending.mayContain(state.key());
+            case RequestQuery request -> false;
+            default -> !pending.isEmpty();
+        };
         if (mustWait || !committer.isAvailable()) {
             enqueue(query);
-        } else if (query instanceof StateQuery state && isNextCommitSoon()) {
-            ride(riding.add(state));
+        } else if (query instanceof ActorQuery<?> load && isNextCommitSoon()) {
+            ride(riding.add(load));
         } else {
             readers.submit(query);
         }
@@ -161,7 +174,7 @@ final class GroupCommitWriter implements AutoCloseable {
         }
         queuedLoads.addAndGet(-loads.size());
         var batch = new LoadBatch(loads);
-        int inFlight = entries.isEmpty() ? loads.size() : write(entries, batch) + loads.size();
+        int inFlight = (entries.isEmpty() ? 0 : write(entries, batch)) + batch.actors();
         batch.finish(riding);
         queries.forEach(this::dispatch);
         if (nanosUntilHeartbeat() <= 0) {
@@ -191,6 +204,7 @@ final class GroupCommitWriter implements AutoCloseable {
             var runs = EntryRun.of(entries);
             committer.write(runs, loads);
             metrics.written(runs, System.nanoTime() - startNanos);
+            onWritten.accept(runs);
         } catch (RuntimeException | Error e) {
             // Even after a bug or an OutOfMemoryError, every receipt must be completed.
             var cause = new JournalException("the journal could not write: " + e, e);
@@ -208,7 +222,7 @@ final class GroupCommitWriter implements AutoCloseable {
             query.fail(failure);
         } else if (query instanceof DueQuery due) {
             execute(due);
-        } else if (!(query instanceof StateQuery state) || !committer.isInDoubt(state.key())) {
+        } else if (!committer.isInDoubt(query)) {
             readers.submit(query);
         } else if (query.hasExpired()) {
             query.failAsUnavailable(new SQLException("the outcome of the last change is still unknown", "08007"));

@@ -12,7 +12,6 @@ import dev.casty.postgres.database.ReadModelTables;
 import dev.casty.postgres.database.Schema;
 import dev.casty.postgres.database.SearchPath;
 import dev.casty.postgres.database.SqlErrorKind;
-import dev.casty.postgres.database.TableFormat;
 import dev.casty.postgres.database.ViewTable;
 import dev.casty.postgres.journal.batch.KeyColumn;
 import dev.casty.postgres.journal.lease.Generations;
@@ -171,10 +170,11 @@ final class JournalConnections implements AutoCloseable {
     }
 
     private static void suggestUpgrade(DatabaseConnection connection) {
-        if (connection.format() == TableFormat.ENTRY_ROWS) {
+        if (!connection.format().hasRequests()) {
             LOG.info(
                     "The tables {} still have the format of earlier releases. Once you rule out a rollback, upgrade"
-                            + " them for cheaper commits, with upgradeTables() or casty-journal upgrade-tables",
+                        + " them with upgradeTablesTo(4) or casty-journal upgrade-tables --version-4, so that the ids"
+                        + " of once requests take no memory and last for their whole retention time",
                     connection.tables().describe());
         }
     }
@@ -203,7 +203,9 @@ final class JournalConnections implements AutoCloseable {
             reconcileLog(connection);
             loggedClasses.register(connection);
             loggedClasses.refresh(connection, true);
-            return lease.renew(connection);
+            var session = lease.renew(connection);
+            connection.requestTable().recheck(connection);
+            return session;
         });
     }
 

@@ -6,9 +6,10 @@ import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.journal.query.Query;
 import dev.casty.postgres.journal.query.ReaderPool;
+import dev.casty.postgres.journal.queue.Threads;
 import java.sql.SQLException;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,7 +22,7 @@ import org.slf4j.LoggerFactory;
 final class Maintenance implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Maintenance.class);
 
-    private static final long INTERVAL_SECONDS = 60;
+    private static final long INTERVAL_MILLIS = 60_000;
     private static final int ROWS_PER_STEP = 1000;
 
     /** A lost purge is simply repeated, so it doesn't wait for the disk or for a standby. */
@@ -44,7 +45,7 @@ final class Maintenance implements AutoCloseable {
 
     private static final String PURGE_WRITERS_AND_MEASURE = """
         WITH purged AS (DELETE FROM {writer} WHERE id <> 0 AND seen_at < now() - interval '1 day')
-        SELECT sum(pg_total_relation_size(to_regclass(name)))::bigint, %s FROM unnest(ARRAY[?, ?, ?]::text[]) AS name
+        SELECT sum(pg_total_relation_size(to_regclass(name)))::bigint, %s FROM unnest(?::text[]) AS name
         """.formatted(WITHOUT_WAITING);
 
     private final ReaderPool readers;
@@ -76,7 +77,7 @@ final class Maintenance implements AutoCloseable {
                             e.getMessage());
                 }
             }
-        } while (!awaitClose());
+        } while (!Threads.await(closed, INTERVAL_MILLIS));
     }
 
     private void measure() {
@@ -85,15 +86,6 @@ final class Maintenance implements AutoCloseable {
             bytes = await(Maintenance::purgeWritersAndMeasure).doubleValue();
         } finally {
             metrics.size(bytes);
-        }
-    }
-
-    private boolean awaitClose() {
-        try {
-            return closed.await(INTERVAL_SECONDS, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return true;
         }
     }
 
@@ -112,9 +104,10 @@ final class Maintenance implements AutoCloseable {
     }
 
     private static long purgeWritersAndMeasure(DatabaseConnection connection) throws SQLException {
-        var tables = connection.tables();
-        return connection.queryLong(
-                PURGE_WRITERS_AND_MEASURE, tables.name("actor"), tables.name("entry"), tables.name("state"));
+        Object names = Stream.of("actor", "entry", "state", "request")
+                .map(connection.tables()::name)
+                .toArray(String[]::new);
+        return connection.queryLong(PURGE_WRITERS_AND_MEASURE, names);
     }
 
     /** Runs short work on a read connection, and blocks until it is done. */

@@ -34,6 +34,7 @@ import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.ReadModels;
 import dev.casty.runtime.storage.readmodel.StoredCopies;
 import dev.casty.runtime.storage.readmodel.ViewStore;
+import dev.casty.runtime.storage.request.RequestStore;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.JournalWrite;
 import java.util.List;
@@ -64,6 +65,8 @@ public final class PostgresLog implements OpenJournal, ReadModels {
     private final Committer committer;
     private final GroupCommitWriter writer;
     private final Maintenance maintenance;
+    private final RequestPurger purger;
+    private final RequestStore requests;
     private final PostgresReadModels readModels;
     private final @Nullable StateUpkeep stateUpkeep;
 
@@ -76,14 +79,17 @@ public final class PostgresLog implements OpenJournal, ReadModels {
         readers = new ReaderPool(reader, () -> connections.connect(lease), options.readers(), timeout);
         var sessions = new Reconnecting<>(first, () -> connections.renew(lease));
         committer = new Committer(first, sessions, health, timeout, connections.states(), connections.views());
+        maintenance = new Maintenance(readers, metrics, context);
+        purger = new RequestPurger(maintenance, reader.requestTable());
         writer = new GroupCommitWriter(
                 committer,
                 readers,
                 metrics,
                 health,
                 options.lease().dividedBy(HEARTBEATS_PER_LEASE),
-                timeout.dividedBy(RIDES_PER_TIMEOUT));
-        maintenance = new Maintenance(readers, metrics, context);
+                timeout.dividedBy(RIDES_PER_TIMEOUT),
+                purger::written);
+        requests = new PostgresRequests(reader.requestTable(), writer, purger, context);
         readModels = connections.readModels(lease);
         if (lease.isShared()) {
             connections.loggedClasses().poll(maintenance::await, () -> connections.connect(lease), timeout);
@@ -188,6 +194,11 @@ public final class PostgresLog implements OpenJournal, ReadModels {
     }
 
     @Override
+    public RequestStore requestStore() {
+        return requests;
+    }
+
+    @Override
     public StoredCopies storedCopies() {
         return readModels.storedCopies();
     }
@@ -248,6 +259,7 @@ public final class PostgresLog implements OpenJournal, ReadModels {
             stateUpkeep.close();
         }
         readModels.close();
+        purger.close();
         maintenance.close();
         writer.close();
         readers.close();

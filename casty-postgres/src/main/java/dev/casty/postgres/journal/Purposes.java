@@ -19,14 +19,17 @@ final class Purposes {
     static final Purpose IMPORT = Purpose.onPrimary()
             .requiring("actor", SELECT, INSERT, DELETE)
             .requiring("entry", SELECT, INSERT)
+            .requiring("request", SELECT, INSERT)
             .requiring("writer", SELECT, INSERT, UPDATE, DELETE);
 
     /** The user must also own the tables, which only the attempt shows. */
     static final Purpose UPGRADE = Purpose.onPrimary().requiring("writer", SELECT, UPDATE);
 
     /** A snapshot is consistent on a standby too, where it costs the primary nothing. */
-    static final Purpose SNAPSHOT =
-            Purpose.onAnyServer().requiring("actor", SELECT).requiring("entry", SELECT);
+    static final Purpose SNAPSHOT = Purpose.onAnyServer()
+            .requiring("actor", SELECT)
+            .requiring("entry", SELECT)
+            .requiring("request", SELECT);
 
     private Purposes() {}
 
@@ -36,6 +39,7 @@ final class Purposes {
                 .requiring("actor", SELECT, INSERT, UPDATE)
                 .wanting("actor", "the rows of deleted actors are never purged", DELETE)
                 .requiring("entry", SELECT, INSERT, UPDATE, DELETE)
+                .requiring("request", SELECT, INSERT, UPDATE, DELETE)
                 .requiring("writer", SELECT, INSERT, UPDATE, DELETE);
         if (isShared) {
             purpose = purpose.requiring("fence", SELECT, INSERT, UPDATE);

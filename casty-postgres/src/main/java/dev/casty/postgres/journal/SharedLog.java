@@ -22,6 +22,7 @@ import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.ReadModels;
 import dev.casty.runtime.storage.readmodel.StoredCopies;
 import dev.casty.runtime.storage.readmodel.ViewStore;
+import dev.casty.runtime.storage.request.RequestStore;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.JournalWrite;
 import java.util.List;
@@ -181,6 +182,11 @@ public final class SharedLog implements OpenSharedJournal, ReadModels {
     @Override
     public @Nullable LogStore logStore() {
         return log.logStore();
+    }
+
+    @Override
+    public RequestStore requestStore() {
+        return log.requestStore();
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.casty.journal.JournalException;
 import dev.casty.postgres.database.DataSources;
 import dev.casty.postgres.database.Database;
 import dev.casty.postgres.database.Schema;
+import dev.casty.postgres.database.TableFormat;
 import dev.casty.postgres.database.Tables;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -142,9 +143,9 @@ public final class StateTables {
         return TableImport.begin(database, LEASE);
     }
 
-    /** Upgrades the tables to the latest version, and returns false if there is nothing to upgrade. */
-    public boolean upgrade() {
-        return TableUpgrade.run(database, LEASE);
+    /** Upgrades the tables to version 3 or 4, and returns false if there is nothing to upgrade. */
+    public boolean upgrade(int version) {
+        return TableUpgrade.run(database, TableFormat.ofUpgrade(version), LEASE);
     }
 
     /** Returns the names and the address of the tables, without the user and the password. */

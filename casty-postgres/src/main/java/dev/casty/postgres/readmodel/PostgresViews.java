@@ -228,7 +228,7 @@ final class PostgresViews implements ViewStore, AutoCloseable {
         var answer = pool.run(what, connection -> {
             var query = new RowQuery<>(sql, parameters, mapper, new ArrayList<>());
             var parts = connection.queryWith(
-                    query,
+                    List.of(query),
                     statusQuery,
                     ViewRegistry::part,
                     List.of(view.name(), view.parts().subject().sorted()));

@@ -5,8 +5,8 @@ import dev.casty.journal.tool.console.UsageException;
 import dev.casty.journal.tool.location.DatabaseLocation;
 import java.io.PrintStream;
 
-/** Upgrades the tables of a PostgreSQL journal to the latest version, which can't be undone. */
-public record UpgradeTablesCommand(DatabaseLocation location, boolean isConfirmed) implements Command {
+/** Upgrades the tables of a PostgreSQL journal to a later version, which can't be undone. */
+public record UpgradeTablesCommand(DatabaseLocation location, int version, boolean isConfirmed) implements Command {
     @Override
     public int run(PrintStream out) {
         if (!location.tables().exist()) {
@@ -16,9 +16,10 @@ public record UpgradeTablesCommand(DatabaseLocation location, boolean isConfirme
                     + " rollback. Add --yes to upgrade them; nothing was changed");
         }
         out.println(
-                location.tables().upgrade()
+                location.tables().upgrade(version)
                         ? "the tables were upgraded; running processes switch to the new format by themselves"
-                        : "the tables have the latest version already");
+                        : "the tables have version " + version + " already"
+                                + (version == 3 ? ". Add --version-4 for the latest one" : ""));
         return ExitStatus.OK;
     }
 }

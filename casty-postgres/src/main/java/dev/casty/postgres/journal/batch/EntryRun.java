@@ -8,6 +8,7 @@ import dev.casty.journal.SharedJournal;
 import dev.casty.journal.SupersededException;
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.storage.readmodel.Attachments;
+import dev.casty.runtime.storage.request.RequestRow;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -188,6 +189,11 @@ public final class EntryRun {
 
     Attachments attachments() {
         return attachments;
+    }
+
+    /** Returns the requests that this run answers. */
+    public List<RequestRow> requests() {
+        return attachments.requests();
     }
 
     boolean changesQueryableState() {

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The fast path for a batch. It checks each sequence number by writing the actor's row, instead of looking it up first.
@@ -61,9 +60,9 @@ public final class OptimisticWrite {
      * Writes all runs or none, and returns whether they were written.
      *
      * @param counter the parameters of {@link BatchCounter#ADVANCE}
-     * @param loads a query for the same round trip, or null
+     * @param loads queries for the same round trip
      */
-    public boolean execute(List<EntryRun> runs, SideRows sides, List<Object> counter, @Nullable Piggyback loads)
+    public boolean execute(List<EntryRun> runs, SideRows sides, List<Object> counter, List<Piggyback> loads)
             throws SQLException {
         var created = new ArrayList<EntryRun>();
         var changed = new ArrayList<EntryRun>(runs.size());
@@ -102,14 +101,11 @@ public final class OptimisticWrite {
         return send(statements.computeIfAbsent(shape, Shape::sql), parameters, loads);
     }
 
-    private boolean send(String sql, List<Object> parameters, @Nullable Piggyback loads) throws SQLException {
+    private boolean send(String sql, List<Object> parameters, List<Piggyback> loads) throws SQLException {
         try {
-            var rows = loads == null
-                    ? connection.query(sql, row -> true, parameters.toArray())
-                    : connection.queryWith(loads, sql, row -> true, parameters);
-            return !rows.isEmpty();
+            return !connection.queryWith(loads, sql, row -> true, parameters).isEmpty();
         } catch (SQLException e) {
-            boolean mayBeDueToLoads = loads != null && SqlErrorKind.of(e) == SqlErrorKind.REFUSED;
+            boolean mayBeDueToLoads = !loads.isEmpty() && SqlErrorKind.of(e) == SqlErrorKind.REFUSED;
             if (DIVISION_BY_ZERO.equals(e.getSQLState())
                     || UNIQUE_VIOLATION.equals(e.getSQLState())
                     || mayBeDueToLoads) {

@@ -5,6 +5,7 @@ import dev.casty.postgres.database.TableFormat;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Writes keys that several nodes may write concurrently. The sequence number is compared under the row lock, so exactly
@@ -28,8 +29,7 @@ public final class RegisterWrite {
     private static final String FOLLOWS =
             "a.sequence = excluded.sequence - 1 OR excluded.sequence = 1 AND a.deleted_at IS NOT NULL";
 
-    private static final String TO_ENTRY_ROWS = statement(TableFormat.ENTRY_ROWS);
-    private static final String TO_TAILS = statement(TableFormat.TAILS);
+    private static final Function<TableFormat, String> STATEMENTS = TableFormat.cache(RegisterWrite::statement);
 
     private RegisterWrite() {}
 
@@ -40,9 +40,7 @@ public final class RegisterWrite {
 
     /** Returns the keys that were written. The other runs don't follow the last entry of their key. */
     public static Set<String> execute(DatabaseConnection connection, List<EntryRun> runs) throws SQLException {
-        return TableFormat.run(
-                connection,
-                format -> execute(connection, format == TableFormat.TAILS ? TO_TAILS : TO_ENTRY_ROWS, runs));
+        return TableFormat.run(connection, format -> execute(connection, STATEMENTS.apply(format), runs));
     }
 
     private static Set<String> execute(DatabaseConnection connection, String statement, List<EntryRun> runs)

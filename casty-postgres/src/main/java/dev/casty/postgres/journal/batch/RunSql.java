@@ -23,7 +23,11 @@ public abstract sealed class RunSql permits EntryRowSql, TailSql {
     }
 
     public static RunSql of(TableFormat format) {
-        return format == TableFormat.TAILS ? TailSql.INSTANCE : EntryRowSql.INSTANCE;
+        return switch (format) {
+            case ENTRY_ROWS -> EntryRowSql.INSTANCE;
+            case TAILS -> TailSql.WITHOUT_REQUESTS;
+            case REQUESTS -> TailSql.WITH_REQUESTS;
+        };
     }
 
     /** Stores the runs in {@code created}, and fails if a key has a row. Defines {@code created_actor}. */

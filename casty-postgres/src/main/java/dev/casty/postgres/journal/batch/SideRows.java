@@ -1,8 +1,10 @@
 package dev.casty.postgres.journal.batch;
 
 import dev.casty.postgres.database.ViewTable;
+import dev.casty.postgres.journal.request.RequestColumns;
 import dev.casty.runtime.storage.readmodel.Attachments;
 import dev.casty.runtime.storage.readmodel.LogRecord;
+import dev.casty.runtime.storage.request.RequestRow;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -11,8 +13,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a batch that writes queryable states, view rows and logged events. It has only the statements that its runs
- * need, as common table expressions that depend on {@code batch}.
+ * The part of a batch that writes queryable states, view rows, logged events and requests. It has only the statements
+ * that its runs need, as common table expressions that depend on {@code batch}.
  */
 public final class SideRows {
     /** The identity column is assigned in the order of the arrays. */
@@ -26,6 +28,8 @@ public final class SideRows {
         )
         """;
 
+    private static final String REQUESTS = ", answered AS (" + RequestColumns.INSERT + "FROM batch)";
+
     /** Lists the actors without a row in the registry, as a backfill does. */
     @SuppressWarnings("InlineFormatString") // too long to inline
     private static final String OMISSIONS = """
@@ -37,6 +41,7 @@ public final class SideRows {
 
     private final List<Object> parameters = new ArrayList<>();
     private String sql;
+    private boolean hasRequests;
 
     /** {@code views} has the tables of this program's views, in a fixed order. */
     public SideRows(List<EntryRun> runs, StateRows states, Collection<ViewTable> views) {
@@ -47,7 +52,22 @@ public final class SideRows {
             addEvents(runs.stream()
                     .flatMap(each -> each.attachments().events().stream())
                     .toList());
+            addRequests(runs);
         }
+    }
+
+    private void addRequests(List<EntryRun> runs) {
+        var requests = new ArrayList<RequestRow>(runs.size());
+        runs.forEach(each -> requests.addAll(each.requests()));
+        if (!requests.isEmpty()) {
+            hasRequests = true;
+            sql += REQUESTS;
+            parameters.addAll(RequestColumns.parameters(requests));
+        }
+    }
+
+    public boolean hasRequests() {
+        return hasRequests;
     }
 
     /** An update would keep the columns that only other releases know, so a row whose values must go is deleted first. */

@@ -29,10 +29,11 @@ final class TailSql extends RunSql {
         )
         """;
 
-    static final RunSql INSTANCE = new TailSql();
+    static final RunSql WITHOUT_REQUESTS = new TailSql(TableFormat.TAILS);
+    static final RunSql WITH_REQUESTS = new TailSql(TableFormat.REQUESTS);
 
-    private TailSql() {
-        super(TableFormat.TAILS);
+    private TailSql(TableFormat format) {
+        super(format);
     }
 
     /** All parts of a statement see the same snapshot, so {@code o} is the actor's row before its update. */

@@ -3,6 +3,7 @@ package dev.casty.postgres.journal.lease;
 import dev.casty.journal.JournalException;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.SqlErrorKind;
+import dev.casty.postgres.database.TableFormat;
 import dev.casty.postgres.journal.batch.BatchCounter;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -32,7 +33,9 @@ public final class WriterLease {
     private static final String NODE_ROWS = "id > 0";
 
     /** See {@link #newHolder}. */
-    private static final String EARLIER_RELEASES = "substr(holder::text, 15, 1) <> '8'";
+    private static final String WITHOUT_TAILS = "substr(holder::text, 15, 1) <> '8'";
+
+    private static final String WITHOUT_REQUESTS = "substr(holder::text, 20, 1) IN ('8', '9', 'a', 'b')";
 
     /** Node ids are random, because a sequence would repeat them after a restore or after logical replication. */
     private static final long MIN_NODE_ID = 1 << 24;
@@ -86,12 +89,15 @@ public final class WriterLease {
     }
 
     /**
-     * Returns a random UUID of version 8, which shows that its process supports table version 3. Earlier releases use
-     * version 4. A column for this purpose would need a migration before the first rolling upgrade.
+     * Returns a random UUID that shows which formats its process supports. The UUID version 8 instead of 4 stands for
+     * table version 3, and the variant digit {@code c} instead of a standard one for table version 4. A column for this
+     * purpose would need a migration before the first rolling upgrade.
      */
     public static UUID newHolder() {
         var random = UUID.randomUUID();
-        return new UUID((random.getMostSignificantBits() & ~0xF000L) | 0x8000L, random.getLeastSignificantBits());
+        return new UUID(
+                (random.getMostSignificantBits() & ~0xF000L) | 0x8000L,
+                (random.getLeastSignificantBits() & ~(0xFL << 60)) | (0xCL << 60));
     }
 
     public UUID holder() {
@@ -154,14 +160,16 @@ public final class WriterLease {
     }
 
     /**
-     * Revokes the leases of earlier releases, after waiting until their processes have been silent for a whole lease.
+     * Revokes the leases of releases that lack a format, after waiting until their processes have been silent for a
+     * whole lease.
      *
      * @throws JournalException if one of them is alive
      */
-    public static void evictEarlierReleases(DatabaseConnection connection, Duration duration) throws SQLException {
+    public static void evictEarlierReleases(DatabaseConnection connection, TableFormat format, Duration duration)
+            throws SQLException {
         new CompetingWriters(
                         connection,
-                        EARLIER_RELEASES,
+                        format.hasRequests() ? WITHOUT_REQUESTS : WITHOUT_TAILS,
                         "can't be upgraded while an earlier release of Casty uses it",
                         "Upgrade or stop every such process, and try again")
                 .awaitAbsence(duration);

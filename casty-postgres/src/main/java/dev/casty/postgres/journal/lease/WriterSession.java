@@ -69,7 +69,12 @@ public final class WriterSession implements ConnectionHolder {
     }
 
     private BatchWrite.Outcome write(List<EntryRun> runs, SideRows rows, LoadBatch loads) throws SQLException {
-        if (fastPath.execute(runs, rows, lease.nextBatch(), loads.takeQuery(connection.format()))) {
+        if (rows.hasRequests() && !TableFormat.hasRequestTable(connection)) {
+            connection.requestTable().recheck(connection);
+            throw new SQLException(
+                    "the id of its request needs table version 4, which the tables have lost in a restore", "0A000");
+        }
+        if (fastPath.execute(runs, rows, lease.nextBatch(), loads.takeQueries(connection.format()))) {
             loads.committed();
             return BatchWrite.Outcome.WRITTEN;
         }

@@ -16,6 +16,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Reads the states of as many keys as fit into a batch with one statement, plus further ones for large payloads. */
 public final class BatchStateRead implements Piggyback {
@@ -51,8 +53,8 @@ public final class BatchStateRead implements Piggyback {
         UNION ALL SELECT a.sequence, 1, a.tail_snapshot, a.tail_entries, a.tail WHERE a.tail IS NOT NULL
         """;
 
-    private static final String READ_ENTRY_ROWS = READ.formatted(ROW_BYTES, TableFormat.ENTRY_ROWS.piecesColumn(), "");
-    private static final String READ_WITH_TAILS = READ.formatted(ROW_BYTES, TableFormat.TAILS.piecesColumn(), AND_TAIL);
+    private static final Function<TableFormat, String> STATEMENTS = TableFormat.cache(
+            format -> READ.formatted(ROW_BYTES, format.piecesColumn(), format.hasTails() ? AND_TAIL : ""));
 
     private static final String READ_PIECES =
             "SELECT payload FROM {entry} WHERE key = ? AND sequence = ? AND piece BETWEEN ? AND ? ORDER BY piece";
@@ -78,20 +80,27 @@ public final class BatchStateRead implements Piggyback {
 
     /** Returns the state of one key, whatever its size. */
     public static Stored one(DatabaseConnection connection, String key) throws SQLException {
-        return read(connection, List.of(key), Long.MAX_VALUE).getFirst();
+        return read(connection, List.of(key), Long.MAX_VALUE, List.of()).getFirst();
     }
 
     /** Returns the states of the first keys, in their order: as many as fit into a batch, but at least one. */
     public static List<Stored> leading(DatabaseConnection connection, List<String> keys) throws SQLException {
-        var states = keys.size() == 1 ? List.<Stored>of() : read(connection, keys, MAX_BYTES);
+        return leading(connection, keys, List.of());
+    }
+
+    /** Like the other method, and runs further queries in the same round trip. */
+    static List<Stored> leading(DatabaseConnection connection, List<String> keys, List<Piggyback> others)
+            throws SQLException {
+        var states = read(connection, keys, keys.size() == 1 ? Long.MAX_VALUE : MAX_BYTES, others);
         return states.isEmpty() ? List.of(one(connection, keys.getFirst())) : states;
     }
 
-    private static List<Stored> read(DatabaseConnection connection, List<String> keys, long maxBytes)
+    private static List<Stored> read(
+            DatabaseConnection connection, List<String> keys, long maxBytes, List<Piggyback> others)
             throws SQLException {
         var read = TableFormat.run(connection, format -> {
             var query = new BatchStateRead(format, keys, maxBytes);
-            connection.query(query);
+            connection.query(Stream.concat(Stream.of(query), others.stream()).toList());
             return query;
         });
         var states = new ArrayList<Stored>(read.complete);
@@ -106,7 +115,7 @@ public final class BatchStateRead implements Piggyback {
 
     @Override
     public String sql() {
-        return format == TableFormat.TAILS ? READ_WITH_TAILS : READ_ENTRY_ROWS;
+        return STATEMENTS.apply(format);
     }
 
     @Override

@@ -4,53 +4,108 @@ import dev.casty.journal.JournalException;
 import dev.casty.postgres.database.Piggyback;
 import dev.casty.postgres.database.TableFormat;
 import dev.casty.postgres.journal.query.RidingLoads.Load;
+import dev.casty.postgres.journal.request.RequestKey;
+import dev.casty.postgres.journal.request.RequestLookup;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The loads that ride with one batch of entries. They are sent once, and the readers get those that remain unanswered:
- * large states, and all loads of a batch that has failed. For the writer thread.
+ * large states and replies, and all loads of a batch that has failed. For the writer thread.
  */
 public final class LoadBatch {
     /** The commit waits for these reads, so they are bounded in number and in size. */
-    private static final int MAX_LOADS = 64;
+    private static final int MAX_STATES = 64;
 
-    private static final long MAX_BYTES = 128 << 10;
+    private static final long MAX_STATE_BYTES = 128 << 10;
+    private static final int MAX_REQUESTS = 256;
 
+    /** Holds no queries, because a reader may complete them with large results while the writer is stalled. */
     private final List<Load> loads;
+
+    private final List<Load> states = new ArrayList<>();
+    private final List<String> stateKeys = new ArrayList<>();
+    private final List<Load> requests = new ArrayList<>();
+    private final List<RequestKey> requestKeys = new ArrayList<>();
+    private final Set<String> actors = new HashSet<>();
+
     private boolean isSent;
+    private boolean isCommitted;
     private @Nullable BatchStateRead read;
-    private int answered;
+    private @Nullable RequestLookup lookup;
 
     public LoadBatch(List<Load> loads) {
-        this.loads = loads.stream().filter(Load::isWaiting).toList();
+        this.loads = loads;
+        loads.forEach(this::add);
     }
 
-    /** Returns the query to send with the batch, or null if there are no loads or they have been sent before. */
-    public @Nullable Piggyback takeQuery(TableFormat format) {
-        read = isSent || loads.isEmpty()
-                ? null
-                : new BatchStateRead(
-                        format, loads.stream().limit(MAX_LOADS).map(Load::key).toList(), MAX_BYTES);
+    private void add(Load load) {
+        var query = load.peek();
+        if (query != null) {
+            actors.add(query.key());
+        }
+        if (query instanceof StateQuery state && states.size() < MAX_STATES) {
+            states.add(load);
+            stateKeys.add(state.key());
+        } else if (query instanceof RequestQuery request && requests.size() < MAX_REQUESTS) {
+            requests.add(load);
+            requestKeys.add(request.requestKey());
+        }
+    }
+
+    /** Returns the number of actors that wait for these loads, each of which is likely to write next. */
+    public int actors() {
+        return actors.size();
+    }
+
+    /** Returns the queries to send with the batch, or none if they have been sent before. */
+    public List<Piggyback> takeQueries(TableFormat format) {
+        read = isSent || states.isEmpty() ? null : new BatchStateRead(format, stateKeys, MAX_STATE_BYTES);
+        lookup = isSent || requests.isEmpty() || !format.hasRequests() ? null : new RequestLookup(requestKeys);
         isSent = true;
-        return read;
+        isCommitted = false;
+        return Stream.<Piggyback>concat(Stream.ofNullable(read), Stream.ofNullable(lookup))
+                .toList();
     }
 
-    /** Accepts the result of the last query. A batch that isn't written may have reached outdated tables. */
+    /** Accepts the results of the last queries. A batch that isn't written may have reached outdated tables. */
     public void committed() {
-        answered = read == null ? 0 : read.completeStates();
+        isCommitted = true;
     }
 
     /** Completes the loads that have a result, and diverts the others. */
     public void finish(RidingLoads riding) {
-        var result = read;
-        for (int i = 0; result != null && i < answered; i++) {
+        if (isCommitted && read != null) {
+            completeStates(read);
+        }
+        if (isCommitted && lookup != null) {
+            completeRequests(lookup);
+        }
+        loads.forEach(riding::divert);
+    }
+
+    private void completeStates(BatchStateRead result) {
+        for (int i = 0; i < result.completeStates(); i++) {
             try {
-                loads.get(i).complete(result.state(i));
+                var state = result.state(i);
+                if (states.get(i).take() instanceof StateQuery query) {
+                    query.complete(state);
+                }
             } catch (JournalException e) {
                 // A reader finds the same damage, and reports it.
             }
         }
-        loads.forEach(riding::divert);
+    }
+
+    private void completeRequests(RequestLookup result) {
+        for (int i = 0; i < requests.size(); i++) {
+            if (result.isAnswered(requestKeys.get(i)) && requests.get(i).take() instanceof RequestQuery query) {
+                query.completeFrom(result);
+            }
+        }
     }
 }

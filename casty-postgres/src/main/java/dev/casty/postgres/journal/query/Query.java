@@ -4,6 +4,7 @@ import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalUnavailableException;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.SqlErrorKind;
+import dev.casty.postgres.journal.batch.EntryRun;
 import dev.casty.postgres.journal.lease.Generations;
 import dev.casty.postgres.journal.queue.QueuedTask;
 import java.sql.SQLException;
@@ -31,6 +32,11 @@ public abstract class Query<T> implements QueuedTask {
     }
 
     public abstract T execute(DatabaseConnection connection) throws SQLException;
+
+    /** Returns whether this query must wait while it is unknown if the run was committed. */
+    public boolean dependsOn(EntryRun run) {
+        return false;
+    }
 
     @Override
     public long bytes() {

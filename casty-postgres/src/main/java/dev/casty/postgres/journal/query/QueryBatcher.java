@@ -2,8 +2,11 @@ package dev.casty.postgres.journal.query;
 
 import dev.casty.journal.Obstacle;
 import dev.casty.postgres.database.DatabaseConnection;
+import dev.casty.postgres.database.Piggyback;
 import dev.casty.postgres.database.Reconnecting;
 import dev.casty.postgres.database.SqlErrorKind;
+import dev.casty.postgres.database.TableFormat;
+import dev.casty.postgres.journal.request.RequestLookup;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs queries on one connection, and combines those of the same kind into one statement. If the database refuses that
- * statement, the queries run one by one, so that only the one at fault fails. Not thread-safe.
+ * Runs queries on one connection, and combines those of the same kind into one statement. States and requests share a
+ * round trip. If the database refuses that, the queries run one by one, so that only the one at fault fails. Not thread-safe.
  */
 public final class QueryBatcher implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(QueryBatcher.class);
@@ -46,20 +49,48 @@ public final class QueryBatcher implements AutoCloseable {
      */
     public List<Query<?>> run(List<? extends Query<?>> queries) {
         var fences = new ArrayList<FenceQuery>();
-        var states = new ArrayList<StateQuery>();
+        var reads = new ArrayList<ActorQuery<?>>();
         var others = new ArrayList<Query<?>>();
         for (var each : queries) {
             switch (each) {
                 case FenceQuery fence -> fences.add(fence);
-                case StateQuery state -> states.add(state);
+                case ActorQuery<?> read -> reads.add(read);
                 default -> others.add(each);
             }
         }
         var retries = new ArrayList<Query<?>>();
         run(fences, connection -> FenceQuery.runAll(connection, fences), retries);
-        run(states, connection -> retries.addAll(StateQuery.runLeading(connection, states)), retries);
+        run(reads, connection -> read(connection, reads, retries, others), retries);
         others.forEach(each -> run(List.of(each), each::run, retries));
         return retries;
+    }
+
+    /** Adds the states that didn't fit to {@code later}, and the requests that need a statement each to {@code alone}. */
+    private static void read(
+            DatabaseConnection connection, List<ActorQuery<?>> reads, List<Query<?>> later, List<Query<?>> alone)
+            throws SQLException {
+        var states = new ArrayList<StateQuery>();
+        var requests = new ArrayList<RequestQuery>();
+        for (var each : reads) {
+            switch (each) {
+                case StateQuery state -> states.add(state);
+                case RequestQuery request -> requests.add(request);
+            }
+        }
+        var lookup = new RequestLookup(
+                requests.stream().map(RequestQuery::requestKey).toList());
+        List<Piggyback> lookups =
+                !requests.isEmpty() && TableFormat.hasRequestTable(connection) ? List.of(lookup) : List.of();
+        if (!states.isEmpty()) {
+            later.addAll(StateQuery.runLeading(connection, states, lookups));
+        } else if (!lookups.isEmpty()) {
+            connection.query(lookups);
+        }
+        for (var each : requests) {
+            if (!each.completeFrom(lookup)) {
+                alone.add(each);
+            }
+        }
     }
 
     private void run(List<? extends Query<?>> queries, Statement statement, List<Query<?>> retries) {

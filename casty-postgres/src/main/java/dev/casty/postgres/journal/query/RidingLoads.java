@@ -1,6 +1,5 @@
 package dev.casty.postgres.journal.query;
 
-import dev.casty.journal.Stored;
 import dev.casty.postgres.journal.queue.QueuedTask;
 import dev.casty.postgres.journal.queue.TaskQueue;
 import dev.casty.postgres.journal.queue.Threads;
@@ -9,8 +8,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The loads that wait to share the round trip of a commit, which saves each group of them a transaction of its own.
- * Thread-safe.
+ * The loads of states and requests that wait to share the round trip of a commit, which saves each group of them a
+ * transaction of its own. Thread-safe.
  *
  * <p>A load must not depend on the entries of other keys, which may wait for a lock or a standby. A watchdog therefore
  * passes it to the readers if the writer hasn't answered in time, whether or not the writer has sent it already.
@@ -24,33 +23,21 @@ public final class RidingLoads implements AutoCloseable {
 
     /** A load that is answered either by the writer or by the readers, whichever takes it first. */
     public static final class Load implements QueuedTask {
-        private final String key;
-
         /** Null once it has been taken, so that no queue retains the result. */
-        private final AtomicReference<@Nullable StateQuery> query;
+        private final AtomicReference<@Nullable ActorQuery<?>> query;
 
-        private Load(StateQuery query) {
-            key = query.key();
+        private Load(ActorQuery<?> query) {
             this.query = new AtomicReference<>(query);
         }
 
-        String key() {
-            return key;
-        }
-
-        boolean isWaiting() {
-            return query.get() != null;
-        }
-
-        void complete(Stored state) {
-            var taken = take();
-            if (taken != null) {
-                taken.complete(state);
-            }
+        /** Returns the query, or null if it has been taken. */
+        @Nullable
+        ActorQuery<?> peek() {
+            return query.get();
         }
 
         @Nullable
-        StateQuery take() {
+        ActorQuery<?> take() {
             return query.getAndSet(null);
         }
 
@@ -67,8 +54,8 @@ public final class RidingLoads implements AutoCloseable {
         watchdog.start();
     }
 
-    /** Returns the task for the writer's queue. The key must have no pending entry. */
-    public Load add(StateQuery query) {
+    /** Returns the task for the writer's queue. The key of a state must have no pending entry. */
+    public Load add(ActorQuery<?> query) {
         var load = new Load(query);
         watched.submit(load);
         return load;

@@ -1,0 +1,135 @@
+package dev.casty.postgres.journal;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.casty.journal.WakeTime;
+import dev.casty.postgres.database.RequestTableWatch;
+import dev.casty.postgres.database.TableFormat;
+import dev.casty.postgres.journal.batch.EntryRun;
+import dev.casty.postgres.journal.queue.Threads;
+import dev.casty.postgres.journal.request.RequestPages;
+import dev.casty.postgres.journal.request.RequestPages.NextExpiry;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Deletes the requests that have expired by both the runtime's clock and the database's, in small steps on the read
+ * connections. Thread-safe.
+ *
+ * <p>It remembers the next expiry time, and contacts the database only once that has come. Each search starts there,
+ * which skips the dead index entries of earlier steps. Once a minute it searches from the beginning, for the rows of
+ * other processes and of commits whose outcome was unknown.
+ */
+final class RequestPurger implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(RequestPurger.class);
+
+    /** How often the clock is read. Rows that expire in between are deleted together. */
+    private static final long TICK_MILLIS = 500;
+
+    private static final long SEARCH_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private final Maintenance maintenance;
+    private final RequestTableWatch table;
+
+    /** The earliest expiry time of the rows that this process has written since the last tick. */
+    private final AtomicLong written = new AtomicLong(WakeTime.NEVER);
+
+    private final AtomicReference<@Nullable LongSupplier> clock = new AtomicReference<>();
+    private final CountDownLatch closed = new CountDownLatch(1);
+
+    // Confined to the purger's thread.
+    private long nextMillis = WakeTime.NEVER;
+    private long nextSearchNanos = System.nanoTime();
+    private boolean hasFailed;
+
+    /** How far the database's clock was ahead of the monotonic one at the last step. */
+    private long databaseOffsetMillis;
+
+    RequestPurger(Maintenance maintenance, RequestTableWatch table) {
+        this.maintenance = maintenance;
+        this.table = table;
+    }
+
+    /** Starts the thread, or gives it another clock. */
+    void start(LongSupplier expiredUpToMillis) {
+        if (clock.getAndSet(expiredUpToMillis) == null) {
+            Thread.ofPlatform().name("casty-postgres-request-purger").daemon().start(this::run);
+        }
+    }
+
+    /** Notes the expiry times in a batch. */
+    void written(List<EntryRun> runs) {
+        long earliest = WakeTime.NEVER;
+        for (var run : runs) {
+            for (var each : run.requests()) {
+                earliest = Math.min(earliest, each.expiresMillis());
+            }
+        }
+        written.accumulateAndGet(earliest, Math::min);
+    }
+
+    private void run() {
+        do {
+            try {
+                if (table.exists()) {
+                    tick();
+                }
+            } catch (RuntimeException e) {
+                hasFailed = true;
+                nextSearchNanos = System.nanoTime() + SEARCH_INTERVAL_NANOS;
+                if (isOpen()) {
+                    LOG.warn(
+                            "Deleting expired request ids failed, and will be retried in a minute: {}. They stay known"
+                                    + " until then. Check the database if this repeats",
+                            e.getMessage());
+                }
+            }
+        } while (!Threads.await(closed, TICK_MILLIS));
+    }
+
+    private void tick() {
+        long writtenMillis = written.getAndSet(WakeTime.NEVER);
+        if (System.nanoTime() - nextSearchNanos >= 0) {
+            nextSearchNanos = System.nanoTime() + SEARCH_INTERVAL_NANOS;
+            hasFailed = false;
+            findNext(0);
+        }
+        nextMillis = Math.min(nextMillis, writtenMillis);
+        long upToMillis = Math.min(requireNonNull(clock.get()).getAsLong(), monotonicMillis() + databaseOffsetMillis);
+        for (boolean hasDeleted = !hasFailed; hasDeleted && nextMillis <= upToMillis && isOpen(); ) {
+            long fromMillis = nextMillis;
+            hasDeleted = maintenance.await(connection -> TableFormat.hasRequestTable(connection)
+                    && RequestPages.deleteExpired(connection, fromMillis, upToMillis) > 0);
+            findNext(fromMillis);
+        }
+    }
+
+    private void findNext(long fromMillis) {
+        var next = maintenance.await(connection -> TableFormat.hasRequestTable(connection)
+                ? RequestPages.nextExpiry(connection, fromMillis)
+                : new NextExpiry(WakeTime.NEVER, System.currentTimeMillis()));
+        nextMillis = next.millis();
+        databaseOffsetMillis = next.nowMillis() - monotonicMillis();
+    }
+
+    private static long monotonicMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
+    private boolean isOpen() {
+        return closed.getCount() > 0;
+    }
+
+    /** Stops after the current step, which the readers complete when they are closed. */
+    @Override
+    public void close() {
+        closed.countDown();
+    }
+}
