@@ -4,7 +4,6 @@ import dev.casty.codec.Key;
 import dev.casty.codec.Packer;
 import dev.casty.runtime.durable.signature.JoinedSignatures;
 import dev.casty.runtime.durable.signature.Signatures;
-import dev.casty.spi.StateType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -73,10 +72,6 @@ public final class EntryWriter {
             out.packMapHeader(parts.count());
             parts.write(out);
         });
-    }
-
-    public static byte[] write(StateType<?> type, StateDelta delta, StateEncoder encoder) {
-        return write(StateSchema.of(type), type.version(), delta, encoder);
     }
 
     /** Encodes an entry for a state of the given version. */

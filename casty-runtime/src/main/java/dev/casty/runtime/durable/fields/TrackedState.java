@@ -1,0 +1,188 @@
+package dev.casty.runtime.durable.fields;
+
+import dev.casty.Behavior;
+import dev.casty.StateException;
+import dev.casty.codec.Key;
+import dev.casty.codec.Packer;
+import dev.casty.codec.Surroundings;
+import dev.casty.journal.QueryableState;
+import dev.casty.runtime.durable.format.EntryWriter;
+import dev.casty.runtime.durable.format.FieldChange;
+import dev.casty.runtime.durable.format.PartChanges;
+import dev.casty.runtime.durable.format.StateDelta;
+import dev.casty.runtime.durable.format.StateEncoder;
+import dev.casty.runtime.durable.format.StateSchema;
+import dev.casty.runtime.durable.json.JsonState;
+import dev.casty.runtime.durable.parts.StateParts;
+import dev.casty.runtime.durable.signature.Signatures;
+import dev.casty.runtime.durable.tracked.EditRecorder;
+import dev.casty.spi.Restored;
+import dev.casty.spi.StateType;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the journal has of one actor, or is about to get. {@link StateLoader} fills it, {@link ChangeDetector} advances
+ * it after each handler, and {@link StateSnapshots} encodes all of it. Confined to the actor's thread, except for its
+ * schema and {@link #encode}.
+ *
+ * @param <A> the actor's class
+ */
+final class TrackedState<A> implements StateSchema {
+    static final byte[] NO_BEHAVIORS = {(byte) 0x90};
+
+    final StateType<A> type;
+    final StateEncoder encoder;
+    final EditRecorder recorder = new EditRecorder();
+    final List<FieldTracker<A>> fields;
+
+    /** Present only if the class has a view. */
+    final @Nullable ViewRowTracker<A> row;
+
+    /** The encoded behavior stack. */
+    byte[] behaviors = NO_BEHAVIORS;
+
+    String storedBehaviorSignature = Signatures.UNKNOWN;
+
+    boolean isTypeStored;
+    boolean namesClass;
+
+    /** Whether a field that was added to the class has an initial value that the journal must get. */
+    boolean hasUnstoredValue;
+
+    /** Present only for a versioned state, from loading until the journal has it in the class's version. */
+    @Nullable
+    StateMigration migration;
+
+    /** Present while the state is written in an earlier version. */
+    @Nullable
+    StateReversion<A> reversion;
+
+    UnknownData unknown = UnknownData.NONE;
+
+    /** Whether {@link #unknown} has changed, which only a snapshot can store. */
+    boolean isUnknownUnwritten;
+
+    /** Created on first use. */
+    @Nullable
+    StateParts parts;
+
+    /** Present only if handlers can be rolled back in place. */
+    @Nullable
+    FieldBaselines<A> baselines;
+
+    TrackedState(StateType<A> type, Surroundings surroundings) {
+        this.type = type;
+        encoder = new StateEncoder(surroundings);
+        fields = new ArrayList<>(type.size());
+        for (int field = 0; field < type.size(); field++) {
+            fields.add(FieldTracker.of(type, field, encoder, recorder));
+        }
+        var view = type.view();
+        row = view == null ? null : new ViewRowTracker<>(view);
+        migration = type.version() > 1 ? new StateMigration(type, encoder) : null;
+    }
+
+    /** Returns the parts, creating them if necessary. */
+    StateParts parts() {
+        var known = parts;
+        if (known == null) {
+            known = new StateParts();
+            parts = known;
+        }
+        return known;
+    }
+
+    /** Whether the entries are a tombstone. */
+    boolean isDeleted() {
+        return parts != null && parts.isDeleted();
+    }
+
+    /** Whether the next entry with fields must be a snapshot, because the journal has an older version of them. */
+    boolean isMigrated() {
+        return migration != null && migration.needsSnapshot();
+    }
+
+    /** Returns the source of the state for SQL queries, or null if the class is not queryable. */
+    @Nullable
+    Supplier<QueryableState> queryable(A actor) {
+        return type.queryable() == null
+                ? null
+                : () -> JsonState.of(
+                        type, field -> fields.get(field).valueUpTo(JsonState.MAX_FIELD_BYTES, actor), behaviors);
+    }
+
+    // ---- behaviors
+
+    List<Restored<?>> readBehaviors(A actor, byte[] stack, String signature) {
+        var restored = new ArrayList<Restored<?>>();
+        var in = encoder.reader(stack);
+        try {
+            Signatures.requireReadable(signature, type.behaviorSignature());
+            for (int left = in.unpackArrayHeader(); left > 0; left--) {
+                restored.add(type.readBehavior(actor, in));
+            }
+        } catch (RuntimeException e) { // from a codec, or from the constructor of a behavior
+            throw new StateException(
+                    "a behavior of " + type.name() + " can't be restored: " + FieldTracker.reason(e), e);
+        }
+        return restored;
+    }
+
+    byte[] encodeBehaviors(List<Behavior> stack) {
+        return encoder.encode(out -> write(stack, out));
+    }
+
+    /** Returns null if the journal has this stack. */
+    byte @Nullable [] encodeIfChanged(List<Behavior> stack) {
+        return stack.isEmpty() && Arrays.equals(behaviors, NO_BEHAVIORS)
+                ? null
+                : encoder.encodeIfChanged(out -> write(stack, out), behaviors);
+    }
+
+    private void write(List<Behavior> stack, Packer out) {
+        out.packArrayHeader(stack.size());
+        stack.forEach(each -> type.writeBehavior(each, out));
+    }
+
+    // ---- entries
+
+    /** Encodes an entry in the class's version. */
+    byte[] encode(StateDelta delta) {
+        return EntryWriter.write(this, type.version(), delta, encoder);
+    }
+
+    /** Encodes an entry that has only parts. */
+    byte[] encodeParts(boolean hasType, @Nullable PartChanges changes) {
+        var delta = new StateDelta(new FieldChange[fields.size()], null, hasType, false, changes);
+        return EntryWriter.write(this, type.revertsTo(), delta, encoder);
+    }
+
+    @Override
+    public String name() {
+        return type.name();
+    }
+
+    @Override
+    public Key key(int field) {
+        return type.key(field);
+    }
+
+    @Override
+    public String signature(int field) {
+        return type.signature(field);
+    }
+
+    @Override
+    public String behaviorSignature() {
+        return type.behaviorSignature();
+    }
+
+    @Override
+    public boolean isCustom() {
+        return type.numberOf(StateType.CUSTOM) >= 0;
+    }
+}
