@@ -56,6 +56,10 @@ module dev.casty {
             dev.casty.cluster;
     exports dev.casty.runtime.storage to
             dev.casty.cluster;
+    exports dev.casty.runtime.storage.commit to
+            dev.casty.cluster,
+            dev.casty.postgres,
+            dev.casty.testkit;
     exports dev.casty.runtime.storage.file.offline to
             dev.casty.journal.tool;
     exports dev.casty.runtime.storage.journal to

@@ -67,6 +67,7 @@ class ArchitectureTest {
             "dev.casty.runtime.actor.host",
             "dev.casty.runtime.durable.effects.outbox.ReplyReleases", // for a constant, which the compiler inlines
             "dev.casty.runtime.durable.layout",
+            "dev.casty.runtime.storage.commit",
             "dev.casty.runtime.storage.request",
             "dev.casty.runtime.storage.readmodel",
             "dev.casty.runtime.durable.spec",

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.journal.Claim;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.OpenSharedJournal;
+import dev.casty.runtime.storage.commit.Commit;
+import dev.casty.runtime.storage.commit.CommitEntry;
+import dev.casty.runtime.storage.commit.EntryContent;
+import dev.casty.runtime.storage.readmodel.Attachments;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -87,6 +91,36 @@ class BatchingTest {
             assertThat(List.of("/new", "/blocked", "/old"))
                     .map(key -> node.read(key).entries().size())
                     .containsExactly(1, 3, 1);
+        }
+    }
+
+    private static CommitEntry entry(Claim claim, String key, long sequence) {
+        var content = new EntryContent.Sealed(new byte[1], null, Attachments.NONE);
+        return new CommitEntry(claim, key, sequence, Kind.CHANGE, content);
+    }
+
+    private CompletableFuture<Void> commit(CommitEntry... entries) {
+        return FutureReceipt.of(receipt -> new Commit(List.of(entries), receipt).submitTo(node));
+    }
+
+    @Test
+    void aJointCommitIsWrittenOrRefusedAsAWhole() throws SQLException {
+        sql.run("ALTER TABLE $.casty_actor ADD CHECK (key <> '/forbidden')");
+        try (var lock = blockWriter()) {
+            var written = List.of(change(CLAIM, "/a", 1), commit(entry(CLAIM, "/b", 1), entry(CLAIM, "/old", 2)));
+            var refused = List.of(
+                    commit(entry(CLAIM, "/c", 1), entry(CLAIM, "/gap", 2)),
+                    commit(entry(CLAIM, "/d", 1), entry(new Claim(2, 1), "/unfenced", 1)),
+                    commit(entry(CLAIM, "/e", 1), entry(CLAIM, "/forbidden", 1), entry(CLAIM, "/f", 1)),
+                    commit(entry(CLAIM, "/g", 1), entry(CLAIM, "/f", 2)),
+                    commit(entry(CLAIM, "/h", 1), entry(CLAIM, "/invalid", 0)));
+            lock.rollback();
+
+            written.forEach(CompletableFuture::join);
+            assertThat(refused).allSatisfy(each -> assertThat(each).failsWithin(Eventually.LIMIT));
+            assertThat(refused).allMatch(CompletableFuture::isCompletedExceptionally);
+            assertThat(node.keys()).containsExactlyInAnyOrder("/blocked", "/old", "/a", "/b");
+            assertThat(node.read("/old").sequence()).isEqualTo(2);
         }
     }
 }

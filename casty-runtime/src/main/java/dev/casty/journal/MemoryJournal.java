@@ -1,6 +1,9 @@
 package dev.casty.journal;
 
+import dev.casty.runtime.storage.commit.Commit;
+import dev.casty.runtime.storage.commit.CommitJournal;
 import dev.casty.runtime.storage.file.index.DueTimeHeap;
+import dev.casty.runtime.storage.readmodel.LogRecord;
 import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.MemoryLog;
 import dev.casty.runtime.storage.readmodel.ReadModels;
@@ -65,7 +68,7 @@ public final class MemoryJournal implements Journal {
     }
 
     /** Returns false without storing the entry if its sequence number does not follow the previous one. */
-    private synchronized boolean append(String key, long sequence, Entry entry, Receipt receipt) {
+    private synchronized boolean append(String key, long sequence, Entry entry, List<LogRecord> events) {
         var known = kept.get(key);
         if (sequence == 1 && known != null && known.entries.isEmpty()) {
             kept.remove(key);
@@ -81,7 +84,7 @@ public final class MemoryJournal implements Journal {
             kept.put(key, known);
         }
         known.sequence = sequence;
-        log.append(receipt);
+        log.append(events);
         dueTimes.set(known, WakeTime.of(entry.payload()));
         if (entry.kind() != Entry.Kind.CHANGE) {
             known.entries.clear();
@@ -127,7 +130,7 @@ public final class MemoryJournal implements Journal {
         open = false;
     }
 
-    private final class Opened implements OpenJournal, ReadModels {
+    private final class Opened implements CommitJournal, ReadModels {
         private volatile boolean closed;
 
         @Override
@@ -136,13 +139,20 @@ public final class MemoryJournal implements Journal {
         }
 
         @Override
-        public void append(String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
+        public void commit(Commit commit) {
+            var entry = commit.singleEntryOrRefuse(this);
+            if (entry == null) {
+                return;
+            }
+            var receipt = commit.receipt();
+            var stored = new Entry(entry.kind(), entry.content().finish());
+            var events = entry.content().attachments().events();
             if (closed) {
                 receipt.failed(new JournalException("the journal is closed"));
-            } else if (MemoryJournal.this.append(key, sequence, new Entry(kind, payload), receipt)) {
+            } else if (MemoryJournal.this.append(entry.key(), entry.sequence(), stored, events)) {
                 receipt.safe();
             } else {
-                receipt.failed(new JournalException("entry " + sequence + " of " + key
+                receipt.failed(new JournalException("entry " + entry.sequence() + " of " + entry.key()
                         + " does not follow the previous entry: an earlier write was rejected, or another"
                         + " writer uses this key"));
             }

@@ -11,6 +11,9 @@ import dev.casty.journal.SharedJournal;
 import dev.casty.journal.Stored;
 import dev.casty.journal.SupersededException;
 import dev.casty.journal.WakeTime;
+import dev.casty.runtime.storage.commit.Commit;
+import dev.casty.runtime.storage.commit.CommitEntry;
+import dev.casty.runtime.storage.commit.SharedCommitJournal;
 import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.MemoryLog;
 import dev.casty.runtime.storage.readmodel.ReadModels;
@@ -145,9 +148,23 @@ public final class SharedMemoryJournal implements SharedJournal {
         return tokens.merge(range, token, Math::max);
     }
 
-    /** Appends the entry and returns null, or returns the reason for rejecting it. */
-    private synchronized @Nullable JournalException append(
-            @Nullable Claim claim, String key, long sequence, Entry entry, Receipt receipt) {
+    /** Appends all entries and returns null, or appends none and returns the reason. */
+    private synchronized @Nullable JournalException append(List<CommitEntry> entries) {
+        for (var each : entries) {
+            var rejection = rejection(each.claim(), each.key(), each.sequence());
+            if (rejection != null) {
+                return rejection;
+            }
+        }
+        for (var each : entries) {
+            var entry = new Entry(each.kind(), each.content().finish());
+            rows.computeIfAbsent(each.key(), Row::new).add(each.claim(), each.sequence(), entry);
+            log.append(each.content().attachments().events());
+        }
+        return null;
+    }
+
+    private @Nullable JournalException rejection(@Nullable Claim claim, String key, long sequence) {
         if (claim != null && claim.token() != tokens.getOrDefault(claim.range(), Long.MIN_VALUE)) {
             return new SupersededException("entry " + sequence + " of " + key + " has the token " + claim.token()
                     + ", but its range " + claim.range() + " is fenced with " + tokens.get(claim.range()));
@@ -161,8 +178,6 @@ public final class SharedMemoryJournal implements SharedJournal {
             return new JournalException("entry " + sequence + " of " + key + " does not follow the last one, "
                     + row.sequence + ": an earlier entry was rejected, or another writer has used this key");
         }
-        row.add(claim, sequence, entry);
-        log.append(receipt);
         return null;
     }
 
@@ -192,7 +207,7 @@ public final class SharedMemoryJournal implements SharedJournal {
         onClose.run();
     }
 
-    private final class Opened implements OpenSharedJournal, ReadModels {
+    private final class Opened implements SharedCommitJournal, ReadModels {
         private final Runnable onClose;
         private volatile boolean closed;
 
@@ -216,23 +231,14 @@ public final class SharedMemoryJournal implements SharedJournal {
         }
 
         @Override
-        public void append(String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
-            append(null, key, sequence, new Entry(kind, payload), receipt);
-        }
-
-        @Override
-        public void append(Claim claim, String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
-            append(claim, key, sequence, new Entry(kind, payload), receipt);
-        }
-
-        private void append(@Nullable Claim claim, String key, long sequence, Entry entry, Receipt receipt) {
-            var rejection = closed
-                    ? new JournalException("the journal is closed")
-                    : SharedMemoryJournal.this.append(claim, key, sequence, entry, receipt);
+        public void commit(Commit commit) {
+            var entries = commit.sealed().entries();
+            var rejection =
+                    closed ? new JournalException("the journal is closed") : SharedMemoryJournal.this.append(entries);
             if (rejection == null) {
-                receipt.safe();
+                commit.receipt().safe();
             } else {
-                receipt.failed(rejection);
+                commit.receipt().failed(rejection);
             }
         }
 

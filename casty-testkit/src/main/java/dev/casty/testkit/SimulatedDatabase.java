@@ -1,8 +1,6 @@
 package dev.casty.testkit;
 
-import dev.casty.journal.Claim;
 import dev.casty.journal.Due;
-import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalUnavailableException;
 import dev.casty.journal.OpenJournal;
@@ -10,7 +8,8 @@ import dev.casty.journal.OpenSharedJournal;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.SharedJournal;
 import dev.casty.journal.Stored;
-import dev.casty.runtime.storage.readmodel.Attachments;
+import dev.casty.runtime.storage.commit.Commit;
+import dev.casty.runtime.storage.commit.SharedCommitJournal;
 import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.ReadModels;
 import dev.casty.testkit.scheduler.SimulationScheduler;
@@ -153,8 +152,7 @@ final class SimulatedDatabase {
         });
     }
 
-    private record Acknowledgement(CompletableFuture<Boolean> result, Attachments attachments)
-            implements Receipt, Attachments.Carrier {
+    private record Acknowledgement(CompletableFuture<Boolean> result) implements Receipt {
         @Override
         public void safe() {
             result.complete(true);
@@ -166,7 +164,7 @@ final class SimulatedDatabase {
         }
     }
 
-    private final class Connection implements OpenSharedJournal, ReadModels {
+    private final class Connection implements SharedCommitJournal, ReadModels {
         private final int node;
         private final OpenSharedJournal delegate;
         /** A node learns of a new generation from the first answer in it, as if it had to reconnect. */
@@ -206,9 +204,12 @@ final class SimulatedDatabase {
             return response;
         }
 
-        private void write(Consumer<Receipt> request, Receipt receipt) {
+        @Override
+        public void commit(Commit commit) {
+            var sent = commit.sealed();
+            var receipt = commit.receipt();
             CompletableFuture<Boolean> written =
-                    call(result -> request.accept(new Acknowledgement(result, Attachments.of(receipt))));
+                    call(result -> sent.withReceipt(new Acknowledgement(result)).submitTo(delegate));
             var unused = written.whenComplete((ignored, failure) -> {
                 if (failure instanceof JournalException cause) {
                     receipt.failed(cause);
@@ -231,16 +232,6 @@ final class SimulatedDatabase {
         @Override
         public CompletableFuture<Long> fence(int range, long token) {
             return call(result -> forward(delegate.fence(range, token), result));
-        }
-
-        @Override
-        public void append(String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
-            write(callback -> delegate.append(key, sequence, kind, payload, callback), receipt);
-        }
-
-        @Override
-        public void append(Claim claim, String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
-            write(callback -> delegate.append(claim, key, sequence, kind, payload, callback), receipt);
         }
 
         @Override

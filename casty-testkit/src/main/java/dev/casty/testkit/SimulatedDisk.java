@@ -1,6 +1,5 @@
 package dev.casty.testkit;
 
-import dev.casty.journal.Draft;
 import dev.casty.journal.Due;
 import dev.casty.journal.Entry;
 import dev.casty.journal.Journal;
@@ -12,8 +11,9 @@ import dev.casty.journal.OpenSharedJournal;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.SharedJournal;
 import dev.casty.journal.Stored;
+import dev.casty.runtime.storage.commit.Commit;
+import dev.casty.runtime.storage.commit.CommitJournal;
 import dev.casty.runtime.storage.journal.ForwardingJournal;
-import dev.casty.runtime.storage.readmodel.Attachments;
 import dev.casty.testkit.scheduler.SimulationScheduler;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -98,7 +98,7 @@ final class SimulatedDisk implements Journal {
         return new SimulatedDisk(scheduler, copy);
     }
 
-    private record LostReceipt(Attachments attachments) implements Receipt, Attachments.Carrier {
+    private static final class LostReceipt implements Receipt {
         @Override
         public void safe() {}
 
@@ -148,7 +148,7 @@ final class SimulatedDisk implements Journal {
         return opening;
     }
 
-    private final class Opened extends ForwardingJournal {
+    private final class Opened extends ForwardingJournal implements CommitJournal {
         private final OpenJournal journal;
         /** The time at which the last pending write completes. Writes complete in order. */
         private long idleAt;
@@ -167,44 +167,23 @@ final class SimulatedDisk implements Journal {
 
         @Override
         public void append(String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
-            if (full) {
-                receipt.failed(new JournalFullException("the disk has no space for an entry of " + key, null));
-            } else {
-                whenIdle(scheduler.between(minLatencyNanos, maxLatencyNanos), () -> {
-                    if (mayWrite()) {
-                        journal.append(
-                                key,
-                                sequence,
-                                kind,
-                                payload,
-                                hasStalled() ? new LostReceipt(Attachments.of(receipt)) : receipt);
-                    }
-                });
-            }
+            CommitJournal.super.append(key, sequence, kind, payload, receipt);
         }
 
-        /** Passes the draft on unserialized, so that later changes can be coalesced into it while it waits. */
+        /** Leaves drafts unfinished, so that later changes can be coalesced into them while they wait. */
         @Override
-        public void append(String key, long sequence, Draft change) {
+        public void commit(Commit commit) {
             if (full) {
-                change.failed(new JournalFullException("the disk has no space for an entry of " + key, null));
-            } else {
-                whenIdle(scheduler.between(minLatencyNanos, maxLatencyNanos), () -> {
-                    if (!mayWrite()) {
-                        return;
-                    }
-                    if (hasStalled()) {
-                        journal.append(
-                                key,
-                                sequence,
-                                Entry.Kind.CHANGE,
-                                change.finish(),
-                                new LostReceipt(Attachments.of(change)));
-                    } else {
-                        journal.append(key, sequence, change);
-                    }
-                });
+                var key = commit.entries().getFirst().key();
+                commit.receipt().failed(new JournalFullException("the disk has no space for an entry of " + key, null));
+                return;
             }
+            whenIdle(scheduler.between(minLatencyNanos, maxLatencyNanos), () -> {
+                if (mayWrite()) {
+                    var written = hasStalled() ? commit.sealed().withReceipt(new LostReceipt()) : commit;
+                    written.submitTo(journal);
+                }
+            });
         }
 
         private boolean mayWrite() {

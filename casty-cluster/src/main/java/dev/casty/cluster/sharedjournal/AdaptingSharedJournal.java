@@ -1,21 +1,18 @@
 package dev.casty.cluster.sharedjournal;
 
-import dev.casty.journal.Claim;
-import dev.casty.journal.Draft;
 import dev.casty.journal.Due;
-import dev.casty.journal.Entry;
 import dev.casty.journal.OpenSharedJournal;
-import dev.casty.journal.Receipt;
 import dev.casty.journal.SharedJournal;
 import dev.casty.runtime.durable.layout.AdaptingJournal;
 import dev.casty.runtime.durable.layout.JournalLayout;
 import dev.casty.runtime.durable.layout.Layout;
+import dev.casty.runtime.storage.commit.SharedCommitJournal;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** An {@link AdaptingJournal} for a node of a cluster. Fencing is the same in both layouts. */
-final class AdaptingSharedJournal extends AdaptingJournal implements OpenSharedJournal {
+final class AdaptingSharedJournal extends AdaptingJournal implements SharedCommitJournal {
     private final OpenSharedJournal journal;
 
     private AdaptingSharedJournal(OpenSharedJournal journal, JournalLayout layout) {
@@ -38,18 +35,6 @@ final class AdaptingSharedJournal extends AdaptingJournal implements OpenSharedJ
     @Override
     public CompletableFuture<Long> fence(int range, long token) {
         return journal.fence(range, token);
-    }
-
-    @Override
-    public void append(Claim claim, String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
-        var place = placeOf(key, sequence);
-        journal.append(claim, place.key(), place.sequence(), kind, place.convert(kind, payload), receipt);
-    }
-
-    @Override
-    public void append(Claim claim, String key, long sequence, Draft change) {
-        var place = placeOf(key, sequence);
-        journal.append(claim, place.key(), place.sequence(), place.convert(change));
     }
 
     /** Nodes list only the ranges of singletons, which are always in a cluster's layout. */

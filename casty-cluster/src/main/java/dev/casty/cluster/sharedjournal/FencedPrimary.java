@@ -6,19 +6,21 @@ import dev.casty.cluster.shard.ShardPrimary;
 import dev.casty.cluster.shard.StateUnavailableException;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.journal.Claim;
-import dev.casty.journal.Draft;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalUnavailableException;
-import dev.casty.journal.QueryableState;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
 import dev.casty.journal.SupersededException;
 import dev.casty.journal.WakeTime;
+import dev.casty.runtime.storage.commit.Commit;
+import dev.casty.runtime.storage.commit.CommitEntry;
+import dev.casty.runtime.storage.commit.EntryContent;
 import dev.casty.runtime.storage.readmodel.Attachments;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +45,7 @@ public final class FencedPrimary implements ShardPrimary {
     private final SharedStateStore states;
     private final Loop loop;
     private final Effects effects;
+    private final UnaryOperator<byte[]> framing = this::frame;
     private volatile Phase phase = Phase.FENCING;
 
     private enum Phase {
@@ -162,20 +165,31 @@ public final class FencedPrimary implements ShardPrimary {
     /** May be called on any thread, and may notify the receipt on any thread. */
     @Override
     public void append(String key, long sequence, Entry entry, Receipt receipt) {
+        append(key, sequence, entry.kind(), new EntryContent.Sealed(entry.payload(), null, Attachments.NONE), receipt);
+    }
+
+    /** Writes an entry that has its cluster framing. On any thread. */
+    void append(String key, long sequence, Entry.Kind kind, EntryContent.Sealed framed, Receipt receipt) {
         if (phase == Phase.OPEN) {
-            states.append(claim, key, sequence, entry, new TranslatingReceipt(key, receipt));
+            states.append(claim, key, sequence, kind, framed, new TranslatingReceipt(key, receipt));
         } else {
             receipt.failed(notOwned(key));
         }
     }
 
     /** Writes a change as the actor has encoded it. Later changes may join it while it is queued. On any thread. */
-    void append(String key, long sequence, Draft change) {
+    void appendDraft(String key, long sequence, EntryContent draft, Receipt receipt) {
         if (phase == Phase.OPEN) {
-            states.journal().append(claim, key, sequence, new FramedChange(key, change));
+            var framed = draft.converted(framing, ShardedEntry.CHANGE_HEADER_BYTES + WakeTime.BYTES);
+            var entry = new CommitEntry(claim, key, sequence, Entry.Kind.CHANGE, framed);
+            Commit.of(entry, new TranslatingReceipt(key, receipt)).submitTo(states.journal());
         } else {
-            change.failed(notOwned(key));
+            receipt.failed(notOwned(key));
         }
+    }
+
+    private byte[] frame(byte[] change) {
+        return states.withTime(WakeTime.of(change), ShardedEntry.wrapChange(change));
     }
 
     private static StateUnavailableException notOwned(String key) {
@@ -183,7 +197,7 @@ public final class FencedPrimary implements ShardPrimary {
     }
 
     /** Translates journal failures, so that the actor knows whether its in-memory state is still valid. */
-    private class TranslatingReceipt implements Receipt, Attachments.Carrier {
+    private final class TranslatingReceipt implements Receipt {
         private final String key;
         private final Receipt receipt;
 
@@ -209,37 +223,6 @@ public final class FencedPrimary implements ShardPrimary {
                             + " may or may not have been stored: " + unavailable.getMessage()));
                 default -> receipt.failed(cause);
             }
-        }
-
-        @Override
-        public @Nullable QueryableState queryableState() {
-            return receipt.queryableState();
-        }
-
-        @Override
-        public Attachments attachments() {
-            return Attachments.of(receipt);
-        }
-    }
-
-    /** Frames a change when the journal writes it. It is also the receipt, so that a write needs only one wrapper. */
-    private final class FramedChange extends TranslatingReceipt implements Draft {
-        private final Draft change;
-
-        FramedChange(String key, Draft change) {
-            super(key, change);
-            this.change = change;
-        }
-
-        @Override
-        public byte[] finish() {
-            var payload = change.finish();
-            return states.withTime(WakeTime.of(payload), ShardedEntry.wrapChange(payload));
-        }
-
-        @Override
-        public int maxBytes() {
-            return change.maxBytes() + ShardedEntry.CHANGE_HEADER_BYTES + WakeTime.BYTES;
         }
     }
 

@@ -8,13 +8,16 @@ import dev.casty.cluster.routing.EncodedSpec;
 import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.shard.StateUnavailableException;
-import dev.casty.journal.Draft;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalUnavailableException;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.durable.layout.AmbiguousStateException;
+import dev.casty.runtime.storage.commit.Commit;
+import dev.casty.runtime.storage.commit.CommitEntry;
+import dev.casty.runtime.storage.commit.CommitJournal;
+import dev.casty.runtime.storage.commit.EntryContent;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * The journal that actors write to when all nodes share one database. The actor's thread passes each change directly to
  * the shard's owner, which writes it with its fencing token.
  */
-public final class SharedStateJournal implements StateJournal {
+public final class SharedStateJournal implements StateJournal, CommitJournal {
     private final SharedStateStore states;
     private final Function<Shard, @Nullable Object> ownerships;
     private final ResidentSpecs specs;
@@ -146,8 +149,22 @@ public final class SharedStateJournal implements StateJournal {
         return StateUnavailableException.of(key, "this node no longer owns its shard");
     }
 
+    /** Refuses several entries, because each shard's owner frames and fences only its own. */
     @Override
-    public void append(String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
+    public void commit(Commit commit) {
+        var entry = commit.singleEntryOrRefuse(this);
+        if (entry == null) {
+            return;
+        }
+        if (entry.content().isDraft() && !withoutSpec.contains(entry.key())) {
+            appendDraft(entry, commit.receipt());
+        } else {
+            append(entry.key(), entry.sequence(), entry.kind(), entry.content().sealed(), commit.receipt());
+        }
+    }
+
+    private void append(String key, long sequence, Entry.Kind kind, EntryContent.Sealed content, Receipt receipt) {
+        var payload = content.payload();
         if (kind == Entry.Kind.DELETION) {
             onDelete.accept(key);
         }
@@ -158,20 +175,16 @@ public final class SharedStateJournal implements StateJournal {
             // The first change is the whole state, and a snapshot records the spec.
             boolean isFirstChange = withoutSpec.remove(key) && kind == Entry.Kind.CHANGE;
             var entry = ShardedEntry.wrap(isFirstChange ? Entry.Kind.SNAPSHOT : kind, payload, spec);
-            owner.append(key, sequence, entry, receipt);
+            owner.append(key, sequence, entry.kind(), content.withPayload(entry.payload()), receipt);
         }
     }
 
-    @Override
-    public void append(String key, long sequence, Draft change) {
-        if (withoutSpec.contains(key)) {
-            append(key, sequence, Entry.Kind.CHANGE, change.finish(), change);
-            return;
-        }
+    private void appendDraft(CommitEntry draft, Receipt receipt) {
+        var key = draft.key();
         creations.flush(key);
-        var owner = owner(key, specs.specOf(key), change);
+        var owner = owner(key, specs.specOf(key), receipt);
         if (owner != null) {
-            owner.append(key, sequence, change);
+            owner.appendDraft(key, draft.sequence(), draft.content(), receipt);
         }
     }
 
@@ -243,6 +256,11 @@ public final class SharedStateJournal implements StateJournal {
     @Override
     public int maxPayloadBytes(String key) {
         return ShardedEntry.maxPayloadBytes(states.journal().maxPayloadBytes(key), specs.specOf(key));
+    }
+
+    @Override
+    public String kind() {
+        return "sharded";
     }
 
     @Override

@@ -9,6 +9,9 @@ import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.durable.layout.AmbiguousStateException;
+import dev.casty.runtime.storage.commit.Commit;
+import dev.casty.runtime.storage.commit.CommitEntry;
+import dev.casty.runtime.storage.commit.EntryContent;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -148,13 +151,15 @@ public final class SharedStateStore {
                 : entry;
     }
 
-    void append(Claim claim, String key, long sequence, Entry entry, Receipt receipt) {
+    /** Writes an entry that has its cluster framing, but no wake-up time yet. */
+    void append(Claim claim, String key, long sequence, Entry.Kind kind, EntryContent.Sealed framed, Receipt receipt) {
         if (loop.isCurrent()) {
             // A journal may acknowledge synchronously, and an actor that starts then must not get the earlier state.
             cached = null;
         }
-        journal.append(
-                claim, key, sequence, entry.kind(), withTime(wakeTimes.applyAsLong(entry), entry.payload()), receipt);
+        var payload = withTime(wakeTimes.applyAsLong(new Entry(kind, framed.payload())), framed.payload());
+        Commit.of(new CommitEntry(claim, key, sequence, kind, framed.withPayload(payload)), receipt)
+                .submitTo(journal);
     }
 
     /** Prefixes a payload that is about to be written with its wake-up time, if it has one. */

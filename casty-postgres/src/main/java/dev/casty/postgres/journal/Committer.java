@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -270,18 +271,29 @@ final class Committer implements AutoCloseable {
         return false;
     }
 
-    /** Bisects a refused batch, so that only the run that causes the error fails. */
+    /** Bisects a refused batch, so that only the unit of runs that causes the error fails. */
     private void isolate(List<EntryRun> runs, SQLException error) {
-        if (runs.size() != 1) {
-            write(runs.subList(0, runs.size() / 2));
-            write(runs.subList(runs.size() / 2, runs.size()));
-        } else if (!RequestColumns.isDuplicate(error, tables) && runs.getFirst().reduceQueryableState()) {
-            warnOfState(runs.getFirst().key(), error);
+        var halves = EntryRun.bisect(runs);
+        if (halves.size() != 1) {
+            halves.forEach(this::write);
+        } else if (!RequestColumns.isDuplicate(error, tables) && reduceQueryableState(runs, error)) {
             write(runs);
         } else {
-            var text = "the database refused an entry of " + runs.getFirst().key() + ": ";
+            var text = "the database refused an entry of "
+                    + runs.stream().map(EntryRun::key).collect(Collectors.joining(" or ")) + ": ";
             refuse(runs, new JournalException(text + SqlErrorKind.describe(error), error));
         }
+    }
+
+    /** Returns false if none of the runs has a queryable state left. */
+    private boolean reduceQueryableState(List<EntryRun> runs, SQLException error) {
+        for (var each : runs) {
+            if (each.reduceQueryableState()) {
+                warnOfState(each.key(), error);
+                return true;
+            }
+        }
+        return false;
     }
 
     private void warnOfState(String key, SQLException error) {

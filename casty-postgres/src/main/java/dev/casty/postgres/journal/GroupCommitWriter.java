@@ -3,6 +3,7 @@ package dev.casty.postgres.journal;
 import dev.casty.journal.JournalException;
 import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.journal.batch.EntryRun;
+import dev.casty.postgres.journal.batch.JointCommit;
 import dev.casty.postgres.journal.batch.PendingEntry;
 import dev.casty.postgres.journal.query.ActorQuery;
 import dev.casty.postgres.journal.query.DueQuery;
@@ -16,6 +17,7 @@ import dev.casty.postgres.journal.query.StateQuery;
 import dev.casty.postgres.journal.queue.QueuedTask;
 import dev.casty.postgres.journal.queue.TaskQueue;
 import dev.casty.postgres.journal.queue.Threads;
+import dev.casty.runtime.storage.commit.Commit;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -91,11 +93,23 @@ final class GroupCommitWriter implements AutoCloseable {
         thread.start();
     }
 
-    void append(PendingEntry entry) {
-        pending.add(entry.key());
-        if (!queue.submit(entry)) {
-            entry.refuse(TaskQueue.closed());
-            complete(entry);
+    void commit(Commit commit) {
+        if (commit.entries().size() == 1) {
+            var entry = new PendingEntry(commit.entries().getFirst(), commit.receipt());
+            submit(entry, List.of(entry));
+        } else {
+            var joint = new JointCommit(commit);
+            submit(joint, joint.entries());
+        }
+    }
+
+    private void submit(QueuedTask task, List<PendingEntry> entries) {
+        for (var each : entries) {
+            pending.add(each.key());
+        }
+        if (!queue.submit(task)) {
+            entries.forEach(each -> each.refuse(TaskQueue.closed()));
+            entries.forEach(this::complete);
         }
     }
 
@@ -167,6 +181,7 @@ final class GroupCommitWriter implements AutoCloseable {
         for (var task : tasks) {
             switch (task) {
                 case PendingEntry entry -> entries.add(entry);
+                case JointCommit joint -> entries.addAll(joint.entries());
                 case Load load -> loads.add(load);
                 case Query<?> query -> queries.add(query);
                 default -> throw new AssertionError(task);

@@ -1,13 +1,9 @@
 package dev.casty.postgres.journal;
 
-import dev.casty.journal.Draft;
 import dev.casty.journal.Due;
-import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.KeyPage;
 import dev.casty.journal.Obstacle;
-import dev.casty.journal.OpenJournal;
-import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
 import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.Database;
@@ -15,7 +11,6 @@ import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.Purpose;
 import dev.casty.postgres.database.Reconnecting;
 import dev.casty.postgres.journal.batch.EntryRun;
-import dev.casty.postgres.journal.batch.PendingEntry;
 import dev.casty.postgres.journal.lease.WriterLease;
 import dev.casty.postgres.journal.lease.WriterSession;
 import dev.casty.postgres.journal.query.CountQuery;
@@ -30,6 +25,8 @@ import dev.casty.postgres.journal.query.StateQuery;
 import dev.casty.postgres.readmodel.PostgresReadModels;
 import dev.casty.postgres.readmodel.StateUpkeep;
 import dev.casty.postgres.readmodel.ViewRegistry;
+import dev.casty.runtime.storage.commit.Commit;
+import dev.casty.runtime.storage.commit.CommitJournal;
 import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.ReadModels;
 import dev.casty.runtime.storage.readmodel.StoredCopies;
@@ -47,7 +44,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** An open journal with its writer, readers and maintenance. A {@link SharedLog} adds what a cluster node needs. */
-public final class PostgresLog implements OpenJournal, ReadModels {
+public final class PostgresLog implements CommitJournal, ReadModels {
     private static final int HEARTBEATS_PER_LEASE = 5;
 
     /** With the default timeout, a load waits 20 ms for a commit. A longer timeout suggests a slower database. */
@@ -117,17 +114,8 @@ public final class PostgresLog implements OpenJournal, ReadModels {
     }
 
     @Override
-    public void append(String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
-        append(new PendingEntry(null, key, sequence, kind, payload, receipt));
-    }
-
-    @Override
-    public void append(String key, long sequence, Draft change) {
-        append(new PendingEntry(null, key, sequence, Entry.Kind.CHANGE, null, change));
-    }
-
-    void append(PendingEntry entry) {
-        writer.append(entry);
+    public void commit(Commit commit) {
+        writer.commit(commit);
     }
 
     @Override

@@ -1,13 +1,9 @@
 package dev.casty.postgres.journal;
 
-import dev.casty.journal.Claim;
-import dev.casty.journal.Draft;
 import dev.casty.journal.Due;
-import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.KeyPage;
 import dev.casty.journal.Obstacle;
-import dev.casty.journal.OpenSharedJournal;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
 import dev.casty.postgres.database.Connector;
@@ -18,6 +14,9 @@ import dev.casty.postgres.journal.batch.PendingEntry;
 import dev.casty.postgres.journal.query.Query;
 import dev.casty.postgres.journal.query.RangeFilter;
 import dev.casty.postgres.journal.query.StateQuery;
+import dev.casty.runtime.storage.commit.Commit;
+import dev.casty.runtime.storage.commit.CommitEntry;
+import dev.casty.runtime.storage.commit.SharedCommitJournal;
 import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.ReadModels;
 import dev.casty.runtime.storage.readmodel.StoredCopies;
@@ -34,7 +33,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster node's view of tables that all nodes share. */
-public final class SharedLog implements OpenSharedJournal, ReadModels {
+public final class SharedLog implements SharedCommitJournal, ReadModels {
     private final PostgresLog log;
     private final RegisterWriter registers;
     private final Query.Context context;
@@ -85,20 +84,23 @@ public final class SharedLog implements OpenSharedJournal, ReadModels {
     }
 
     @Override
-    public void append(Claim claim, String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
-        log.append(new PendingEntry(claim, key, sequence, kind, payload, receipt));
+    public void commit(Commit commit) {
+        var entries = commit.entries();
+        if (entries.size() == 1 && entries.getFirst().claim() == null) {
+            writeRegister(entries.getFirst(), commit.receipt());
+        } else if (entries.size() == 1 || entries.stream().allMatch(each -> each.claim() != null)) {
+            log.commit(commit);
+        } else {
+            commit.receipt()
+                    .failed(new JournalException("each of several entries that a node commits together must have a"
+                            + " claim, so nothing was written for " + commit.keys()));
+        }
     }
 
-    @Override
-    public void append(Claim claim, String key, long sequence, Draft change) {
-        log.append(new PendingEntry(claim, key, sequence, Entry.Kind.CHANGE, null, change));
-    }
-
-    @Override
-    public void append(String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
-        var lost = log.lost(key);
+    private void writeRegister(CommitEntry entry, Receipt receipt) {
+        var lost = log.lost(entry.key());
         if (lost == null) {
-            registers.append(new PendingEntry(null, key, sequence, kind, payload, receipt));
+            registers.append(new PendingEntry(entry.withContent(entry.content().sealed()), receipt));
         } else {
             receipt.failed(lost); // so a node that can't write loses its shards
         }

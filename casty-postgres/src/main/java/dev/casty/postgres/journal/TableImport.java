@@ -16,6 +16,9 @@ import dev.casty.postgres.journal.batch.RunColumns;
 import dev.casty.postgres.journal.batch.RunSql;
 import dev.casty.postgres.journal.lease.WriterLease;
 import dev.casty.postgres.journal.lease.WriterSession;
+import dev.casty.runtime.storage.commit.CommitEntry;
+import dev.casty.runtime.storage.commit.EntryContent;
+import dev.casty.runtime.storage.readmodel.Attachments;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -105,7 +108,9 @@ public final class TableImport implements AutoCloseable {
         var claim = range < 0 ? null : new Claim(range, 0);
         var appended = new ArrayList<PendingEntry>();
         for (var each : entries) {
-            appended.add(new PendingEntry(claim, key, appended.size() + 1, each.kind(), each.payload(), receipt));
+            var content = new EntryContent.Sealed(each.payload(), null, Attachments.NONE);
+            appended.add(
+                    new PendingEntry(new CommitEntry(claim, key, appended.size() + 1, each.kind(), content), receipt));
         }
         var runs = EntryRun.of(appended);
         appended.forEach(PendingEntry::complete);

@@ -1,10 +1,11 @@
 package dev.casty.runtime.durable;
 
-import dev.casty.journal.Draft;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.QueryableState;
+import dev.casty.journal.Receipt;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.durable.format.ChangeEntry;
+import dev.casty.runtime.storage.commit.EntryContent;
 import dev.casty.runtime.storage.readmodel.Attachments;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A journal entry that absorbs an actor's later changes until it is written, with the effects that wait only for it.
  */
-final class CoalescedEntry implements Draft, Attachments.Carrier {
+final class CoalescedEntry implements EntryContent, Receipt {
     /** Limits coalescing, so that an actor that outruns the disk waits in the journal's bounded queue. */
     private static final int MAX_CHANGES = 32;
     /** A generous upper bound for the size of a coalesced entry. */
@@ -38,7 +39,7 @@ final class CoalescedEntry implements Draft, Attachments.Carrier {
      * Creates an entry for its first change.
      *
      * @param sequence the entry's number
-     * @param changes null if the entry can't be coalesced
+     * @param changes null if the entry can't be coalesced, in which case this object is only its receipt
      */
     CoalescedEntry(
             JournalAppender appender,
@@ -82,6 +83,11 @@ final class CoalescedEntry implements Draft, Attachments.Carrier {
         }
         effects.addAll(newEffects);
         size++;
+        return true;
+    }
+
+    @Override
+    public boolean isDraft() {
         return true;
     }
 

@@ -10,6 +10,9 @@ import dev.casty.runtime.actor.host.StateLostException;
 import dev.casty.runtime.dispatch.Dispatcher;
 import dev.casty.runtime.durable.format.ChangeEntry;
 import dev.casty.runtime.durable.format.EntryStamp;
+import dev.casty.runtime.storage.commit.Commit;
+import dev.casty.runtime.storage.commit.CommitEntry;
+import dev.casty.runtime.storage.commit.EntryContent;
 import dev.casty.runtime.storage.readmodel.Attachments;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -88,10 +91,11 @@ final class JournalAppender {
             Attachments attached,
             List<DeferredEffect> effects) {
         latest = null;
-        var entry = newEntry(null, state, attached, effects);
+        var entry = newEntry(null, null, Attachments.NONE, effects);
         boolean isStamped = kind != Entry.Kind.DELETION
                 && payload.length <= Math.min(MAX_STAMPED_BYTES, journal.maxPayloadBytes(path) - EntryStamp.MAX_BYTES);
-        journal.append(path, lastAppended, kind, isStamped ? stamp(payload, messageName()) : payload, entry);
+        var stamped = isStamped ? stamp(payload, messageName()) : payload;
+        commit(path, kind, new EntryContent.Sealed(stamped, state, attached), entry);
         if (kind != Entry.Kind.SNAPSHOT) {
             lastChange = lastAppended;
         }
@@ -111,8 +115,13 @@ final class JournalAppender {
         }
         var entry = newEntry(changes, state, attached, effects);
         latest = entry;
-        journal.append(path, lastAppended, entry);
+        commit(path, Entry.Kind.CHANGE, entry, entry);
         lastChange = lastAppended;
+    }
+
+    private void commit(String path, Entry.Kind kind, EntryContent content, CoalescedEntry receipt) {
+        Commit.of(new CommitEntry(null, path, lastAppended, kind, content), receipt)
+                .submitTo(journal);
     }
 
     private String messageName() {

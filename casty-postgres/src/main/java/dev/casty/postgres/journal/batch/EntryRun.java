@@ -13,9 +13,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Consecutive journal entries of one key, which are written atomically. */
+/**
+ * Consecutive journal entries of one key, which are written atomically. The runs that a {@link JointCommit} spans form
+ * a unit, which is written or refused as a whole.
+ */
 public final class EntryRun {
     private static final int MAX_KEY_BYTES = 2_000;
     /** The end of the year 9999. A later wake time counts as never. */
@@ -34,6 +38,8 @@ public final class EntryRun {
     private boolean changesQueryableState;
     private Attachments attachments = Attachments.NONE;
     private @Nullable JournalException refusal;
+    /** All runs of this run's unit, or null if there are no others. */
+    private @Nullable List<EntryRun> unit;
 
     private EntryRun(PendingEntry first) {
         key = first.key();
@@ -62,7 +68,43 @@ public final class EntryRun {
                 entry.refuse(outOfSequence(entry.sequence(), entry.key(), run.sequence));
             }
         }
+        for (var entry : entries) {
+            var joint = entry.joint();
+            if (joint != null && joint.entries().getFirst() == entry) {
+                unite(joint.entries());
+            }
+        }
         return List.copyOf(runs.values());
+    }
+
+    /** Joins the units of the entries' runs, and refuses the result if any of the entries has been refused. */
+    private static void unite(List<PendingEntry> entries) {
+        var united = entries.stream()
+                .map(PendingEntry::run)
+                .filter(Objects::nonNull)
+                .flatMap(each -> each.unit().stream())
+                .distinct()
+                .toList();
+        united.forEach(each -> each.unit = united);
+        entries.stream()
+                .map(PendingEntry::refusal)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .ifPresent(cause -> united.forEach(each -> each.refuse(cause)));
+    }
+
+    private List<EntryRun> unit() {
+        return unit == null ? List.of(this) : unit;
+    }
+
+    /** Splits accepted runs into two batches without splitting a unit. Returns only one if they are a single unit. */
+    public static List<List<EntryRun>> bisect(List<EntryRun> runs) {
+        var units = runs.stream().map(EntryRun::unit).distinct().toList();
+        int middle = units.size() / 2;
+        return Stream.of(units.subList(0, middle), units.subList(middle, units.size()))
+                .filter(half -> !half.isEmpty())
+                .map(half -> half.stream().flatMap(List::stream).toList())
+                .toList();
     }
 
     /** Refuses this run if the entry has another claim, because the range then has a new token. */
@@ -266,8 +308,12 @@ public final class EntryRun {
         return refusal == null;
     }
 
+    /** Refuses this run, and with it the rest of its unit. */
     public void refuse(JournalException cause) {
         refusal = cause;
+        for (var each : unit()) {
+            each.refusal = each.refusal == null ? cause : each.refusal;
+        }
     }
 
     @Nullable

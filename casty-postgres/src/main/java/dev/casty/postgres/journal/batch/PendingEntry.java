@@ -1,12 +1,12 @@
 package dev.casty.postgres.journal.batch;
 
 import dev.casty.journal.Claim;
-import dev.casty.journal.Draft;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.QueryableState;
 import dev.casty.journal.Receipt;
 import dev.casty.postgres.journal.queue.QueuedTask;
+import dev.casty.runtime.storage.commit.CommitEntry;
 import dev.casty.runtime.storage.readmodel.Attachments;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -16,14 +16,10 @@ import org.slf4j.LoggerFactory;
 public final class PendingEntry implements QueuedTask {
     private static final Logger LOG = LoggerFactory.getLogger(PendingEntry.class);
 
-    private final @Nullable Claim claim;
-    private final String key;
-    private final long sequence;
-    private final Entry.Kind kind;
-    /** Null until {@link #finish} if the entry is a draft. */
-    private byte @Nullable [] payload;
-
+    private final CommitEntry entry;
     private final Receipt receipt;
+    /** Null unless the commit has other entries too. */
+    private final @Nullable JointCommit joint;
     /** Fixed at creation, although a draft may grow, so that the queue subtracts what it has added. */
     private final long bytes;
     /** The run whose outcome this entry shares; null if the entry was refused before it joined one. */
@@ -31,41 +27,43 @@ public final class PendingEntry implements QueuedTask {
 
     private @Nullable JournalException refusal;
 
-    public PendingEntry(
-            @Nullable Claim claim,
-            String key,
-            long sequence,
-            Entry.Kind kind,
-            byte @Nullable [] payload,
-            Receipt receipt) {
-        this.claim = claim;
-        this.key = key;
-        this.sequence = sequence;
-        this.kind = kind;
-        this.payload = payload;
+    /** Creates the entry of a commit that has no other. */
+    public PendingEntry(CommitEntry entry, Receipt receipt) {
+        this(entry, receipt, null);
+    }
+
+    PendingEntry(CommitEntry entry, Receipt receipt, @Nullable JointCommit joint) {
+        this.entry = entry;
         this.receipt = receipt;
-        var state = receipt.queryableState();
-        bytes = 2L * key.length()
-                + Attachments.of(receipt).bytes()
-                + (payload != null ? payload.length : receipt instanceof Draft draft ? draft.maxBytes() : 0)
+        this.joint = joint;
+        var content = entry.content();
+        var state = content.queryableState();
+        bytes = 2L * entry.key().length()
+                + content.attachments().bytes()
+                + content.maxBytes()
                 + (state == null || state.json() == null ? 0 : state.json().length());
     }
 
     @Nullable
     Claim claim() {
-        return claim;
+        return entry.claim();
     }
 
     public String key() {
-        return key;
+        return entry.key();
     }
 
     long sequence() {
-        return sequence;
+        return entry.sequence();
     }
 
     Entry.Kind kind() {
-        return kind;
+        return entry.kind();
+    }
+
+    @Nullable
+    JointCommit joint() {
+        return joint;
     }
 
     @Override
@@ -73,29 +71,34 @@ public final class PendingEntry implements QueuedTask {
         return bytes;
     }
 
-    /** Returns the payload. A draft stops growing. */
+    /** Returns the payload, and must be called only once. A draft stops growing. */
     byte[] finish() {
-        var known = payload;
-        if (known == null) {
-            known = ((Draft) receipt).finish();
-            payload = known;
-        }
-        return known;
+        return entry.content().finish();
     }
 
     /** Returns the new queryable state after {@link #finish}, or null if it is unchanged or not needed. */
     @Nullable
     QueryableState queryableState() {
-        return receipt.queryableState();
+        return entry.content().queryableState();
     }
 
     /** Returns the attachments after {@link #finish}. */
     Attachments attachments() {
-        return Attachments.of(receipt);
+        return entry.content().attachments();
     }
 
     void assignTo(EntryRun owner) {
         run = owner;
+    }
+
+    @Nullable
+    EntryRun run() {
+        return run;
+    }
+
+    @Nullable
+    JournalException refusal() {
+        return refusal == null && run != null ? run.refusal() : refusal;
     }
 
     public void refuse(JournalException cause) {
@@ -104,7 +107,7 @@ public final class PendingEntry implements QueuedTask {
 
     /** Completes the receipt. An exception from the receipt doesn't affect other entries. */
     public void complete() {
-        var cause = refusal == null && run != null ? run.refusal() : refusal;
+        var cause = refusal();
         try {
             if (cause == null) {
                 receipt.safe();

@@ -1,18 +1,17 @@
 package dev.casty.runtime.durable.layout;
 
 import dev.casty.codec.CodecException;
-import dev.casty.journal.Draft;
 import dev.casty.journal.Due;
 import dev.casty.journal.Entry;
-import dev.casty.journal.JournalException;
 import dev.casty.journal.KeyPage;
 import dev.casty.journal.OpenJournal;
-import dev.casty.journal.QueryableState;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.SharedJournal;
 import dev.casty.journal.Stored;
+import dev.casty.runtime.storage.commit.Commit;
+import dev.casty.runtime.storage.commit.CommitEntry;
+import dev.casty.runtime.storage.commit.CommitJournal;
 import dev.casty.runtime.storage.journal.ForwardingJournal;
-import dev.casty.runtime.storage.readmodel.Attachments;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -27,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * with both, so a read may find a state in the other one. Its sequence number is then reported with {@link #AWAY} added.
  * Every append continues from the number that was read, which leads it to the same key without a table of such actors.
  */
-public class AdaptingJournal extends ForwardingJournal implements StoredPaths {
+public class AdaptingJournal extends ForwardingJournal implements CommitJournal, StoredPaths {
     /** Far above any real sequence number, and round, because the dashboard displays the sum. */
     static final long AWAY = 1_000_000_000_000_000L;
 
@@ -73,78 +72,6 @@ public class AdaptingJournal extends ForwardingJournal implements StoredPaths {
         return journal instanceof AdaptingJournal adapting && adapting.layout.adopts();
     }
 
-    /** The place where an entry is stored. */
-    protected final class Place {
-        private final Layout stored;
-        private final String key;
-        private final long sequence;
-
-        private Place(Layout stored, String key, long sequence) {
-            this.stored = stored;
-            this.key = key;
-            this.sequence = sequence;
-        }
-
-        public String key() {
-            return key;
-        }
-
-        public long sequence() {
-            return sequence;
-        }
-
-        public byte[] convert(Entry.Kind kind, byte[] payload) {
-            return stored == layout.own()
-                    ? payload
-                    : EntryConverter.convert(new Entry(kind, payload), stored).payload();
-        }
-
-        public Draft convert(Draft change) {
-            return stored == layout.own() ? change : new ConvertedDraft(change, stored);
-        }
-    }
-
-    protected final Place placeOf(String path, long sequence) {
-        if (!layout.own().has(path)) {
-            return new Place(layout.own(), path, sequence);
-        }
-        var stored = sequence > AWAY ? layout.homeOf(path).other() : layout.homeOf(path);
-        return new Place(stored, layout.keyOf(path, stored), sequence > AWAY ? sequence - AWAY : sequence);
-    }
-
-    private record ConvertedDraft(Draft change, Layout to) implements Draft, Attachments.Carrier {
-        @Override
-        public Attachments attachments() {
-            return Attachments.of(change);
-        }
-
-        @Override
-        public byte[] finish() {
-            return EntryConverter.convert(new Entry(Entry.Kind.CHANGE, change.finish()), to)
-                    .payload();
-        }
-
-        @Override
-        public int maxBytes() {
-            return change.maxBytes() + EntryConverter.MAX_CHANGE_OVERHEAD;
-        }
-
-        @Override
-        public void safe() {
-            change.safe();
-        }
-
-        @Override
-        public void failed(JournalException cause) {
-            change.failed(cause);
-        }
-
-        @Override
-        public @Nullable QueryableState queryableState() {
-            return change.queryableState();
-        }
-    }
-
     @Override
     public final CompletableFuture<Stored> readAsync(String key) {
         return layout.own().has(key)
@@ -169,14 +96,34 @@ public class AdaptingJournal extends ForwardingJournal implements StoredPaths {
 
     @Override
     public final void append(String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
-        var place = placeOf(key, sequence);
-        journal.append(place.key(), place.sequence(), kind, place.convert(kind, payload), receipt);
+        CommitJournal.super.append(key, sequence, kind, payload, receipt);
     }
 
     @Override
-    public final void append(String key, long sequence, Draft change) {
-        var place = placeOf(key, sequence);
-        journal.append(place.key(), place.sequence(), place.convert(change));
+    public final void commit(Commit commit) {
+        commit.map(this::asStored).submitTo(journal);
+    }
+
+    private CommitEntry asStored(CommitEntry entry) {
+        var path = entry.key();
+        if (!layout.own().has(path)) {
+            return entry;
+        }
+        boolean isAway = entry.sequence() > AWAY;
+        var stored = isAway ? layout.homeOf(path).other() : layout.homeOf(path);
+        var content = stored == layout.own()
+                ? entry.content()
+                : entry.content()
+                        .converted(
+                                payload -> EntryConverter.convert(new Entry(entry.kind(), payload), stored)
+                                        .payload(),
+                                EntryConverter.MAX_CHANGE_OVERHEAD);
+        return new CommitEntry(
+                entry.claim(),
+                layout.keyOf(path, stored),
+                entry.sequence() - (isAway ? AWAY : 0),
+                entry.kind(),
+                content);
     }
 
     @Override

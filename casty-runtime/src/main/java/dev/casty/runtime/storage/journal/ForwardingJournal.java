@@ -9,6 +9,7 @@ import dev.casty.journal.Obstacle;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
+import dev.casty.runtime.storage.commit.CommitJournal;
 import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.ReadModels;
 import dev.casty.runtime.storage.readmodel.StoredCopies;
@@ -28,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * A base class for journal decorators, which forwards every call to a delegate.
  *
  * <p>A {@link Draft} is finished immediately and passed to this journal's other {@code append} method, so a decorator
- * that overrides that method sees every write. To let changes coalesce in the delegate, override both.
+ * that overrides that method sees every write. A decorator that replaces receipts, lets changes coalesce or passes on
+ * commits of several entries implements {@link CommitJournal}.
  */
 public abstract class ForwardingJournal implements OpenJournal, ReadModels, Scrubbing {
     private final OpenJournal delegate;

@@ -1,6 +1,5 @@
 package dev.casty.runtime.storage.readmodel;
 
-import dev.casty.journal.Receipt;
 import dev.casty.runtime.storage.request.RequestRow;
 import java.util.List;
 import java.util.stream.Stream;
@@ -16,15 +15,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record Attachments(@Nullable ViewRow row, List<LogRecord> events, List<RequestRow> requests, boolean erases) {
     public static final Attachments NONE = new Attachments(null, List.of(), List.of(), false);
-
-    /** A receipt whose entry may have attachments. Those of a draft are final once it is finished. */
-    public interface Carrier {
-        Attachments attachments();
-    }
-
-    public static Attachments of(Receipt receipt) {
-        return receipt instanceof Carrier carrier ? carrier.attachments() : NONE;
-    }
 
     /** Returns the attachments of this entry and a later one together. */
     public Attachments then(Attachments later) {

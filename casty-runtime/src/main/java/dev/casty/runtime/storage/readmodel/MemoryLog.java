@@ -1,7 +1,6 @@
 package dev.casty.runtime.storage.readmodel;
 
 import dev.casty.Cancellable;
-import dev.casty.journal.Receipt;
 import dev.casty.spi.Projector;
 import dev.casty.stream.ProjectionTransactions;
 import java.sql.Connection;
@@ -77,8 +76,8 @@ public final class MemoryLog implements LogStore {
     }
 
     /** Logs the events of an entry that is being stored. */
-    public synchronized void append(Receipt receipt) {
-        for (var each : Attachments.of(receipt).events()) {
+    public synchronized void append(List<LogRecord> events) {
+        for (var each : events) {
             lastId++;
             loggedTypes.add(each.emitterType());
             records.put(lastId, each.withId(lastId));
