@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1.0
  */
 public abstract class ActorType<A, R extends ActorRef> {
+    private static final int DEFAULT_RETAINED_REQUESTS = 10_000;
+
     /** Initialized lazily. The race is benign, because concurrently created plans are equal. */
     private @Nullable ActorPlan plan;
 
@@ -164,7 +166,12 @@ public abstract class ActorType<A, R extends ActorRef> {
 
     /** Returns how many ids of {@code once} requests the actor remembers; see {@code @RequestRetention}. */
     public int retainedRequests() {
-        return 10_000;
+        return DEFAULT_RETAINED_REQUESTS;
+    }
+
+    /** Returns whether the application has set {@link #retainedRequests}, which then applies to every storage. */
+    public boolean hasRequestCount() {
+        return retainedRequests() != DEFAULT_RETAINED_REQUESTS;
     }
 
     /**

@@ -17,6 +17,7 @@ import dev.casty.runtime.storage.commit.SharedCommitJournal;
 import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.MemoryLog;
 import dev.casty.runtime.storage.readmodel.ReadModels;
+import dev.casty.runtime.storage.request.RequestStore;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -46,6 +47,7 @@ public final class SharedMemoryJournal implements SharedJournal {
     private final Map<String, Row> rows = new TreeMap<>();
     private final Map<Integer, Long> tokens = new HashMap<>();
     private final MemoryLog log = new MemoryLog();
+    private final MemoryRequests requests = new MemoryRequests();
     private volatile long generation;
     private int nodes;
     private boolean isOpenExclusively;
@@ -137,6 +139,7 @@ public final class SharedMemoryJournal implements SharedJournal {
         tokens.clear();
         tokens.putAll(source.tokens);
         log.replaceContents(source.log);
+        requests.replaceContents(source.requests);
     }
 
     private synchronized Stored read(String key) {
@@ -154,12 +157,15 @@ public final class SharedMemoryJournal implements SharedJournal {
             var rejection = rejection(each.claim(), each.key(), each.sequence());
             if (rejection != null) {
                 return rejection;
+            } else if (requests.containsAny(each.content().attachments().requests())) {
+                return new JournalException(each.key() + " has already answered a request with the same id");
             }
         }
         for (var each : entries) {
             var entry = new Entry(each.kind(), each.content().finish());
             rows.computeIfAbsent(each.key(), Row::new).add(each.claim(), each.sequence(), entry);
             log.append(each.content().attachments().events());
+            requests.addAll(each.content().attachments().requests());
         }
         return null;
     }
@@ -209,6 +215,7 @@ public final class SharedMemoryJournal implements SharedJournal {
 
     private final class Opened implements SharedCommitJournal, ReadModels {
         private final Runnable onClose;
+        private final RequestStore requestStore = requests.connect();
         private volatile boolean closed;
 
         Opened(Runnable onClose) {
@@ -251,6 +258,11 @@ public final class SharedMemoryJournal implements SharedJournal {
         public CompletableFuture<List<String>> keys(Set<Integer> ranges) {
             return CompletableFuture.completedFuture(
                     SharedMemoryJournal.this.keys(each -> ranges.contains(each.range)));
+        }
+
+        @Override
+        public RequestStore requestStore() {
+            return requestStore;
         }
 
         @Override

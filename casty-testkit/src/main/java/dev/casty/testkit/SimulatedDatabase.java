@@ -12,16 +12,20 @@ import dev.casty.runtime.storage.commit.Commit;
 import dev.casty.runtime.storage.commit.SharedCommitJournal;
 import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.ReadModels;
+import dev.casty.runtime.storage.request.RequestRow;
+import dev.casty.runtime.storage.request.RequestStore;
 import dev.casty.testkit.scheduler.SimulationScheduler;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -257,6 +261,33 @@ final class SimulatedDatabase {
         @Override
         public LogStore logStore() {
             return new SimulatedLog(Objects.requireNonNull(ReadModels.logOf(delegate), "log"), this::requireReachable);
+        }
+
+        @Override
+        public RequestStore requestStore() {
+            var store = Objects.requireNonNull(ReadModels.requestsOf(delegate), "requests");
+            return new RequestStore() {
+                @Override
+                public boolean isEnabled() {
+                    return store.isEnabled();
+                }
+
+                @Override
+                public CompletableFuture<Optional<RequestRow>> find(String actor, String id) {
+                    return call(result -> forward(store.find(actor, id), result));
+                }
+
+                @Override
+                public void erase(String actor) {
+                    requireReachable();
+                    store.erase(actor);
+                }
+
+                @Override
+                public void startExpiry(LongSupplier expiredUpToMillis) {
+                    store.startExpiry(expiredUpToMillis);
+                }
+            };
         }
 
         private void requireReachable() {

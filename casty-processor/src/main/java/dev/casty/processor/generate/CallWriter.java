@@ -78,14 +78,24 @@ final class CallWriter {
     // public int retainedRequests() {
     //     return 500;
     // }
+    //
+    // @Override
+    // public boolean hasRequestCount() {
+    //     return true;
+    // }
     private static void addRetention(ActorModel actor, TypeSpec.Builder dispatch) {
         var retention = actor.calls().retention();
         if (retention != null) {
             dispatch.addMethod(SourceFile.overriding("requestRetention", RuntimeTypes.DURATION)
                     .addStatement("return $L", SupervisionWriter.duration(retention.time()))
                     .build());
+        }
+        if (retention != null && retention.count() != null) {
             dispatch.addMethod(SourceFile.overriding("retainedRequests", TypeName.INT)
                     .addStatement("return $L", retention.count())
+                    .build());
+            dispatch.addMethod(SourceFile.overriding("hasRequestCount", TypeName.BOOLEAN)
+                    .addStatement("return true")
                     .build());
         }
     }

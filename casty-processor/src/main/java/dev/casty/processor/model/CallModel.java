@@ -69,6 +69,11 @@ public record CallModel(
             SerializabilityCheck serializability,
             boolean expectsStoredMessages) {}
 
-    /** The values of {@code @RequestRetention}, with its defaults. */
-    public record RequestRetention(DurationText time, int count, Origin origin) {}
+    /**
+     * The values of {@code @RequestRetention}.
+     *
+     * @param count null unless it is set
+     */
+    public record RequestRetention(
+            DurationText time, @Nullable Integer count, Origin origin) {}
 }

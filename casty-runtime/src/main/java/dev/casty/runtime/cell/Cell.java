@@ -541,6 +541,11 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
     // ---- callbacks from Persistence
 
     @Override
+    public String storedPath() {
+        return environment().storedPath(path());
+    }
+
+    @Override
     public void wakeAt(long wakeMillis, OpenJournal journal) {
         CellEffects.scheduleWakeUp(this, wakeMillis, journal);
     }

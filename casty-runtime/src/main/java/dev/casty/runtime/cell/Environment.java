@@ -10,6 +10,7 @@ import dev.casty.runtime.durable.effects.context.SystemEffects;
 import dev.casty.runtime.durable.effects.limit.Limits;
 import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.StoredCopies;
+import dev.casty.runtime.storage.request.RequestStore;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Target;
 import java.util.List;
@@ -47,6 +48,11 @@ public interface Environment extends SenderSystem, SpawnRules.Resources {
 
     /** Returns what an erasure has to reach outside the states, or null if there is nothing. */
     default @Nullable StoredCopies storedCopies() {
+        return null;
+    }
+
+    /** Returns the table of requests, or null if the journal has none. */
+    default @Nullable RequestStore requestStore() {
         return null;
     }
 

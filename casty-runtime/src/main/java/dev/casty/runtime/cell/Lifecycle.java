@@ -43,7 +43,8 @@ final class Lifecycle {
         }
         var journal = state == null ? null : environment.journal(cell.path());
         if (state != null && journal != null) {
-            cell.cold().persistence = new Persistence(cell, journal, state, environment.dispatcher());
+            var requests = cell.plan().durable() ? environment.requestStore() : null;
+            cell.cold().persistence = new Persistence(cell, journal, state, environment.dispatcher(), requests);
         }
     }
 

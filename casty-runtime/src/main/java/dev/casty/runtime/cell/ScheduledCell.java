@@ -7,6 +7,7 @@ import dev.casty.SystemEvent;
 import dev.casty.runtime.actor.ask.AskWait;
 import dev.casty.runtime.actor.ask.BlockingAsk;
 import dev.casty.runtime.actor.ask.LocalDeadlockDetector;
+import dev.casty.runtime.actor.ask.RequestAttempt;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.EffectHolder;
 import dev.casty.runtime.actor.host.HostedActor;
@@ -26,6 +27,7 @@ import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.dispatch.Runner;
 import dev.casty.runtime.dispatch.Task;
 import dev.casty.runtime.dispatch.WakeUpBatch;
+import dev.casty.runtime.durable.RequestLookups;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.time.Duration;
@@ -41,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * in a stack that is reversed when it is drained. They take priority, and are handled in every {@link CellState}.
  *
  * <p>A cell is <i>scheduled</i> while it runs or waits for a turn. Otherwise it is <i>idle</i> (it has no messages) or
- * <i>suspended</i> (it can't handle messages, for example during a restart). Only the thread that ends the idle or
+ * <i>suspended</i> (it can't handle messages, for example during a restart or the lookup of a request id). Only the thread that ends the idle or
  * suspended state may submit the cell, so turns never overlap, and each turn happens-before the next. A message wakes
  * an idle cell; a system message also wakes a suspended one. No wake-up is lost, because a sender adds its message
  * before it checks the cell's state, while the cell publishes its state before it checks for messages.
@@ -166,6 +168,22 @@ abstract class ScheduledCell extends NamedCell implements Task {
                 && new Admission(this, boundedQueue(), whenFull).offer(element)) {
             wakeForBoundedMessage();
         }
+        startLookup(element);
+    }
+
+    /** Comes after the wake-up, which connects a passivated cell to its journal. */
+    private void startLookup(Object element) {
+        if (element instanceof RequestAttempt attempt) {
+            var lookups = lookups();
+            if (lookups != null) {
+                lookups.start(attempt);
+            }
+        }
+    }
+
+    private @Nullable RequestLookups lookups() {
+        var persistence = persistence();
+        return persistence == null ? null : persistence.lookups();
     }
 
     /** See {@link HostedActor#deliverOrWait}. */
@@ -176,6 +194,7 @@ abstract class ScheduledCell extends NamedCell implements Task {
             deliver(element);
         } else if (boundedQueue().offerOrObserve(element, onSpace)) {
             wakeForBoundedMessage();
+            startLookup(element);
         } else {
             return false;
         }
@@ -190,6 +209,7 @@ abstract class ScheduledCell extends NamedCell implements Task {
         } else if (push(element)) {
             submit();
         }
+        startLookup(element);
     }
 
     private BoundedQueue boundedQueue() {
@@ -268,6 +288,7 @@ abstract class ScheduledCell extends NamedCell implements Task {
         // Read once, because the plan is next to the tail, which senders write constantly.
         var type = counters == null ? null : plan().type();
         MessageCounterTable.Counter counter = null;
+        boolean awaitsLookup = false;
         try {
             beginTurn();
             handleSystemMail();
@@ -276,6 +297,9 @@ abstract class ScheduledCell extends NamedCell implements Task {
                 boolean external = hasCold() && isNextExternal();
                 var element = external ? pollExternal() : peek();
                 if (element == null) {
+                    break;
+                } else if (element instanceof RequestAttempt attempt && putBackUntilLookedUp(attempt, external)) {
+                    awaitsLookup = true;
                     break;
                 }
                 remaining--;
@@ -302,7 +326,7 @@ abstract class ScheduledCell extends NamedCell implements Task {
                 trackBacklog(remaining == 0);
             }
         } finally {
-            endTurn();
+            endTurn(awaitsLookup);
         }
     }
 
@@ -327,8 +351,8 @@ abstract class ScheduledCell extends NamedCell implements Task {
         }
     }
 
-    private void endTurn() {
-        if (state == CellState.RUNNING || isStopped()) {
+    private void endTurn(boolean awaitsLookup) {
+        if (state == CellState.RUNNING && !awaitsLookup || isStopped()) {
             if (needsAnotherTurn()) {
                 environment().dispatcher().executeLater(this);
             }
@@ -422,6 +446,24 @@ abstract class ScheduledCell extends NamedCell implements Task {
         return element;
     }
 
+    /** A request whose id is still being looked up stays first in line, and a system message resumes the cell. */
+    private boolean putBackUntilLookedUp(RequestAttempt attempt, boolean external) {
+        var lookups = lookups();
+        if (lookups == null || !lookups.mustWait(attempt, () -> tellSystem(SystemMessage.Settled.INSTANCE))) {
+            return false;
+        }
+        if (external) {
+            var cold = cold();
+            if (cold.wasStashed) {
+                ensureStash().putBack(attempt);
+            } else {
+                boundedQueue().putBack(attempt);
+            }
+            clearElement(cold, true);
+        }
+        return true;
+    }
+
     /** Returns the message or envelope that is being handled. */
     final @Nullable Object element() {
         var cold = coldIfAny();
@@ -441,17 +483,21 @@ abstract class ScheduledCell extends NamedCell implements Task {
             return;
         }
         var cold = cold();
+        boolean wasFromMailbox = !cold.wasStashed;
+        clearElement(cold, external);
+        if (cold.effects != null) {
+            cold.effects.afterMessage(wasFromMailbox);
+        }
+    }
+
+    private void clearElement(ColdFields cold, boolean external) {
         if (!external || cold.borrowsHead) {
             remove();
         }
-        boolean wasFromMailbox = !cold.wasStashed;
         cold.borrowsHead = false;
         cold.wasStashed = false;
         if (cold.element != null) {
             cold.element = null;
-        }
-        if (cold.effects != null) {
-            cold.effects.afterMessage(wasFromMailbox);
         }
     }
 

@@ -9,6 +9,7 @@ import dev.casty.runtime.dispatch.Dispatcher;
 import dev.casty.runtime.durable.fields.StateTracker;
 import dev.casty.runtime.durable.layout.AmbiguousStateException;
 import dev.casty.runtime.storage.readmodel.Attachments;
+import dev.casty.runtime.storage.request.RequestStore;
 import dev.casty.spi.Restored;
 import dev.casty.spi.StateType;
 import java.util.List;
@@ -39,6 +40,9 @@ public final class Persistence {
     private final LoadedState state;
     private final StateWriter writer;
     private final DeferredEffects effects;
+
+    /** Null if the journal has no table of requests. */
+    private final @Nullable RequestLookups lookups;
     /** Created on first use, because most actors register no callbacks. */
     private @Nullable StaleInstanceGuard staleInstanceGuard;
 
@@ -73,7 +77,12 @@ public final class Persistence {
     /** Whether the next commit must replace all earlier entries. */
     private boolean needsSnapshot;
 
-    public Persistence(PersistentActor actor, OpenJournal journal, StateType<Object> type, Dispatcher dispatcher) {
+    public Persistence(
+            PersistentActor actor,
+            OpenJournal journal,
+            StateType<Object> type,
+            Dispatcher dispatcher,
+            @Nullable RequestStore requests) {
         this.actor = actor;
         key = actor.path();
         this.journal = journal;
@@ -83,6 +92,7 @@ public final class Persistence {
         state = new LoadedState(actor, type);
         writer = new StateWriter(actor, key, journal, appender, snapshots);
         effects = new DeferredEffects(key, journal, appender, request);
+        lookups = requests == null ? null : new RequestLookups(requests, actor.storedPath(), appender);
         EffectHolder.enable();
     }
 
@@ -92,6 +102,11 @@ public final class Persistence {
 
     public DeferredEffects effects() {
         return effects;
+    }
+
+    /** Returns null if the journal has no table of requests. Thread-safe. */
+    public @Nullable RequestLookups lookups() {
+        return lookups;
     }
 
     public StaleInstanceGuard staleInstanceGuard() {
@@ -107,6 +122,9 @@ public final class Persistence {
 
     /** Starts reading the state before the actor's first turn, and runs the callback when the read has completed. */
     public void prefetch(StateLocks locks, Runnable whenRead) {
+        if (lookups != null) {
+            lookups.reset();
+        }
         locks.whenUnlocked(key, () -> {
             var started = new StateRead(journal, key);
             pendingRead = started;
@@ -185,6 +203,7 @@ public final class Persistence {
         // Entries appended before a failure must get their receipts before the journal is read.
         appender.await();
         actor.writeRejected(settle());
+        boolean isFirst = pendingRead != null;
         var started = pendingRead == null ? new StateRead(journal, key) : pendingRead;
         pendingRead = null;
         var stored = started.await(appender);
@@ -196,6 +215,9 @@ public final class Persistence {
         writer.resumeAfter(stored.entries());
         effects.invalidateRejected();
         appender.resumeAfter(stored.sequence());
+        if (lookups != null && !isFirst) {
+            lookups.reset();
+        }
         hasFailedWrite = false;
         return read;
     }

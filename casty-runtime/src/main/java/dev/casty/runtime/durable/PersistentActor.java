@@ -13,6 +13,11 @@ public interface PersistentActor {
     /** Returns the key under which the state is stored. */
     String path();
 
+    /** Returns the path in the spelling that is the same with and without a cluster. */
+    default String storedPath() {
+        return path();
+    }
+
     /** Returns the context for encoding and decoding refs in the state. */
     Surroundings surroundings();
 

@@ -35,6 +35,7 @@ import dev.casty.runtime.readmodel.query.SystemQueries;
 import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.ReadModels;
 import dev.casty.runtime.storage.readmodel.StoredCopies;
+import dev.casty.runtime.storage.request.RequestStore;
 import dev.casty.runtime.time.Clock;
 import dev.casty.runtime.time.Scheduler;
 import dev.casty.spi.ActorType;
@@ -114,6 +115,10 @@ final class CellEnvironment implements Environment {
                 this::surroundings);
         effects = new SystemEffects(platform, events, gate, streams.watches());
         reactivator = new Reactivator(this, actors, gate);
+        var requests = requestStore();
+        if (requests != null) {
+            requests.startExpiry(effects.retentionClock()::earliestMillis);
+        }
         // A cluster node's journal holds all states only if it is shared, and then it maps paths to keys.
         var complete = host == null || journal instanceof StoredPaths ? journal : null;
         queries = new SystemQueries(
@@ -176,6 +181,11 @@ final class CellEnvironment implements Environment {
     @Override
     public @Nullable StoredCopies storedCopies() {
         return host == null || journal instanceof StoredPaths ? ReadModels.copiesOf(journal) : null;
+    }
+
+    @Override
+    public @Nullable RequestStore requestStore() {
+        return host == null || journal instanceof StoredPaths ? ReadModels.requestsOf(journal) : null;
     }
 
     @Override

@@ -8,7 +8,9 @@ import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Receipt;
 import dev.casty.runtime.durable.format.EntryWriter;
 import dev.casty.runtime.durable.format.StateEncoder;
+import dev.casty.runtime.durable.parts.RequestTable;
 import dev.casty.runtime.durable.parts.StateParts;
+import java.util.List;
 import java.util.Objects;
 
 /** Changes a stored state as release 5c442b65 would. */
@@ -21,6 +23,23 @@ final class OlderRelease {
             var stored = open.read(key);
             var parts = StateParts.read(stored.entries());
             parts.requests().all().forEach(each -> parts.requests().setCaller(each, ""));
+            var encoder = new StateEncoder(Surroundings.NONE);
+            var change = EntryWriter.write(Objects.requireNonNull(parts.changes(encoder)), encoder);
+            append(open, key, stored.sequence() + 1, change);
+        }
+    }
+
+    /** That release has no limit for replies. Stores the reply to one id under further ids. */
+    static void repeatReply(MemoryJournal journal, String key, String id, List<String> furtherIds) {
+        try (var open = journal.open()) {
+            var stored = open.read(key);
+            var parts = StateParts.read(stored.entries());
+            var first = Objects.requireNonNull(parts.requests().get(RequestTable.ID + id));
+            for (var each : furtherIds) {
+                var copy = new RequestTable.Request(
+                        RequestTable.ID + each, 0, 0, first.expiresMillis(), first.message(), first.reply());
+                parts.requests().put(copy, Integer.MAX_VALUE);
+            }
             var encoder = new StateEncoder(Surroundings.NONE);
             var change = EntryWriter.write(Objects.requireNonNull(parts.changes(encoder)), encoder);
             append(open, key, stored.sequence() + 1, change);

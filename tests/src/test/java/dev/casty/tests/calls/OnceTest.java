@@ -152,6 +152,22 @@ class OnceTest {
     }
 
     @Test
+    void repliesThatAnEarlierReleaseHasStoredBeyondTheLimitAreKept() {
+        var quote = new Approver.Quote(3_000_000);
+        var approver = ApproverRef.of(simulation.system(), "bob");
+        approver.once("a").ask(quote);
+        simulation.close();
+        OlderRelease.repeatReply(journal, approver.path(), "a", List.of("b", "c", "d", "e", "f", "g"));
+
+        try (var upgraded = Simulation.seeded(2, journal)) {
+            ApproverRef.of(upgraded.system(), "bob").once("h").ask(quote);
+
+            assertThat(ApproverRef.of(upgraded.system(), "bob").once("a").ask(quote))
+                    .hasSize(quote.length());
+        }
+    }
+
+    @Test
     void aLowerNumberThatNeverSucceededIsNotReportedAsASuccess() {
         var wallet = wallet();
         wallet.once("orders", 1).ask(new Wallet.Credit(1));

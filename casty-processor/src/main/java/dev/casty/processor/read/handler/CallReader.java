@@ -26,7 +26,6 @@ import javax.lang.model.type.TypeMirror;
 /** Reads an actor's {@code @OnResult} methods and its {@code @RequestRetention}. */
 public final class CallReader {
     private static final String DEFAULT_TIME = "24h";
-    private static final int DEFAULT_COUNT = 10_000;
 
     private final Compilation compilation;
     private final TypeReader types;
@@ -112,7 +111,7 @@ public final class CallReader {
                 .orElse(null);
         return new RequestRetention(
                 DurationParser.parse(time.orElse(DEFAULT_TIME)),
-                count instanceof Integer given ? given : DEFAULT_COUNT,
+                count instanceof Integer given ? given : null,
                 Origin.of(actor, annotation));
     }
 }

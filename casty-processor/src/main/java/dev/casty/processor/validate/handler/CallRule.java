@@ -144,7 +144,7 @@ public final class CallRule implements Rule<ActorModel> {
                                     + retention.time().text() + "\"")
                     .help("use days, hours, minutes and seconds, such as \"72h\" or \"1h30m\""));
         }
-        return retention.count() >= 1
+        return retention.count() == null || retention.count() >= 1
                 ? Optional.empty()
                 : Optional.of(Violation.of(
                                 Code.RETENTION_OUT_OF_RANGE,

@@ -5,6 +5,7 @@ import dev.casty.runtime.actor.delivery.RequestTag;
 import dev.casty.runtime.actor.event.EventBus;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.RemoteCaller;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The mailbox element for one attempt of a {@code once} request, from this node or another. */
@@ -12,6 +13,9 @@ public final class RequestAttempt extends Ask {
     private final RequestTag tag;
     private final EventBus events;
     private final Caller caller;
+
+    /** The receiver's lookup of the id. */
+    private @Nullable Object lookup;
 
     /** Receives the outcome. */
     public interface Caller {
@@ -55,6 +59,22 @@ public final class RequestAttempt extends Ask {
     @Override
     public RequestTag tag() {
         return tag;
+    }
+
+    /** Returns the lookup, which is started unless the sender's thread or the receiver's has already done that. */
+    public synchronized @Nullable Object startLookup(Supplier<@Nullable Object> start) {
+        if (lookup == null) {
+            lookup = start.get();
+        }
+        return lookup;
+    }
+
+    public synchronized @Nullable Object lookup() {
+        return lookup;
+    }
+
+    public synchronized void replaceLookup(Object newer) {
+        lookup = newer;
     }
 
     @Override

@@ -182,6 +182,11 @@ public final class Stash {
         return unstashed().pollFirst();
     }
 
+    /** Undoes {@link #pollUnstashed}. */
+    public void putBack(Object element) {
+        unstashed().addFirst(element);
+    }
+
     private static int sizeOf(@Nullable ArrayDeque<Object> elements) {
         return elements == null ? 0 : elements.size();
     }

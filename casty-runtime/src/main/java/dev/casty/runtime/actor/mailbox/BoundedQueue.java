@@ -125,6 +125,16 @@ public final class BoundedQueue {
         }
     }
 
+    /** Undoes {@link #poll}, even if a sender has taken the space since. */
+    public void putBack(Object message) {
+        lock.lock();
+        try {
+            messages.addFirst(message);
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** Removes and returns the oldest message, or returns null if the queue is empty. */
     public @Nullable Object poll() {
         Object message;

@@ -1,5 +1,7 @@
 package dev.casty.runtime.durable.effects;
 
+import dev.casty.journal.JournalException;
+import dev.casty.runtime.actor.ask.RequestAttempt;
 import dev.casty.runtime.actor.delivery.RequestStatus;
 import dev.casty.runtime.actor.delivery.RequestTag;
 import dev.casty.runtime.actor.telemetry.Descriptions;
@@ -14,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides whether a {@code once} request is new, a repetition or a conflict. Confined to the actor's thread. */
 final class OnceAdmission {
+    private static final String OUT_OF_REACH = "it has ids in a table of requests that this journal doesn't provide."
+            + " Use the PostgresJournal without a wrapper, or copy its states with casty-journal";
+
     private final EffectContext activation;
     private final RequestReceiver receiver;
     private final RequestTable table;
@@ -29,6 +34,27 @@ final class OnceAdmission {
     /** Whether the request is new. If not, its attempt has been answered or is waiting. */
     boolean admits(RequestMessage request) {
         var known = table.get(request.key);
+        if (known != null || request.tag.kind() != RequestTag.Kind.ID || request.wasStashed()) {
+            return admits(request, known);
+        } else if (receiver.ids.areOutOfReach()) {
+            receiver.fail(request.ask, "can't look up the id of", new IllegalStateException(OUT_OF_REACH));
+            return false;
+        }
+        try {
+            known = receiver.ids.find((RequestAttempt) request.ask);
+        } catch (JournalException e) {
+            receiver.fail(request.ask, "can't look up the id of", e);
+            return false;
+        }
+        if (known == null && receiver.ids.isRecent(request.tag.name())) {
+            // The next attempt finds the row, so no reply has to be kept in memory.
+            receiver.whenDurable(request.ask.replyEffect(RequestStatus.PENDING));
+            return false;
+        }
+        return admits(request, known);
+    }
+
+    private boolean admits(RequestMessage request, @Nullable Request known) {
         boolean isId = request.tag.kind() == RequestTag.Kind.ID;
         if (known == null && isId && expiry.mayHaveEvicted(request.tag.number())) {
             receiver.replyWithNone(

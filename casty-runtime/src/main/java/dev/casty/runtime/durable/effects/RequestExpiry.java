@@ -30,11 +30,13 @@ final class RequestExpiry {
 
     private final EffectContext activation;
     private final RequestTable table;
+    private final RequestIds ids;
     private final RetentionClock clock;
     private final ActivationTimer timer;
 
-    RequestExpiry(EffectContext activation) {
+    RequestExpiry(EffectContext activation, RequestIds ids) {
         this.activation = activation;
+        this.ids = ids;
         table = activation.parts.requests();
         clock = activation.system.retentionClock();
         timer = new ActivationTimer(activation, this::removeExpired);
@@ -45,9 +47,39 @@ final class RequestExpiry {
 
     /** Adds or replaces a request as part of the current change, and applies the limits. */
     void put(Request request) {
-        table.put(request, limitOf(request.prefix()));
-        table.limitReplies(
-                BYTES_PER_REPLY * Math.max(DEFAULT_COUNT, activation.type().retainedRequests()));
+        boolean isId = request.prefix().equals(RequestTable.ID);
+        // With rows, only a pending id gets here, and it must not evict one that an earlier release has stored.
+        int limit = isId && ids.areRows() ? Integer.MAX_VALUE : limitOf(request.prefix());
+        if (isId && table.get(request.key()) == null) {
+            warnIfEarly(table.oldestIdExpiryIfFull(limit));
+        }
+        long maxBytes =
+                BYTES_PER_REPLY * Math.max(DEFAULT_COUNT, activation.type().retainedRequests());
+        // Larger replies are from a release without this limit, whose clients may rely on all of them.
+        boolean isLimited = table.replyBytes() <= maxBytes;
+        table.put(request, limit);
+        if (isLimited && table.replyBytes() > maxBytes) {
+            table.limitReplies(maxBytes);
+            warn("is discarding replies to once requests, because they exceed " + (maxBytes >> 20)
+                    + " MiB. A repetition of one of those requests fails with NoReplyException");
+        }
+    }
+
+    private void warnIfEarly(long evictedExpiryMillis) {
+        if (evictedExpiryMillis != Long.MIN_VALUE && evictedExpiryMillis > clock.earliestMillis()) {
+            warn("is forgetting the ids of once requests before their retention time has passed, because it has "
+                    + limitOf(RequestTable.ID) + " of them. A repetition of one of those requests is handled again");
+        }
+    }
+
+    private void warn(String problem) {
+        var type = activation.type();
+        if (activation.system.mayWarnOfRetention(type.actorClass())) {
+            var remedy = activation.host.persistence().lookups() == null
+                    ? "Increase the count of @RequestRetention"
+                    : "With PostgreSQL table version 4, a class whose @RequestRetention has no count has no such limit";
+            activation.system.events().warn(type.actorClass(), activation.path + " " + problem + ". " + remedy);
+        }
     }
 
     int limitOf(String prefix) {

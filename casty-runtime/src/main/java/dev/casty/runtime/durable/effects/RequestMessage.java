@@ -183,6 +183,10 @@ public final class RequestMessage extends EffectMessage {
 
     // ---- lifecycle
 
+    boolean wasStashed() {
+        return wasStashed;
+    }
+
     /** Whether the caller no longer waits. */
     boolean isExpired() {
         return ask.nanosLeft() <= 0

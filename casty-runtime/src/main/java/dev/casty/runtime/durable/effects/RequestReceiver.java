@@ -23,9 +23,6 @@ import dev.casty.runtime.durable.parts.RequestTable;
 import dev.casty.runtime.durable.parts.RequestTable.Request;
 import dev.casty.runtime.durable.parts.StoredReply;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -34,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Handles each {@code once} request and each call to a durable actor at most once, and repeats the stored reply to
- * every later attempt. A request is recognized by its entry in the {@link RequestTable}. A call is recognized by its
+ * every later attempt. A request is recognized by its entry in the {@link RequestTable}, or among the {@link RequestIds}. A call is recognized by its
  * channel's mark, so forgetting its reply early only makes its result unknown. Confined to the actor's thread unless
  * noted.
  *
@@ -45,6 +42,7 @@ import org.jspecify.annotations.Nullable;
 final class RequestReceiver {
     private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    final RequestIds ids;
     final RequestExpiry expiry;
     final ReplyAnnouncer announcer;
 
@@ -54,25 +52,20 @@ final class RequestReceiver {
     private final OnceAdmission once;
     private final ActivationTimer poll;
     private final WaitingAttempts waiting = new WaitingAttempts();
-    private final Map<StashKey, RequestMessage> stashed = new LinkedHashMap<>();
+    private final StashedRequests stashed = new StashedRequests();
 
     /** The stamps of the requests whose handlers have returned a stage that is still running. */
     private final Set<Long> runningStages = new HashSet<>();
 
     private @Nullable RequestMessage current;
 
-    private record StashKey(String key, long number, Fingerprint message) {
-        static StashKey of(RequestMessage request) {
-            return new StashKey(request.key, request.tag.sourceNumber(), request.fingerprint());
-        }
-    }
-
     RequestReceiver(EffectContext activation, StashedEffects stashedDeliveries) {
         this.activation = activation;
         this.stashedDeliveries = stashedDeliveries;
         table = activation.parts.requests();
         poll = new ActivationTimer(activation, this::poll);
-        expiry = new RequestExpiry(activation);
+        ids = new RequestIds(activation);
+        expiry = new RequestExpiry(activation, ids);
         announcer = new ReplyAnnouncer(activation);
         once = new OnceAdmission(activation, this);
     }
@@ -97,7 +90,7 @@ final class RequestReceiver {
         if (!admits(request)) {
             return null;
         }
-        var earlier = stashed.isEmpty() ? null : stashed.get(StashKey.of(request));
+        var earlier = stashed.find(request);
         if (earlier == null || earlier.isExpired()) {
             return request;
         }
@@ -235,7 +228,7 @@ final class RequestReceiver {
         ask.fail(() -> new MailboxFullException(text));
     }
 
-    private void fail(Ask ask, String problem, RuntimeException cause) {
+    void fail(Ask ask, String problem, RuntimeException cause) {
         var text = activation.path + " " + problem + " " + Descriptions.name(ask.message()) + ": " + cause.getMessage();
         ask.fail(() -> new ActorFailedException(text, cause));
     }
@@ -256,7 +249,7 @@ final class RequestReceiver {
         if (request.tag.kind() == RequestTag.Kind.SOURCE) {
             once.advance(request, table.get(request.key));
         }
-        expiry.put(entry);
+        store(entry);
         if (answer == null) {
             awaitReply(request, entry, activation::hold);
         } else {
@@ -265,14 +258,23 @@ final class RequestReceiver {
         expiry.schedule();
     }
 
+    /** A stashed request with the id of a new row has to ask again, because its lookup is outdated. */
+    private void store(Request request) {
+        if (ids.add(request)) {
+            stashed.take(request.key()).forEach(each -> askAgain(each.ask));
+        } else {
+            expiry.put(request);
+        }
+    }
+
     void failed(RequestMessage request) {
         current = null;
-        stashed.remove(StashKey.of(request), request);
+        stashed.remove(request);
         once.failed(request);
     }
 
     void stashed(RequestMessage request) {
-        var replaced = stashed.put(StashKey.of(request), request);
+        var replaced = stashed.add(request);
         if (replaced != null) {
             askAgain(replaced.ask);
         }
@@ -281,7 +283,7 @@ final class RequestReceiver {
 
     /** Whether a request that was stashed is still to be handled. */
     boolean unstashed(RequestMessage request) {
-        if (!stashed.remove(StashKey.of(request), request)) {
+        if (!stashed.remove(request)) {
             return false;
         } else if (request.isExpired() || !activation.isCurrent()) {
             askAgain(request.ask);
@@ -347,7 +349,7 @@ final class RequestReceiver {
 
     private void resolve(Request pending, Answer answer, long expiryMillis) {
         var answered = pending.answered(answer.encode(pending.isCall(), pending.message(), activation), expiryMillis);
-        expiry.put(answered);
+        store(answered);
         for (var each : waiting.take(pending.stamp())) {
             activation.hold(new LaterReply(each, answer.sendTo(each, activation.path)));
         }
@@ -398,9 +400,9 @@ final class RequestReceiver {
 
     private void poll() {
         waiting.releaseAll();
-        for (var each : List.copyOf(stashed.values())) {
+        for (var each : stashed.all()) {
             if (each.isExpired()) {
-                stashed.remove(StashKey.of(each));
+                stashed.remove(each);
                 askAgain(each.ask);
             }
         }
@@ -412,7 +414,7 @@ final class RequestReceiver {
     /** Tells all attempts in memory to ask again, because the instance or the activation has ended. */
     void releaseAll() {
         waiting.releaseAll();
-        stashed.values().forEach(each -> askAgain(each.ask));
+        stashed.all().forEach(each -> askAgain(each.ask));
         stashed.clear();
     }
 
@@ -433,7 +435,7 @@ final class RequestReceiver {
                 var text = activation.path + " deleted its state before it replied";
                 resolve(each, new Answer(new RequestStatus(RequestStatus.Kind.NO_REPLY, text), null), expiryMillis);
             } else if (expiryMillis != each.expiresMillis()) {
-                expiry.put(each.answered(each.reply(), expiryMillis));
+                store(each.answered(each.reply(), expiryMillis));
             }
         }
     }

@@ -11,6 +11,7 @@ import dev.casty.runtime.durable.format.EntryWriter;
 import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.storage.readmodel.Attachments;
 import dev.casty.runtime.storage.readmodel.LogRecord;
+import dev.casty.runtime.storage.request.RequestRow;
 import dev.casty.spi.Restored;
 import dev.casty.spi.StateType;
 import java.util.Arrays;
@@ -185,10 +186,13 @@ public final class StateTracker<A> {
         var events = state.parts != null && state.parts.hasEvents()
                 ? state.parts.events().takeRecords()
                 : List.<LogRecord>of();
+        var requests = state.parts == null ? List.<RequestRow>of() : state.parts.takeRequestRows();
         if (state.row != null && state.row.isUnwritten()) {
-            return state.row.take(events);
+            return state.row.take(events, requests);
         }
-        return events.isEmpty() ? Attachments.NONE : new Attachments(null, events, List.of(), false);
+        return events.isEmpty() && requests.isEmpty()
+                ? Attachments.NONE
+                : new Attachments(null, events, requests, false);
     }
 
     /** See {@link ViewRowTracker#rewrite}. */

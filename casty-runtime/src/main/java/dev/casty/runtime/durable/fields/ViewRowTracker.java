@@ -3,6 +3,7 @@ package dev.casty.runtime.durable.fields;
 import dev.casty.runtime.storage.readmodel.Attachments;
 import dev.casty.runtime.storage.readmodel.LogRecord;
 import dev.casty.runtime.storage.readmodel.ViewRow;
+import dev.casty.runtime.storage.request.RequestRow;
 import dev.casty.spi.ViewType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -68,9 +69,9 @@ final class ViewRowTracker<A> {
         return isUnwritten;
     }
 
-    /** Returns the unwritten row, together with the events of the same entry. */
-    Attachments take(List<LogRecord> events) {
-        var attachments = new Attachments(row, events, List.of(), erases);
+    /** Returns the unwritten row, together with the other rows of the same entry. */
+    Attachments take(List<LogRecord> events, List<RequestRow> requests) {
+        var attachments = new Attachments(row, events, requests, erases);
         isUnwritten = false;
         erases = false;
         return attachments;

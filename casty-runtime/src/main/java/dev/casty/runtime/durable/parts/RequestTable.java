@@ -27,6 +27,11 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
     /** See {@link SkippedNumbers}. */
     public static final String SKIPPED = "skipped:";
 
+    /** The entry that stands for the ids in the table of requests. It keeps a tombstone until the last one expires, and shows that the table must be consulted. */
+    private static final String ROWS = SKIPPED + "ids";
+
+    private static final Fingerprint NO_MESSAGE = Fingerprint.ofType("");
+
     public static final int MAX_SOURCES = 10_000;
 
     /** The number of a call that was answered at once, so that the confirmation of its delivery carries the reply. */
@@ -174,6 +179,31 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
                 && !group.answered.getFirst().equals(request.key())) {
             edit(group.answered.getFirst(), null);
         }
+    }
+
+    /** Records that an answered request is stored as a row, and removes it from here if it was pending. */
+    public void moveToRow(Request request) {
+        if (get(request.key()) != null) {
+            edit(request.key(), null);
+        }
+        var earlier = get(ROWS);
+        long expiryMillis = Math.max(request.expiresMillis(), earlier == null ? 0 : earlier.expiresMillis());
+        edit(ROWS, new Request(ROWS, 0, 0, expiryMillis, NO_MESSAGE, StoredReply.ACKNOWLEDGED));
+    }
+
+    /** Whether some of the actor's unexpired ids may be stored as rows. */
+    public boolean hasRows() {
+        return get(ROWS) != null;
+    }
+
+    /** Records that all rows have been added to this table, as part of the current change. */
+    public void forgetRows() {
+        edit(ROWS, null);
+    }
+
+    /** Returns the size of the replies to {@code once} requests. */
+    public long replyBytes() {
+        return replyBytes;
     }
 
     /**

@@ -7,6 +7,7 @@ import dev.casty.runtime.durable.format.EntryWriter;
 import dev.casty.runtime.durable.format.FormatGuard;
 import dev.casty.runtime.durable.format.PartChanges;
 import dev.casty.runtime.durable.format.StateEncoder;
+import dev.casty.runtime.storage.request.RequestRow;
 import io.netty.buffer.Unpooled;
 import java.util.List;
 import java.util.function.Supplier;
@@ -29,6 +30,8 @@ public final class StateParts {
     private static final int EVENTS = EntryWriter.partIndex(EntryWriter.EVENTS);
 
     private final @Nullable StatePart[] all = new StatePart[EntryWriter.PART_KEYS.size()];
+
+    private @Nullable UnwrittenRows rows;
 
     public StateParts() {}
 
@@ -79,6 +82,18 @@ public final class StateParts {
 
     public RequestTable requests() {
         return (RequestTable) part(REQUESTS, RequestTable::new);
+    }
+
+    public UnwrittenRows requestRows() {
+        if (rows == null) {
+            rows = new UnwrittenRows();
+        }
+        return rows;
+    }
+
+    /** Returns the rows of the requests that the entry which is about to be appended must commit. */
+    public List<RequestRow> takeRequestRows() {
+        return rows == null ? List.of() : rows.take();
     }
 
     public CallTable calls() {
@@ -325,6 +340,9 @@ public final class StateParts {
                 part.accept();
             }
         }
+        if (rows != null) {
+            rows.accept();
+        }
     }
 
     /** Rolls back what the running handler has changed in the parts. */
@@ -333,6 +351,9 @@ public final class StateParts {
             if (part != null) {
                 part.rollBack();
             }
+        }
+        if (rows != null) {
+            rows.rollBack();
         }
     }
 }

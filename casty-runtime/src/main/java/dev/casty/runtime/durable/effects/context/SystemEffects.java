@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
@@ -60,6 +61,7 @@ public final class SystemEffects {
     private final Set<List<Class<?>>> discardedResults = ConcurrentHashMap.newKeySet();
 
     private final RateLimit refusalWarnings = new RateLimit(1, Duration.ofMinutes(1));
+    private final Map<Class<?>, RateLimit> retentionWarnings = new ConcurrentHashMap<>();
     private final ChangedActors changedActors = new ChangedActors();
     private final StateLocks stateLocks = new StateLocks();
     private final Cancellable holdCheck;
@@ -134,6 +136,14 @@ public final class SystemEffects {
                             + " discarded, because a durable receiver does not reply; deliver a message back if the"
                             + " sender needs it");
         }
+    }
+
+    /** Whether a class is due for another warning that it forgets requests early. */
+    public boolean mayWarnOfRetention(Class<?> actorClass) {
+        return retentionWarnings
+                        .computeIfAbsent(actorClass, any -> new RateLimit(1, Duration.ofMinutes(10)))
+                        .take(clock().nanoTime())
+                >= 0;
     }
 
     // ---- the wall clock

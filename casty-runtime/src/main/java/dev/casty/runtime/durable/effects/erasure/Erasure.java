@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes old values from the parts of an actor's state, from its logged events, from its rows in former views and from
+ * Removes old values from the parts of an actor's state, from its logged events, its stored replies, its rows in former views and
  * the outbox's messages for it. Confined to the actor's thread.
  *
  * <p>The log is rewritten before the commit, because it may be too long for one transaction. If the commit then fails, the
@@ -62,6 +62,11 @@ public final class Erasure implements Rewrite {
         var copies = activation.host.storedCopies();
         if (copies != null) {
             eraseCopies(copies);
+        }
+        var lookups = activation.host.persistence().lookups();
+        if (lookups != null && lookups.isEnabled()) {
+            activation.host.persistence().awaitWrites();
+            lookups.erase();
         }
     }
 
@@ -133,6 +138,7 @@ public final class Erasure implements Rewrite {
         var parts = activation.parts;
         if (parts.hasRequests()) {
             parts.requests().eraseReplies();
+            parts.requestRows().erase();
         }
         if (lastOldEvent != null) {
             parts.events().dropUpTo(lastOldEvent);
