@@ -197,9 +197,12 @@ final class CellEffects implements EffectHost {
         return new PersistentActor.TombstoneData(children != null && children.havePendingWork(), null);
     }
 
-    /** Passes the wake time of an entry that is being written to the system's waker. */
+    /** Passes the wake time of an entry that is being written to the system's waker, and notifies the effects. */
     static void scheduleWakeUp(Cell cell, long wakeMillis, OpenJournal journal) {
         var effects = cell.cold().effects;
+        if (effects != null) {
+            effects.entryAppended();
+        }
         cell.environment().wakeAt(effects == null ? wakeMillis : effects.nextWakeMillis(wakeMillis), journal);
         reportPendingWork(cell);
     }

@@ -97,6 +97,9 @@ final class Passivation {
         var cold = cell.cold();
         var passivation = cold.passivation;
         if (cell.is(CellState.RUNNING) && passivation != null && hasNoWork(cold) && !cell.hasMessages()) {
+            if (cold.effects != null && cold.effects.closesChannelsFirst()) {
+                return;
+            }
             CellEffects.ifPresent(cell, ActorEffects::beforePassivation);
             cell.enter(CellState.PASSIVATING);
             // The timer would reactivate the actor if the last write takes longer than the idle time.

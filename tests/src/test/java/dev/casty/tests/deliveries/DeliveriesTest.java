@@ -104,8 +104,8 @@ class DeliveriesTest {
         Simulation.run(2, journal, simulation -> simulation.advance(LONG));
 
         try (var open = journal.open()) {
-            assertThat(endsOfChannels(open.read("/bank"))).hasSize(BUYERS).doesNotContain(0L);
-            assertThat(endsOfChannels(open.read("/buyer-0"))).hasSize(1).doesNotContain(0L);
+            assertThat(endsOfChannels(open.read("/bank"))).doesNotContain(0L);
+            assertThat(endsOfChannels(open.read("/buyer-0"))).doesNotContain(0L);
             assertThat(open.due(Long.MAX_VALUE - 1, Long.MAX_VALUE - 1, BUYERS)
                             .join()
                             .keys())
@@ -125,7 +125,7 @@ class DeliveriesTest {
             assertThat(endsOfChannels(journal.read("/bob"))).containsExactly(0L);
             journal.resume();
             simulation.advance(Duration.ofMinutes(1));
-            assertThat(endsOfChannels(journal.read("/bob"))).hasSize(1).doesNotContain(0L);
+            assertThat(endsOfChannels(journal.read("/bob"))).isEmpty();
         });
     }
 
@@ -139,11 +139,11 @@ class DeliveriesTest {
             simulation.advance(LONG);
         });
         try (var open = journal.open()) {
-            assertThat(endsOfChannels(open.read("/bank"))).hasSize(1).doesNotContain(0L);
+            assertThat(endsOfChannels(open.read("/bank"))).isEmpty();
         }
     }
 
-    /** Returns the time at which each of a receiver's channels was closed, or 0 for an open channel. */
+    /** Returns the time at which each channel that a receiver remembers was closed, or 0 for an open channel. */
     private static Collection<Long> endsOfChannels(Stored stored) {
         var state = new StoredState();
         stored.entries().forEach(entry -> state.add(entry.payload()));
@@ -152,8 +152,11 @@ class DeliveriesTest {
         for (int left = in.unpackArrayHeader(); left > 0; left--) {
             in.unpackArrayHeader();
             long channel = in.unpackLong();
-            in.unpackLong();
+            boolean isRemoved = in.unpackLong() == 0;
             ends.put(channel, in.unpackLong());
+            if (isRemoved) {
+                ends.remove(channel);
+            }
         }
         return ends.values();
     }

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
  * @param sequence the id of the sender's sequence
  * @param number the delivery's number in it; 0 in the request to close the sequence
  * @param previous the number that must have been handled first, or 0 if there is none. For a resent dead letter it is
- *     the negated number that the delivery had at first
+ *     the negated number that the delivery had at first. In a request to close the sequence it holds flags, which
+ *     older versions forward but ignore
  * @param generation the journal generation in which the sender read its state; negative if it has none
  * @param terms null if an older version has sent the delivery, or if it never reaches a handler
  * @param isGivenUp whether the sender is about to dead-letter the delivery. The receiver then doesn't handle it, and
@@ -23,6 +24,9 @@ public record DeliveryPosition(
         @Nullable DeliveryTerms terms,
         boolean isGivenUp,
         @Nullable ParkingOffer parking) {
+    private static final long MAY_WAIT = 1;
+    private static final long NO_COPIES = 2;
+
     public DeliveryPosition(long sequence, long number, long previous, long generation) {
         this(sequence, number, previous, generation, null);
     }
@@ -37,7 +41,26 @@ public record DeliveryPosition(
     }
     /** Returns the position of the request to close a sequence. */
     public static DeliveryPosition closing(long sequence, long generation) {
-        return new DeliveryPosition(sequence, 0, 0, generation);
+        return closing(sequence, generation, false, true);
+    }
+
+    /** Like {@link #closing(long, long)}, with the results of {@link #mayWait} and {@link #mayHaveCopies}. */
+    public static DeliveryPosition closing(long sequence, long generation, boolean mayWait, boolean mayHaveCopies) {
+        return new DeliveryPosition(
+                sequence, 0, (mayWait ? MAY_WAIT : 0) | (mayHaveCopies ? 0 : NO_COPIES), generation);
+    }
+
+    /** Whether a request to close the sequence may wait for the receiver's next journal entry. */
+    public boolean mayWait() {
+        return (previous & MAY_WAIT) != 0;
+    }
+
+    /**
+     * Whether a delivery may still arrive after this request to close its sequence. A sender that rules that out relies
+     * on having the receiver's journal, so its word doesn't count if only one of the two has a generation.
+     */
+    public boolean mayHaveCopies(long receiverGeneration) {
+        return (previous & NO_COPIES) == 0 || (generation >= 0) != (receiverGeneration >= 0);
     }
 
     /**

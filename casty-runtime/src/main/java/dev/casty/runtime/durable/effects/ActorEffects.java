@@ -69,12 +69,27 @@ public final class ActorEffects {
         return sender == null ? 0 : sender.pending();
     }
 
-    /** Whether nothing is in progress, so that the actor may be passivated. */
+    /** Whether nothing is in progress but bookkeeping that can be hurried, so that the actor may be passivated. */
     public boolean isIdle() {
         return (sender == null || sender.isIdle())
                 && (reminders == null || reminders.isIdle())
                 && (requests == null || requests.isIdle())
                 && !activation.failures.hasFailing();
+    }
+
+    /**
+     * Closes the channels of an idle actor, which would otherwise be reactivated for that soon after its passivation.
+     * Returns false if none is open. Otherwise the actor asks for its passivation again when they are closed.
+     */
+    public boolean closesChannelsFirst() {
+        return sender != null && isCurrent() && sender.closeBeforePassivation();
+    }
+
+    /** Called when a journal entry has been appended, before the effects that wait for it are queued. */
+    public void entryAppended() {
+        if (isCurrent()) {
+            activation.bookkeeping.entryAppended();
+        }
     }
 
     /** Whether no call needs this activation, as its caller or as its receiver. */
@@ -377,6 +392,7 @@ public final class ActorEffects {
                 requests.releaseAll();
             }
             activation.failures.close(isMoving);
+            activation.bookkeeping.close();
             activation.close();
         }
     }

@@ -39,13 +39,8 @@ final class DurableReceiver {
         long last = marks.last(delivered.sequence());
         if (delivered.delivery().crossesGenerations(activation.generation)) {
             delivered.rejectAsOfOtherGeneration();
-        } else if (delivered.isClosing() && (last > 0 || marks.givenUp(delivered.sequence()) > 0)) {
-            marks.close(delivered.sequence(), activation.wallMillis());
-            if (activation.parts.hasRequests()) {
-                activation.parts.requests().releaseUpTo(delivered.sequence(), Long.MAX_VALUE);
-            }
-            activation.commit(delivered.replyEffect(null));
-            scheduleExpiry();
+        } else if (delivered.isClosing()) {
+            close(delivered);
         } else if (delivered.number() <= last) {
             activation.host.persistence().effects().whenDurable(delivered.replyEffect(null));
         } else if (delivered.number() <= marks.givenUp(delivered.sequence())) {
@@ -71,6 +66,25 @@ final class DurableReceiver {
         return null;
     }
 
+    /**
+     * The sender forgets the sequence when it has the answer, so an answer before the closing is durable could leave
+     * the mark open forever. That also holds for a repeated request, whose first copy may still be unwritten.
+     */
+    private void close(DeliveredMessage request) {
+        var position = request.delivery();
+        activation.parts.closeSequence(
+                position.sequence(), position.mayHaveCopies(activation.generation), activation.wallMillis());
+        if (!marks.hasUnwritten()) {
+            activation.host.persistence().effects().whenDurable(request.replyEffect(null));
+            return;
+        }
+        activation.bookkeeping.replyWhenDurable(request.replyEffect(null));
+        if (!position.mayWait()) {
+            activation.bookkeeping.flush();
+        }
+        scheduleExpiry();
+    }
+
     private static FailureReply givenUp(DeliveredMessage delivered) {
         return new FailureReply(
                 delivered, () -> GivenUpDelivery.failure(delivered.delivery().id()));
@@ -78,7 +92,7 @@ final class DurableReceiver {
 
     void removeExpiredMarks() {
         if (marks.removeExpired(activation.wallMillis())) {
-            activation.commit();
+            activation.bookkeeping.writeLater();
         }
         scheduleExpiry();
     }

@@ -111,7 +111,7 @@ final class ReminderRunner {
         long next = reminders.nextAfter(now);
         var parts = activation.parts;
         boolean mayBeHidden =
-                parts.wakeMillis() < next || parts.hasOutbox() && parts.outbox().hasUnfinishedWork();
+                parts.wakeMillis() < next || parts.hasOutbox() && parts.outbox().mayBeDue();
         if (mayBeHidden && next - now <= 2 * WakeUpPoller.REPEAT_MILLIS) {
             timer.setWithin(TimeUnit.MILLISECONDS.toNanos(next - now));
         }

@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Stores the number of the last delivery that a durable actor has accepted from each {@link DeliverySequence}, to detect
  * duplicates. This high-water mark is written with the handler's change. Once the sender has closed the sequence, the
- * mark is kept for as long as a delayed copy could still arrive. Confined to the actor's thread.
+ * mark is kept for as long as a delayed copy could still arrive.
+ *
+ * <p>Closings and expiries happen between two handlers. No rollback undoes them, and they wait for the next journal
+ * entry unless {@link #writeSoon} is called. Confined to the actor's thread.
  */
 public final class DeduplicationTable implements StatePart {
     /** Longer than a message can be in transit. */
@@ -33,6 +36,10 @@ public final class DeduplicationTable implements StatePart {
     private int closedCount;
     private long lastClosedMillis;
     private final List<Mark> changed = new ArrayList<>();
+    /** The marks that were closed or removed since the last entry. */
+    private final List<Mark> unwritten = new ArrayList<>();
+
+    private boolean isUrgent;
     /** Each delivery needs its mark twice, and the next delivery often needs the same one. */
     private @Nullable Mark recent;
 
@@ -86,8 +93,12 @@ public final class DeduplicationTable implements StatePart {
         mark(~sequence, number);
     }
 
-    /** Records that the sender has closed a sequence. */
-    public void close(long sequence, long nowMillis) {
+    /** Records that the sender has closed a sequence. Its mark is removed at once if no copy of a delivery exists. */
+    void close(long sequence, boolean mayHaveCopies, long nowMillis) {
+        var mark = find(sequence);
+        if (mark != null && !mayHaveCopies && !mark.isClosed()) {
+            note(mark, 0, 0);
+        }
         closeMark(sequence, nowMillis);
         closeMark(~sequence, nowMillis);
     }
@@ -95,8 +106,24 @@ public final class DeduplicationTable implements StatePart {
     private void closeMark(long sequence, long nowMillis) {
         var mark = find(sequence);
         if (mark != null && !mark.isClosed()) {
-            change(mark, mark.last, Math.max(1, nowMillis));
+            note(mark, mark.last, Math.max(1, nowMillis));
         }
+    }
+
+    private void note(Mark mark, long last, long closedMillis) {
+        set(mark, last, closedMillis);
+        unwritten.add(mark);
+        removeIfZero(mark);
+    }
+
+    /** Whether there are closings or expiries that the journal does not have yet. */
+    public boolean hasUnwritten() {
+        return !unwritten.isEmpty();
+    }
+
+    /** Makes the unwritten closings and expiries trigger a journal entry of their own. */
+    void writeSoon() {
+        isUrgent = hasUnwritten();
     }
 
     /**
@@ -132,7 +159,7 @@ public final class DeduplicationTable implements StatePart {
     public boolean removeExpired(long nowMillis) {
         boolean hasRemoved = false;
         while (nextExpiryMillis() <= nowMillis) {
-            change(closed.removeFirst(), 0, 0);
+            note(closed.removeFirst(), 0, 0);
             hasRemoved = true;
         }
         return hasRemoved;
@@ -180,10 +207,17 @@ public final class DeduplicationTable implements StatePart {
         }
     }
 
-    private void finishChange(Mark mark) {
-        mark.isChanged = false;
+    private void finishChanges() {
+        for (var mark : changed) {
+            mark.isChanged = false;
+            removeIfZero(mark);
+        }
+        changed.clear();
+    }
+
+    private void removeIfZero(Mark mark) {
         if (mark.last <= 0) {
-            marks.remove(mark.sequence);
+            marks.remove(mark.sequence, mark);
             recent = null;
         }
     }
@@ -193,26 +227,35 @@ public final class DeduplicationTable implements StatePart {
         in.unpackArrayHeader();
         var mark = findOrAdd(in.unpackLong());
         set(mark, in.unpackLong(), in.unpackLong());
-        finishChange(mark);
+        removeIfZero(mark);
     }
 
     @Override
     public byte @Nullable [] change(StateEncoder encoder) {
-        return encode(changed, encoder);
+        if (unwritten.isEmpty()) {
+            return encode(changed, encoder);
+        }
+        var all = new ArrayList<>(unwritten);
+        all.addAll(changed);
+        return encode(all, encoder);
+    }
+
+    @Override
+    public boolean canWait() {
+        return changed.isEmpty() && !isUrgent;
     }
 
     @Override
     public void accept() {
-        for (var mark : changed) {
-            finishChange(mark);
-        }
-        changed.clear();
+        finishChanges();
+        unwritten.clear();
+        isUrgent = false;
     }
 
     @Override
     public void rollBack() {
         changed.reversed().forEach(mark -> set(mark, mark.writtenLast, mark.writtenClosedMillis));
-        accept();
+        finishChanges();
     }
 
     /** In the order of closing, which is the order in which the marks expire after recovery. */

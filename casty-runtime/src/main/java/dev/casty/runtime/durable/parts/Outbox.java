@@ -65,6 +65,11 @@ public final class Outbox implements StatePart {
         return unfinished > 0;
     }
 
+    /** Whether the journal may have a wake time that is due to this outbox. */
+    public boolean mayBeDue() {
+        return wakeMillis() != WakeTime.NEVER || hasUnwritten();
+    }
+
     /** Sets the one listener that is notified whenever the contents of a sequence have changed. */
     public void watch(Consumer<DeliverySequence> listener) {
         watcher = listener;

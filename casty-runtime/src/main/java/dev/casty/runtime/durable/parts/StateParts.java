@@ -240,6 +240,24 @@ public final class StateParts {
 
     // ---- journal entries
 
+    /** Makes the confirmations, closings and expired marks that wait for the next entry trigger one. */
+    public void writeBookkeepingSoon() {
+        if (hasOutbox()) {
+            outbox().writeSoon();
+        }
+        if (hasMarks()) {
+            marks().writeSoon();
+        }
+    }
+
+    /** Removes the replies of a sequence that its sender has closed, and closes or removes its mark. */
+    public void closeSequence(long sequence, boolean mayHaveCopies, long nowMillis) {
+        marks().close(sequence, mayHaveCopies, nowMillis);
+        if (hasRequests()) {
+            requests().releaseUpTo(sequence, Long.MAX_VALUE);
+        }
+    }
+
     /** Returns the time at which the actor has to be reactivated. */
     public long wakeMillis() {
         long earliest = hasRequests() && new PendingErasure(this).isDue() ? 0 : tombstoneExpiryMillis();

@@ -37,6 +37,7 @@ public final class EffectContext {
     public final SystemEffects system;
     public final StateParts parts;
     public final FailureTracker failures;
+    public final Bookkeeping bookkeeping;
     public final String path;
     /** The journal generation in which the state was read. */
     public final long generation;
@@ -56,6 +57,7 @@ public final class EffectContext {
         path = host.self().path();
         generation = host.persistence().generation();
         failures = new FailureTracker(path, type().actorClass(), system);
+        bookkeeping = new Bookkeeping(this);
     }
 
     public ActorType<?, ?> type() {
@@ -64,6 +66,11 @@ public final class EffectContext {
 
     public boolean isSaga() {
         return SagaActor.class.isAssignableFrom(type().actorClass());
+    }
+
+    /** Whether the actor passes on the messages of others, which must not stay in its journal entries for long. */
+    public boolean isRelay() {
+        return DeliveryBacklog.SelfLimiting.class.isAssignableFrom(type().actorClass());
     }
 
     public void count(Count count) {
@@ -129,12 +136,10 @@ public final class EffectContext {
     }
 
     public void commit(@Nullable DeferredEffect then) {
-        if (parts.hasOutbox()) {
-            parts.outbox().writeSoon();
-            if (DeliveryBacklog.SelfLimiting.class.isAssignableFrom(type().actorClass())) {
-                compaction = compaction == null ? new RelayCompaction(this) : compaction;
-                compaction.beforeCommit();
-            }
+        parts.writeBookkeepingSoon();
+        if (parts.hasOutbox() && isRelay()) {
+            compaction = compaction == null ? new RelayCompaction(this) : compaction;
+            compaction.beforeCommit();
         }
         host.commit(then);
     }

@@ -105,7 +105,7 @@ final class DeliveryParking {
         activation.parts.outbox().wakeAt(wakeMillis);
         setParkedCalls(calls);
         if (destinations.stream().anyMatch(each -> each.channel.head() == null)) {
-            sender.closeIdle(0); // or those receivers would keep their marks for as long as the sender waits
+            sender.closeNow(); // or those receivers would keep their marks for as long as the sender waits
         }
     }
 

@@ -2,7 +2,10 @@ package dev.casty.runtime.durable.effects.outbox;
 
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.actor.host.ActorEndpoint;
+import dev.casty.runtime.actor.host.HostedActor;
+import dev.casty.runtime.actor.host.HostedPath;
 import dev.casty.runtime.durable.effects.context.ActivationTimer;
+import dev.casty.runtime.durable.effects.context.EffectContext;
 import dev.casty.runtime.durable.effects.context.ReceiverLocator;
 import dev.casty.runtime.durable.parts.DeliverySequence;
 import dev.casty.spi.ActorType;
@@ -33,6 +36,13 @@ final class Destination {
     ActorEndpoint receiver;
     boolean hasStopped;
     long lastUsedNanos;
+    /** The number of deliveries that were added since the channel was last idle. */
+    long uses;
+    /**
+     * The number of attempts that the receiver has not confirmed, which may therefore still reach it. It never returns
+     * to zero if the channel has deliveries whose attempts are unknown, such as those of an earlier activation.
+     */
+    long unconfirmedAttempts;
 
     /** The size of the last delivery when the channel became empty, which is kept to close the sequence with. */
     int retainedBytes;
@@ -79,6 +89,33 @@ final class Destination {
         if (!receivers.hasStopped(receiverOf(ref))) {
             receiver = receiverOf(ref);
         }
+    }
+
+    /** Whether the receiver has been used more than once, so that more deliveries are likely to follow. */
+    boolean isSteady() {
+        return uses > 1;
+    }
+
+    /**
+     * Whether a delivery may reach the receiver again after its confirmation is durable. No layer below duplicates a
+     * message, so that takes an unconfirmed attempt, or a sender whose storage goes back in time without the receiver's.
+     * The latter can happen to replicas and to the journals of two processes, but not within one journal.
+     */
+    boolean mayHaveCopies(EffectContext sender) {
+        boolean isInProcess = (receiver instanceof HostedActor || receiver instanceof HostedPath)
+                && receiver.path().startsWith("/")
+                && sender.path.startsWith("/");
+        return unconfirmedAttempts > 0 || sender.generation < 0 && !isInProcess;
+    }
+
+    /** Whether nothing is pending, and no delivery has been added for the given time. */
+    boolean isIdle(long nowNanos, long idleNanos) {
+        return channel.head() == null && (uses == 0 || nowNanos - lastUsedNanos >= idleNanos);
+    }
+
+    /** Whether the channel is drained, and has a sequence that is ready to be closed. */
+    boolean canClose() {
+        return channel.head() == null && sequences.stream().anyMatch(each -> each.isOpen() && each.isDone());
     }
 
     boolean isParked() {

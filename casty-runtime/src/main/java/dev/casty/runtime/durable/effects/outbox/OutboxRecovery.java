@@ -32,6 +32,7 @@ public final class OutboxRecovery {
                     destinations.computeIfAbsent(Destination.keyOf(ref), key -> new Destination(ref, receivers));
             destination.use(ref, receivers);
             destination.sequences.add(sequence);
+            destination.unconfirmedAttempts++;
             destination.channel.backOff();
             // A resent dead letter also goes after the deliveries of later sequences.
             long lastOriginal = sequence.pending().stream()

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * an old delivery again after a newer one.
  */
 public final class OutboxSender {
-    /** How often confirmations are written and idle sequences closed; also the delay to reactivate a crashed sender. */
+    /** How often idle sequences are closed; also the delay to reactivate a crashed sender. */
     private static final long SWEEP_MILLIS = 10_000;
 
     private static final long SWEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(SWEEP_MILLIS);
@@ -59,6 +59,9 @@ public final class OutboxSender {
     private final Runnable endActivation;
 
     private @Nullable Destination recent;
+    /** The key of the actor itself as a destination; null until first used. */
+    private @Nullable Object ownKey;
+
     private long retainedBytes;
     private @Nullable BacklogLedger backlog;
 
@@ -80,6 +83,7 @@ public final class OutboxSender {
         throttle = new MailboxThrottle(activation, replies::areQueued);
         sweep = new ActivationTimer(activation, this::sweep);
         recovered = OutboxRecovery.run(activation, destinations);
+        activation.bookkeeping.whenQuiet(this::becameQuiet);
     }
 
     public int pending() {
@@ -88,7 +92,7 @@ public final class OutboxSender {
 
     public DeliveryBacklog backlog() {
         if (backlog == null) {
-            backlog = new BacklogLedger(activation, () -> closeIdle(0));
+            backlog = new BacklogLedger(activation, this::closeNow);
         }
         return backlog;
     }
@@ -107,7 +111,8 @@ public final class OutboxSender {
         var waiting = recovered;
         if (!waiting.isEmpty() && activation.system.wakeControl().isOpen()) {
             recovered = List.of();
-            sweep();
+            destinations.values().forEach(retries::checkUnanswered);
+            closeNow();
             activation.commitThen(() -> waiting.forEach(retries::resume)); // a merge may not be durable yet
         }
         replies.offerAll();
@@ -154,6 +159,8 @@ public final class OutboxSender {
         interruptParking();
         long now = activation.nanoTime();
         destination.lastUsedNanos = now;
+        destination.uses++;
+        closer.passivateWhenDone(false);
         delivery.entry.addedAt(activation.wallMillis());
         outbox.wakeAt(delivery.entry.addedMillis() + SWEEP_MILLIS);
         if (destination.channel.addIfNext(delivery)) {
@@ -221,6 +228,7 @@ public final class OutboxSender {
         var attempt = new DeliveryAttempt(this, destination, delivery, nowNanos);
         delivery.hasLostAttempt |= delivery.lastAttempt != null;
         delivery.lastAttempt = attempt;
+        destination.unconfirmedAttempts++;
         return attempt;
     }
 
@@ -273,6 +281,9 @@ public final class OutboxSender {
         boolean isLatest = delivery.lastAttempt == attempt;
         if (isLatest) {
             delivery.lastAttempt = null;
+        }
+        if (outcome.failure() == null) {
+            destination.unconfirmedAttempts--;
         }
         var result = delivery.entry.message().isCall() ? calls().attemptEnded(attempt, outcome) : outcome;
         var reply = result.reply();
@@ -359,12 +370,47 @@ public final class OutboxSender {
             channel.awaitCommit();
             activation.commitThen(() -> {
                 if (closes && destination.sequences.remove(sequence)) {
-                    closer.close(sequence, destination); // first, so that it fences off a previous activation
+                    // First, so that it fences off a previous activation.
+                    closer.prepare(sequence, destination, true).run();
                 }
                 channel.committed();
                 sendNext(destination);
             });
+        } else if (channel.head() == null && sequence.isDone() && destination.unconfirmedAttempts == 0) {
+            drained(destination, sequence);
         }
+        activation.bookkeeping.writeLater();
+    }
+
+    /**
+     * Closes a sequence as early as that is free, unless more deliveries are likely to follow. No attempt is in transit,
+     * so none can arrive after a delivery of the next sequence.
+     */
+    private void drained(Destination destination, DeliverySequence sequence) {
+        if (destination.key.equals(ownKey()) && !destination.mayHaveCopies(activation)) {
+            detach(destination, sequence);
+            closer.closeOwn(sequence);
+        } else if (!activation.isRelay() && (!destination.isSteady() || activation.isSaga())) {
+            long uses = destination.uses;
+            activation.bookkeeping.runWhenDurable(() -> {
+                if (destination.uses == uses && destination.current == sequence && sequence.isDone()) {
+                    detach(destination, sequence);
+                    closer.prepare(sequence, destination, false).run();
+                }
+            });
+        }
+    }
+
+    private static void detach(Destination destination, DeliverySequence sequence) {
+        destination.current = null;
+        destination.sequences.remove(sequence);
+    }
+
+    private Object ownKey() {
+        if (ownKey == null) {
+            ownKey = Destination.keyOf(activation.host.self());
+        }
+        return ownKey;
     }
 
     private void retain(Destination idle, int bytes) {
@@ -372,7 +418,7 @@ public final class OutboxSender {
         idle.retainedBytes = bytes;
         if (retainedBytes > MAX_RETAINED_BYTES) {
             retainedBytes = 0;
-            activation.runInTurn(() -> closeIdle(0));
+            activation.runInTurn(this::closeNow);
         }
     }
 
@@ -386,7 +432,7 @@ public final class OutboxSender {
      * are backing off, parked or waiting for a permit.
      */
     public void retryOwnDeliveries() {
-        var own = destinations.get(Destination.keyOf(activation.host.self()));
+        var own = destinations.get(ownKey());
         var head = own == null ? null : own.channel.head();
         if (own != null && head != null && head.isCommitted) {
             interruptParking();
@@ -479,6 +525,7 @@ public final class OutboxSender {
         if (!destination.sequences.contains(sequence)) {
             destination.sequences.add(sequence);
         }
+        destination.unconfirmedAttempts++;
         sweep.setWithin(SWEEP_NANOS);
         return destination;
     }
@@ -498,35 +545,65 @@ public final class OutboxSender {
 
     // ---- housekeeping
 
-    /** Writes the confirmations, closes idle sequences, and notices unanswered attempts. */
+    /** Closes idle sequences, and notices unanswered attempts. */
     private void sweep() {
         destinations.values().forEach(retries::checkUnanswered);
-        closeIdle(SWEEP_NANOS);
+        closeIdle(SWEEP_NANOS, activation.isRelay());
     }
 
-    void closeIdle(long idleNanos) {
+    /** The actor is about to write its bookkeeping anyway, and has added no delivery for a while. */
+    private void becameQuiet() {
+        if (recovered.isEmpty() && destinations.values().stream().anyMatch(Destination::canClose)) {
+            closeIdle(0, false);
+        }
+    }
+
+    /** See {@link dev.casty.runtime.durable.effects.ActorEffects#closesChannelsFirst}. */
+    public boolean closeBeforePassivation() {
+        if (!recovered.isEmpty()
+                || closer.isEmpty() && destinations.values().stream().noneMatch(Destination::canClose)) {
+            return false;
+        }
+        closer.passivateWhenDone(true);
+        closeNow();
+        return true;
+    }
+
+    /** Closes all sequences without pending deliveries, without waiting for the next entry of either side. */
+    void closeNow() {
+        closeIdle(0, true);
+        closer.hurry();
+    }
+
+    private void closeIdle(long idleNanos, boolean isUrgent) {
         retainedBytes = 0;
+        long now = activation.nanoTime();
         var closings = new ArrayList<Runnable>();
         for (var destination : destinations.values()) {
-            if (activation.nanoTime() - destination.lastUsedNanos >= idleNanos && destination.channel.head() == null) {
+            if (destination.isIdle(now, idleNanos)) {
                 destination.current = null;
             }
             destination.sequences.removeIf(each -> {
                 boolean isFinished = !each.isOpen()
                         || each != destination.current && each.pending().isEmpty();
                 if (isFinished && each.isOpen() && each.isDone()) {
-                    closings.add(() -> closer.close(each, destination));
+                    closings.add(closer.prepare(each, destination, isUrgent));
                 }
                 return isFinished;
             });
         }
-        destinations.values().removeIf(each -> each.sequences.isEmpty() && each.channel.head() == null);
+        destinations.values().removeIf(each -> each.sequences.isEmpty() && each.isIdle(now, idleNanos));
         recent = null;
         if (outbox.pending() == 0) {
             outbox.wakeAt(activation.wallMillis() + SWEEP_MILLIS);
         }
-        if (outbox.hasUnwritten() || !closings.isEmpty()) {
-            activation.commitThen(() -> closings.forEach(Runnable::run));
+        if (!closings.isEmpty()) {
+            activation.bookkeeping.runWhenDurable(() -> closings.forEach(Runnable::run));
+        }
+        if (isUrgent) {
+            activation.bookkeeping.flush();
+        } else if (outbox.hasUnwritten()) {
+            activation.bookkeeping.writeLater();
         }
         if (!destinations.isEmpty()) {
             sweep.setWithin(SWEEP_NANOS);
@@ -546,7 +623,6 @@ public final class OutboxSender {
                 outbox.wakeImmediately(head.entry.sequence());
             }
         }
-        outbox.writeSoon();
     }
 
     private void handOver(PendingDelivery call, boolean isMoving) {

@@ -64,7 +64,8 @@ public final class ReplyReleases {
         } else if (failure instanceof ActorFailedException) {
             heldBack.remove(to); // the backoff after a handler's failure is not cut short
         }
-        if (isHeldBack || failure == null) {
+        // The sequence of a single call is closed right after its result, which releases the reply.
+        if (isHeldBack || failure == null && (to.isSteady() || to.unconfirmedAttempts > 0)) {
             sequences.put(sequence, to);
             commitSoon();
         }

@@ -10,12 +10,16 @@ import dev.casty.runtime.actor.retry.AttemptHistory;
 import dev.casty.runtime.durable.effects.context.ActivationTimer;
 import dev.casty.runtime.durable.effects.context.EffectContext;
 import dev.casty.runtime.durable.parts.DeliverySequence;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Closes delivery sequences that have no more pending deliveries, so that neither side has to remember them. First the
  * sender commits the last confirmation, then the receiver records that nothing more will follow, and finally the sender
- * removes the sequence. Confined to the actor's thread.
+ * removes the sequence. Each step waits for the actor's next entry, unless the closing is urgent. Confined to the
+ * actor's thread.
  */
 final class SequenceCloser {
     /** About three days. */
@@ -24,30 +28,73 @@ final class SequenceCloser {
     private static final int MAX_ATTEMPTS_IF_GONE = 150;
 
     private final EffectContext activation;
-    private int inProgress;
+    private final Set<Closing> inProgress = new LinkedHashSet<>();
+    /** The number of closings that don't wait for the next entry of either side. */
+    private int urgent;
+
+    private boolean passivatesWhenDone;
 
     SequenceCloser(EffectContext activation) {
         this.activation = activation;
     }
 
+    /** Whether every closing in progress can still be {@linkplain #hurry hurried}. */
     boolean isIdle() {
-        return inProgress == 0;
+        return urgent == 0;
     }
 
-    /** Closes a sequence whose confirmations are all durable. */
-    void close(DeliverySequence sequence, Destination destination) {
-        inProgress++;
-        new Closing(sequence, destination).send(destination.receiver);
+    boolean isEmpty() {
+        return inProgress.isEmpty();
+    }
+
+    /** Returns the task that closes a sequence, which must be run when all of its confirmations are durable. */
+    Runnable prepare(DeliverySequence sequence, Destination destination, boolean isUrgent) {
+        var closing = new Closing(sequence, destination);
+        inProgress.add(closing);
+        if (isUrgent) {
+            closing.hurry();
+        }
+        return () -> closing.send(destination.receiver);
+    }
+
+    /** Closes a sequence to the actor itself, which needs no messages because one entry changes both sides. */
+    void closeOwn(DeliverySequence sequence) {
+        activation.parts.closeSequence(sequence.id(), false, activation.wallMillis());
+        activation.parts.outbox().close(sequence);
+    }
+
+    /** Makes the closings in progress urgent. */
+    void hurry() {
+        List.copyOf(inProgress).forEach(Closing::hurry);
+    }
+
+    /** Sets whether the actor asks for its passivation when the last closing has ended. */
+    void passivateWhenDone(boolean passivates) {
+        passivatesWhenDone = passivates;
     }
 
     private final class Closing {
         private final DeliverySequence sequence;
         private final Destination destination;
         private AttemptHistory attempts = AttemptHistory.none(activation.nanoTime());
+        private boolean isUrgent;
+        /** The latest request, until it is answered. */
+        private @Nullable DeliveredMessage inFlight;
 
         Closing(DeliverySequence sequence, Destination destination) {
             this.sequence = sequence;
             this.destination = destination;
+        }
+
+        /** A receiver that holds back its answer gets the request again, which is idempotent. */
+        void hurry() {
+            if (!isUrgent) {
+                isUrgent = true;
+                urgent++;
+                if (inFlight != null) {
+                    send(inFlight.asked());
+                }
+            }
         }
 
         /** The request is sent as the last delivery with the number 0, because every version can decode that. */
@@ -57,14 +104,16 @@ final class SequenceCloser {
                 finish();
                 return;
             }
-            new DeliveredMessage(
+            var position = DeliveryPosition.closing(
+                    sequence.id(), activation.generation, !isUrgent, destination.mayHaveCopies(activation));
+            inFlight = new DeliveredMessage(
                             carrier,
                             receiver,
-                            DeliveryPosition.closing(sequence.id(), activation.generation),
+                            position,
                             activation.system.events(),
-                            (message, reply, failure) -> activation.runInTurn(() -> answered(receiver, failure)))
-                    .withTag(isCarriedByCall() ? RequestTag.WITHDRAWAL : null)
-                    .transmit();
+                            (request, reply, failure) -> activation.runInTurn(() -> answered(request, failure)))
+                    .withTag(isCarriedByCall() ? RequestTag.WITHDRAWAL : null);
+            inFlight.transmit();
         }
 
         /** A node that predates deliveries would handle an untagged carrier as a message. */
@@ -82,7 +131,11 @@ final class SequenceCloser {
             }
         }
 
-        private void answered(ActorEndpoint receiver, @Nullable Throwable failure) {
+        private void answered(DeliveredMessage request, @Nullable Throwable failure) {
+            if (request != inFlight) {
+                return;
+            }
+            inFlight = null;
             boolean isGone = failure instanceof ActorStoppedException || failure instanceof ActorFailedException;
             if (failure == null
                     || !destination.channel.isPipelined()
@@ -91,7 +144,7 @@ final class SequenceCloser {
                 return;
             }
             attempts = attempts.missed(activation.nanoTime(), activation.system.random());
-            new ActivationTimer(activation, () -> retry(receiver, isGone))
+            new ActivationTimer(activation, () -> retry(request.asked(), isGone))
                     .setWithin(attempts.waitNanos(activation.nanoTime()));
         }
 
@@ -110,11 +163,20 @@ final class SequenceCloser {
             }
         }
 
-        /** The last closing commits, so that the journal's wake time is reset. */
+        /** Only the last closing asks for an entry, which resets the journal's wake time. */
         private void finish() {
+            inFlight = null;
             activation.parts.outbox().close(sequence);
-            if (--inProgress == 0) {
-                activation.commit();
+            inProgress.remove(this);
+            urgent -= isUrgent ? 1 : 0;
+            if (inProgress.isEmpty() && passivatesWhenDone) {
+                passivatesWhenDone = false;
+                activation.bookkeeping.writeLater();
+                activation.host.passivateIfIdle();
+            } else if (isUrgent && urgent == 0 && !passivatesWhenDone) {
+                activation.bookkeeping.flush();
+            } else if (inProgress.isEmpty()) {
+                activation.bookkeeping.writeLater();
             }
         }
     }
