@@ -78,8 +78,13 @@ final class JournalAppender {
     }
 
     /** Appends a snapshot that is itself a change, so that later effects wait for it. */
-    void replace(String path, byte[] snapshot, @Nullable Supplier<QueryableState> state, Attachments attached) {
-        append(path, Entry.Kind.SNAPSHOT, snapshot, queryableState(state), attached, List.of());
+    void replace(
+            String path,
+            byte[] snapshot,
+            @Nullable Supplier<QueryableState> state,
+            Attachments attached,
+            List<DeferredEffect> effects) {
+        append(path, Entry.Kind.SNAPSHOT, snapshot, queryableState(state), attached, effects);
         lastChange = lastAppended;
     }
 

@@ -19,7 +19,8 @@ import org.slf4j.LoggerFactory;
  * Decides when to snapshot a durable actor's state, and writes the snapshot, which supersedes all earlier entries.
  *
  * <p>A snapshot is due when the changes since the last one are larger than it. Recovery therefore reads a small
- * multiple of the state's size, and write amplification is at most two.
+ * multiple of the state's size, and write amplification is at most two. A small snapshot is written instead of the
+ * change that makes it due.
  *
  * <p>A large state is encoded on another worker while the actor keeps running. Changes made in the meantime are written
  * as usual, and repeated after the snapshot in the same entry. Confined to the actor's thread.
@@ -131,7 +132,7 @@ final class SnapshotWriter {
 
     /** Counts an entry that was loaded or appended. The very first change counts as a snapshot. */
     void count(Entry.Kind kind, byte[] payload) {
-        int size = payload.length + key.length() + ENTRY_OVERHEAD_BYTES;
+        int size = sizeOf(payload);
         hasNewestMarker = kind != Entry.Kind.SNAPSHOT && hasNewestMarker || FormatGuard.isNewestIn(payload);
         if (kind == Entry.Kind.SNAPSHOT || bytes == 0) {
             bytes = size;
@@ -139,6 +140,10 @@ final class SnapshotWriter {
         } else {
             changeBytes += size;
         }
+    }
+
+    private int sizeOf(byte[] payload) {
+        return payload.length + key.length() + ENTRY_OVERHEAD_BYTES;
     }
 
     /** Counts an appended change. */
@@ -175,7 +180,36 @@ final class SnapshotWriter {
     }
 
     boolean isDue() {
-        return inProgress == null && changeBytes > Math.max(journal.snapshotThresholdBytes(), bytes);
+        return isDueAt(changeBytes);
+    }
+
+    private boolean isDueAt(long changed) {
+        return inProgress == null && changed > Math.max(journal.snapshotThresholdBytes(), bytes);
+    }
+
+    /**
+     * Whether a snapshot should be written instead of the next change. A large one is not, because the change's effects
+     * would have to wait for it.
+     *
+     * @param absorbed the pending change that {@code change} includes, or null
+     */
+    boolean supersedes(byte[] change, byte @Nullable [] absorbed) {
+        long changed = changeBytes + (absorbed == null ? sizeOf(change) : change.length - absorbed.length);
+        return bytes > 0 && changed <= MAX_INLINE_BYTES && isDueAt(changed);
+    }
+
+    /**
+     * Encodes a snapshot that {@linkplain #supersedes supersedes} a change. Returns null if that fails or the result is
+     * too large. The change has been accepted, so it must then be written as usual, after which {@link #take} reports
+     * the problem.
+     */
+    byte @Nullable [] tryEncode(Supplier<byte[]> snapshot) {
+        try {
+            var encoded = snapshot.get();
+            return encoded.length <= journal.maxPayloadBytes(key) ? encoded : null;
+        } catch (RuntimeException | Error e) {
+            return null;
+        }
     }
 
     /**

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Appends a durable actor's changes to the journal, and a snapshot when one is due. Confined to the actor's thread. */
+/** Appends a durable actor's changes to the journal, or a snapshot when one is due. Confined to the actor's thread. */
 final class StateWriter {
     private static final byte[] NOTHING = {};
 
@@ -69,9 +69,17 @@ final class StateWriter {
         }
         reportFeature(changes.payload());
         var simple = effects.takeSimple();
+        var absorbed = pending != null && changes.isCoalesced() ? pending.payload() : null;
+        if (snapshots.supersedes(changes.payload(), absorbed)) {
+            var snapshot = snapshots.tryEncode(() -> state.snapshot(instance).get());
+            if (snapshot != null) {
+                replace(state, snapshot, changes.queryable(), simple);
+                return;
+            }
+        }
         var attached = state.takeAttachments();
-        if (pending != null && changes.isCoalesced() && appender.coalesce(changes, attached, simple)) {
-            snapshots.onCoalesced(pending.payload(), changes.payload());
+        if (absorbed != null && appender.coalesce(changes, attached, simple)) {
+            snapshots.onCoalesced(absorbed, changes.payload());
         } else {
             append(changes.isCoalesced() ? state.withoutPending(changes) : changes, attached, simple);
         }
@@ -158,6 +166,12 @@ final class StateWriter {
             return;
         }
         reportFeature(payload);
+        boolean isSuperseded = state.isDeleted() && snapshots.supersedes(payload, null);
+        var tombstone = isSuperseded ? snapshots.tryEncode(state::tombstone) : null;
+        if (tombstone != null) {
+            replace(state, tombstone, null);
+            return;
+        }
         stored = true;
         snapshots.onChange(payload);
         appender.append(key, Entry.Kind.CHANGE, payload, state.takeAttachments());
@@ -173,11 +187,19 @@ final class StateWriter {
     }
 
     private void replace(StateTracker<Object> state, byte[] snapshot, @Nullable Supplier<QueryableState> queryable) {
+        replace(state, snapshot, queryable, List.of());
+    }
+
+    private void replace(
+            StateTracker<Object> state,
+            byte[] snapshot,
+            @Nullable Supplier<QueryableState> queryable,
+            List<DeferredEffect> simple) {
         reportFeature(snapshot);
         snapshots.reset();
         snapshots.count(Entry.Kind.SNAPSHOT, snapshot);
         stored = true;
-        appender.replace(key, snapshot, queryable, state.takeAttachments());
+        appender.replace(key, snapshot, queryable, state.takeAttachments(), simple);
         announceWakeTime(state);
     }
 

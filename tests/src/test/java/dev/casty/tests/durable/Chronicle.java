@@ -57,11 +57,8 @@ final class Chronicle {
         if (now == null || now.equals(before) && entry.kind() != Entry.Kind.DELETION) {
             return;
         }
-        if (entry.kind() == Entry.Kind.CHANGE && !now.startsWith(before)) {
-            violation(key + ": a change did not go on from <" + before + ">, but wrote <" + now + ">");
-        }
-        if (entry.kind() == Entry.Kind.SNAPSHOT) {
-            violation(key + ": a snapshot of <" + now + "> when <" + before + "> was written");
+        if (entry.kind() != Entry.Kind.DELETION && !now.startsWith(before)) {
+            violation(key + ": an entry did not go on from <" + before + ">, but wrote <" + now + ">");
         }
         states(key).add(now);
     }

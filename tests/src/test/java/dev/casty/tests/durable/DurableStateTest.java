@@ -222,7 +222,7 @@ class DurableStateTest extends DurableFixture {
 
         try (var open = journal.open()) {
             var stored = open.read("/ticket");
-            assertThat(stored.sequence()).isGreaterThan(1_000);
+            assertThat(stored.sequence()).isEqualTo(1_000);
             assertThat(stored.entries()).hasSizeLessThan(100);
         }
     }

@@ -370,7 +370,7 @@ class LateReplyTest extends DurableFixture {
         var desk = desk();
         desk.ask(new Change(1)); // a small first entry, so that the next snapshot is due soon
         journal.hold();
-        var reply = desk.askAsync(new Desk.Pad("x".repeat(10_000)));
+        var reply = desk.askAsync(new Desk.Pad("x".repeat(40_000))); // only a large snapshot follows its change
         awaitWaiting(2);
         journal.write();
         journal.refuseNext("no space left");

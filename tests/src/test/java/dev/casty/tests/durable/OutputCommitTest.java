@@ -9,6 +9,7 @@ import dev.casty.ActorSystem;
 import dev.casty.Mailbox;
 import dev.casty.SystemEvent;
 import dev.casty.depth.Depth;
+import dev.casty.journal.Entry;
 import dev.casty.testkit.Simulation;
 import dev.casty.tests.durable.Account.Balance;
 import dev.casty.tests.durable.Account.Decline;
@@ -18,6 +19,7 @@ import dev.casty.tests.durable.Account.DepositAndAsk;
 import dev.casty.tests.durable.Account.DepositAndTell;
 import dev.casty.tests.durable.Account.Promise;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -55,6 +57,32 @@ class OutputCommitTest extends DurableFixture {
         assertThat(second).isNotDone();
         journal.write();
         assertThat(second).succeedsWithin(Duration.ofMinutes(1));
+    }
+
+    @Test
+    void aSnapshotThatIsDueReplacesItsChangeAndReleasesTheReply() {
+        var kinds = new ArrayList<Entry.Kind>();
+        var simulated = new SlowJournal().onWrite((key, entry) -> kinds.add(entry.kind()));
+        Simulation.run(1, simulated, simulation -> {
+            var account = simulation.system().actor("single", AccountRef.spec());
+            account.ask(new Deposit(1));
+            simulated.hold();
+            for (int i = 1; i < 200; i++) {
+                var reply = account.askAsync(new Deposit(1));
+                simulation.advance(Duration.ofMillis(1));
+
+                assertThat(simulated.waiting()).isEqualTo(1);
+                assertThat(reply).isNotDone();
+                simulated.write();
+                assertThat(reply).isDone();
+            }
+            assertThat(kinds).hasSize(200).contains(Entry.Kind.SNAPSHOT);
+            simulated.writeAll();
+        });
+        Simulation.run(2, simulated, simulation -> {
+            var account = simulation.system().actor("single", AccountRef.spec());
+            assertThat(account.ask(new Balance())).isEqualTo(200);
+        });
     }
 
     @Test

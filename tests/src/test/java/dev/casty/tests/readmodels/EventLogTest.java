@@ -94,6 +94,18 @@ class EventLogTest {
     }
 
     @Test
+    void aChangeThatIsWrittenAsASnapshotKeepsItsRowAndEvents() {
+        onEachJournal(system -> {
+            var till = TillRef.of(system, 1);
+            for (long sales = 1; sales <= 60; sales++) {
+                till.ask(new Till.Sell(1));
+                assertThat(TillRef.view(system).sales(sales).count()).isEqualTo(1);
+            }
+            assertThat(all(till.history(), 100)).hasSize(60);
+        });
+    }
+
+    @Test
     void aLoggedEventHasItsEmitterPositionAndTime() {
         onEachJournal(system -> {
             var before = system.clock().instant().truncatedTo(ChronoUnit.MILLIS);

@@ -7,12 +7,15 @@ import static org.awaitility.Awaitility.await;
 import dev.casty.ActorFailedException;
 import dev.casty.ActorSystem;
 import dev.casty.depth.Seeds;
+import dev.casty.journal.Journal;
 import dev.casty.journal.MemoryJournal;
+import dev.casty.journal.OpenJournal;
 import dev.casty.query.InvalidQueryException;
 import dev.casty.query.Listed;
 import dev.casty.query.Page;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.Simulation;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,6 +32,28 @@ class ViewsTest {
 
     private static void put(ActorSystem system, String name, String text, long large) {
         ItemRef.of(system, name).ask(new Item.Put(Item.Row.of(text, large)));
+    }
+
+    @Test
+    void theViewTableStaysCurrentBehindADecoratorThatHasOnlyTheExportedMethods() {
+        var schema = TestSchema.create();
+        Journal decorated = () -> {
+            var open = schema.journal().open();
+            return (OpenJournal) Proxy.newProxyInstance(
+                    getClass().getClassLoader(),
+                    new Class<?>[] {OpenJournal.class},
+                    (proxy, method, arguments) -> method.invoke(open, arguments));
+        };
+        var builder = ActorSystem.builder().askTimeout(Duration.ofSeconds(30));
+        try (var system = builder.journal(decorated).build()) {
+            // A small change is appended as a draft, and a large one as a payload.
+            for (var text : List.of("Rome", "Oslo".repeat(200))) {
+                put(system, "a", text, 1);
+
+                assertThat(schema.strings("SELECT text FROM casty_view_rm_item"))
+                        .containsExactly(text);
+            }
+        }
     }
 
     @Test
