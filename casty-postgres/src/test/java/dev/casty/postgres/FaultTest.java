@@ -13,12 +13,14 @@ import dev.casty.journal.JournalFullException;
 import dev.casty.journal.JournalUnavailableException;
 import dev.casty.journal.OpenJournal;
 import dev.casty.postgres.database.DataSources;
+import dev.casty.runtime.storage.request.RequestRow;
 import dev.casty.testkit.postgres.PostgresServer;
 import java.nio.charset.StandardCharsets;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -356,33 +358,47 @@ class FaultTest {
         }
     }
 
+    private String lastId = "";
+
+    /** Appends a change that answers a new request, and remembers its id. */
+    private CompletableFuture<Void> answerNext(OpenJournal open) {
+        long sequence = open.read("/a").sequence() + 1;
+        lastId = "request " + sequence;
+        return Requests.answer(
+                open, sequence, "next".getBytes(StandardCharsets.UTF_8), Requests.row("/a", lastId, "paid"));
+    }
+
     @Test
     @Slow
-    void aKeyIsNotReadWhileItsCommitIsInDoubt() {
+    void neitherAKeyNorItsRequestIsReadWhileTheirCommitIsInDoubt() {
         try (var open =
                 WithoutActors.open(journal().timeout(Duration.ofSeconds(3)).lease(Duration.ofHours(1)))) {
             append(open, "/a", 1, Kind.CHANGE, "one").join();
             configure("SET synchronous_standby_names = 'nobody'");
             CompletableFuture<?> heldBack;
+            CompletableFuture<Optional<RequestRow>> lookup;
             try {
                 // The server processes apply the setting one after another.
-                Eventually.holds(() -> assertThatThrownBy(
-                                () -> append(open, "/a", open.read("/a").sequence() + 1, Kind.CHANGE, "next")
-                                        .join())
+                Eventually.holds(() -> assertThatThrownBy(() -> answerNext(open).join())
                         .hasCauseInstanceOf(JournalUnavailableException.class));
 
                 assertThatThrownBy(() -> open.read("/a")).isInstanceOf(JournalUnavailableException.class);
                 assertThat(open.read("/b").entries()).isEmpty();
+                assertThat(Requests.find(open, "/a", "other")).isEmpty();
                 assertThat(new Sql(server.url(), schema)
                                 .run("SELECT query FROM pg_stat_activity WHERE wait_event = 'SyncRep'"))
                         .as("abandoned backends are terminated")
                         .hasSizeLessThanOrEqualTo(1);
                 heldBack = open.readAsync("/a");
+                lookup = Requests.of(open).find("/a", lastId);
+                assertThat(Requests.find(open, "/b", "other")).isEmpty();
+                assertThat(lookup).isNotDone();
             } finally {
                 configure("RESET synchronous_standby_names");
             }
 
             Eventually.holds(() -> assertThat(heldBack).isDone());
+            assertThat(lookup.join()).isPresent();
             Eventually.holds(() -> assertThat(open.obstacle()).isEmpty());
             append(open, "/a", open.read("/a").sequence() + 1, Kind.CHANGE, "last")
                     .join();

@@ -10,6 +10,8 @@ import dev.casty.postgres.database.Database;
 import dev.casty.postgres.database.Purpose;
 import dev.casty.postgres.database.TableFormat;
 import dev.casty.postgres.database.Tables;
+import dev.casty.postgres.journal.request.RequestKey;
+import dev.casty.postgres.journal.request.RequestLookup;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -47,6 +49,27 @@ class PlansTest {
             assertThat(Long.parseLong(sql.value("SELECT max(tuples) FROM $.scanned")))
                     .isBetween(1L, 999L);
         }
+    }
+
+    @Test
+    void aLookupOfRequestsUsesThePrimaryKeyEvenIfTheTableIsEmpty() throws SQLException {
+        var sql = new Sql();
+        sql.journal().open().close();
+        sql.run("VACUUM ANALYZE $.casty_request");
+        var lookup = new RequestLookup(List.of(RequestKey.of("/a", "one"), RequestKey.of("/b", "two")));
+
+        List<String> plan;
+        try (var connection = new Database(
+                        DataSources.of(sql.url()), new Tables(sql.schema(), "casty_"), Eventually.LIMIT)
+                .connect(Purpose.onPrimary(), Connector.Step.NONE)) {
+            plan = connection.query(
+                    "EXPLAIN " + lookup.sql(),
+                    row -> row.getString(1),
+                    lookup.parameters().toArray());
+        }
+
+        assertThat(plan.getFirst()).startsWith("Index Scan using casty_request_pkey");
+        assertThat(plan.get(1)).contains("Index Cond: (hash = ANY");
     }
 
     @Test

@@ -93,6 +93,21 @@ class PoolerTest {
     }
 
     @Test
+    void requestsAreStoredErasedAndExpiredAfterTheSwitchToVersion4() {
+        var journal = pooled.journal(TableFormat.TAILS);
+        try (var open = journal.open()) {
+            assertThat(journal.upgradeTablesTo(4)).isTrue();
+
+            Requests.answer(open, 1, Requests.row("/a", "one", "paid", 1000)).join();
+            assertThat(Requests.reply(Requests.find(open, "/a", "one"))).isEqualTo("paid");
+            Requests.of(open).erase("/a");
+            assertThat(Requests.reply(Requests.find(open, "/a", "one"))).isEqualTo("erased");
+            Requests.of(open).startExpiry(() -> 1000);
+            Eventually.holds(() -> assertThat(Requests.find(open, "/a", "one")).isEmpty());
+        }
+    }
+
+    @Test
     void theBackendOfAnAbandonedTransactionIsTerminated() throws SQLException {
         try (var open = pooled.journal().timeout(Duration.ofSeconds(3)).open()) {
             append(open, "/a", 1, Kind.CHANGE, "one").join();

@@ -3,10 +3,11 @@ package dev.casty.postgres;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.casty.journal.Entry.Kind;
-import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
-import dev.casty.journal.Receipt;
 import dev.casty.journal.WakeTime;
+import dev.casty.runtime.storage.commit.Commit;
+import dev.casty.runtime.storage.commit.CommitEntry;
+import dev.casty.runtime.storage.commit.EntryContent;
 import dev.casty.runtime.storage.readmodel.Attachments;
 import dev.casty.runtime.storage.readmodel.ReadModels;
 import dev.casty.runtime.storage.request.RequestRow;
@@ -41,20 +42,9 @@ final class Requests {
 
     static CompletableFuture<Void> answer(OpenJournal journal, long sequence, byte[] payload, RequestRow... rows) {
         var attachments = new Attachments(null, List.of(), List.of(rows), false);
-        return FutureReceipt.of(receipt ->
-                journal.append(rows[0].actor(), sequence, Kind.CHANGE, payload, new Answering(receipt, attachments)));
-    }
-
-    private record Answering(Receipt receipt, Attachments attachments) implements Receipt, Attachments.Carrier {
-        @Override
-        public void safe() {
-            receipt.safe();
-        }
-
-        @Override
-        public void failed(JournalException cause) {
-            receipt.failed(cause);
-        }
+        var content = new EntryContent.Sealed(payload, null, attachments);
+        var entry = new CommitEntry(null, rows[0].actor(), sequence, Kind.CHANGE, content);
+        return FutureReceipt.of(receipt -> Commit.of(entry, receipt).submitTo(journal));
     }
 
     static Optional<RequestRow> find(OpenJournal journal, String actor, String id) {

@@ -131,8 +131,10 @@ record CastyProperties(
      *     used.
      * @param schema Schema that contains Casty's tables. Defaults to the first schema in the user's search path.
      * @param migrate Whether Casty creates the tables that it needs. Disable this if Flyway or Liquibase does so.
-     * @param upgradeTables Whether to switch tables of an earlier release to the latest format at startup, which makes
+     * @param upgradeTables Whether to switch tables of an earlier release to version 3 at startup, which makes
      *     commits cheaper and rules out a rollback to that release.
+     * @param upgradeTablesTo Table version to which existing tables are switched at startup: 3, or 4 for a table of
+     *     request ids. This rules out a rollback to a release without that version.
      * @param outbox Whether to provide the TransactionalOutbox bean, create its table and relay its messages.
      */
     record Postgres(
@@ -141,6 +143,7 @@ record CastyProperties(
             @Nullable String schema,
             @DefaultValue("true") boolean migrate,
             @DefaultValue("false") boolean upgradeTables,
+            @Nullable Integer upgradeTablesTo,
             @DefaultValue("false") boolean outbox) {}
 
     /**

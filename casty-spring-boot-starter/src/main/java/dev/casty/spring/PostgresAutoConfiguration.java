@@ -52,19 +52,24 @@ public final class PostgresAutoConfiguration {
         var schema = settings.schema();
         var configured = (schema == null ? journal : journal.schema(schema)).migrate(settings.migrate());
         if (settings.upgradeTables() && !TrainingRun.isActive()) {
-            upgradeTables(configured);
+            upgradeTables(configured::upgradeTables, "upgrade-tables is true");
+        }
+        var version = settings.upgradeTablesTo();
+        if (version != null && !TrainingRun.isActive()) {
+            upgradeTables(() -> configured.upgradeTablesTo(version), "upgrade-tables-to is " + version);
         }
         return configured;
     }
 
     /** The application works on the old tables too, so a running backup or an old instance must not keep it down. */
-    private static void upgradeTables(PostgresJournal journal) {
+    private static void upgradeTables(Runnable upgrade, String setting) {
         try {
-            journal.upgradeTables();
+            upgrade.run();
         } catch (JournalException e) {
             LOG.warn(
-                    "casty.postgres.upgrade-tables is true, but {}. The application starts on the tables as they are,"
+                    "casty.postgres.{}, but {}. The application starts on the tables as they are,"
                             + " and the next startup tries again",
+                    setting,
                     e.getMessage());
         }
     }

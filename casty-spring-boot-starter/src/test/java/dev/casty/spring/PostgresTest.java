@@ -120,9 +120,14 @@ class PostgresTest {
     }
 
     private static boolean areUpgraded(String schema) throws SQLException {
+        return haveVersion(schema, 3);
+    }
+
+    private static boolean haveVersion(String schema, int version) throws SQLException {
         try (var connection = DriverManager.getConnection(server.url());
                 var statement = connection.createStatement();
-                var rows = statement.executeQuery("SELECT FROM " + schema + ".casty_version WHERE version = 3")) {
+                var rows =
+                        statement.executeQuery("SELECT FROM " + schema + ".casty_version WHERE version = " + version)) {
             return rows.next();
         }
     }
@@ -139,6 +144,12 @@ class PostgresTest {
                 .withPropertyValues("casty.postgres.upgrade-tables=true")
                 .run(context -> assertThat(context).hasNotFailed());
         assertThat(areUpgraded("old")).isTrue();
+        assertThat(haveVersion("old", 4)).isFalse();
+
+        application
+                .withPropertyValues("casty.postgres.upgrade-tables-to=4")
+                .run(context -> assertThat(context).hasNotFailed());
+        assertThat(haveVersion("old", 4)).isTrue();
     }
 
     @Test

@@ -21,14 +21,14 @@ final class Help {
           copy FROM... TO           copies all actors into an empty journal. FROM is one journal, or the journals of all
                                     nodes of a cluster
               --dry-run             only reports what would be copied
-              --yes                 also copies states that may be stale
+              --yes                 also copies states that may be stale, or that would lose request ids
               --cluster             converts a standalone system's actors for a cluster that shares a database
               --alone               converts a cluster's actors for a standalone system
           export DIR PATH FILE      writes the state of one actor to a new file, as editable text
           import DIR FILE           sets the state of an actor from an exported file
               --yes                 replaces an existing state
           delete DIR PATH --yes     deletes the state of one actor
-              --purge               also deletes its pending deliveries, dead letters and deduplication marks
+              --purge               also deletes its pending deliveries, dead letters, deduplication marks and request ids
           dead-letters DIR          lists the deliveries that have used up their attempts
           resend DIR PATH ID        resends a dead letter when the system next runs
           drop DIR PATH ID --yes    discards a dead letter

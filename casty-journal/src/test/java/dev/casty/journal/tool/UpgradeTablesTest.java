@@ -27,7 +27,7 @@ class UpgradeTablesTest {
         return Run.of(directory, arguments);
     }
 
-    private static void createOldTables(String url) throws SQLException {
+    static void createOldTables(String url) throws SQLException {
         var script = shipped("V0.1__casty_actors.sql") + shipped("V0.2__casty_states.sql");
         try (var connection = DriverManager.getConnection(url);
                 var statement = connection.createStatement()) {

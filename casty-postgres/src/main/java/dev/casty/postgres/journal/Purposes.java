@@ -22,6 +22,10 @@ final class Purposes {
             .requiring("request", SELECT, INSERT)
             .requiring("writer", SELECT, INSERT, UPDATE, DELETE);
 
+    static final Purpose REQUEST_DELETION = Purpose.onPrimary()
+            .requiring("request", SELECT, DELETE)
+            .requiring("writer", SELECT, INSERT, UPDATE, DELETE);
+
     /** The user must also own the tables, which only the attempt shows. */
     static final Purpose UPGRADE = Purpose.onPrimary().requiring("writer", SELECT, UPDATE);
 

@@ -2,16 +2,21 @@ package dev.casty.postgres.journal;
 
 import dev.casty.journal.Journal;
 import dev.casty.journal.JournalException;
+import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.DataSources;
 import dev.casty.postgres.database.Database;
 import dev.casty.postgres.database.Schema;
+import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.database.TableFormat;
 import dev.casty.postgres.database.Tables;
+import dev.casty.postgres.journal.lease.WriterLease;
+import dev.casty.postgres.journal.request.RequestPages;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -141,6 +146,27 @@ public final class StateTables {
      */
     public TableImport fill() {
         return TableImport.begin(database, LEASE);
+    }
+
+    /**
+     * Deletes the rows of an actor's requests, so that repetitions are handled as new requests.
+     *
+     * @throws JournalException if another process is writing to the tables
+     */
+    public void deleteRequests(String key) {
+        try (var connection = database.connect(Purposes.REQUEST_DELETION, Connector.Step.NONE)) {
+            var session = WriterLease.acquireExclusive(connection, LEASE);
+            try {
+                RequestPages.delete(connection, key);
+            } finally {
+                session.releaseLease();
+            }
+        } catch (SQLException e) {
+            throw new JournalException(
+                    "the request ids of " + key + " can't be deleted: " + SqlErrorKind.describe(e)
+                            + ". A retry is safe",
+                    e);
+        }
     }
 
     /** Upgrades the tables to version 3 or 4, and returns false if there is nothing to upgrade. */

@@ -16,9 +16,11 @@ import dev.casty.postgres.journal.batch.RunColumns;
 import dev.casty.postgres.journal.batch.RunSql;
 import dev.casty.postgres.journal.lease.WriterLease;
 import dev.casty.postgres.journal.lease.WriterSession;
+import dev.casty.postgres.journal.request.RequestColumns;
 import dev.casty.runtime.storage.commit.CommitEntry;
 import dev.casty.runtime.storage.commit.EntryContent;
 import dev.casty.runtime.storage.readmodel.Attachments;
+import dev.casty.runtime.storage.request.RequestRow;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,6 +43,7 @@ public final class TableImport implements AutoCloseable {
     private final DatabaseConnection connection;
     private final WriterSession session;
     private final List<EntryRun> pending = new ArrayList<>();
+    private final List<RequestRow> requests = new ArrayList<>();
     private long pendingBytes;
     private boolean isFinished;
 
@@ -92,6 +95,22 @@ public final class TableImport implements AutoCloseable {
         }
     }
 
+    /**
+     * Adds the row of a request.
+     *
+     * @throws JournalException if the tables have no table of requests, or the database refuses the row
+     */
+    public void put(RequestRow row) {
+        if (!connection.format().hasRequests()) {
+            throw new JournalException("the tables don't have version 4, which the ids of requests need. Try again");
+        }
+        requests.add(row);
+        pendingBytes += row.bytes();
+        if (pendingBytes >= MAX_BYTES) {
+            flush();
+        }
+    }
+
     private static EntryRun run(String key, int range, List<Entry> entries) {
         var refusal = new AtomicReference<JournalException>();
         var receipt = new Receipt() {
@@ -122,11 +141,15 @@ public final class TableImport implements AutoCloseable {
     }
 
     private void flush() {
-        if (pending.isEmpty()) {
-            return;
-        }
         try {
-            write();
+            if (!pending.isEmpty()) {
+                write();
+            }
+            if (!requests.isEmpty()) {
+                connection.update(
+                        RequestColumns.INSERT,
+                        RequestColumns.parameters(requests).toArray());
+            }
         } catch (SQLException e) {
             throw DUPLICATE.equals(e.getSQLState())
                     ? new JournalException(
@@ -136,6 +159,7 @@ public final class TableImport implements AutoCloseable {
                     : new JournalException("the database rejected the states: " + SqlErrorKind.describe(e), e);
         }
         pending.clear();
+        requests.clear();
         pendingBytes = 0;
     }
 

@@ -8,11 +8,14 @@ import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.Migrator;
 import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.journal.query.BatchStateRead;
+import dev.casty.postgres.journal.request.RequestPages;
+import dev.casty.runtime.storage.request.RequestRow;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -120,6 +123,32 @@ public final class TableSnapshot implements AutoCloseable {
         return query(() -> BatchStateRead.leading(connection, keys));
     }
 
+    /** Returns whether the tables have version 4, with its table of requests. */
+    public boolean hasRequestTable() {
+        return connection.format().hasRequests();
+    }
+
+    /** Returns the path of any actor that has a row in the table of requests, or null. */
+    public @Nullable String findActorWithRequests() {
+        return hasRequestTable()
+                ? query(() -> RequestPages.anyActor(connection)).orElse(null)
+                : null;
+    }
+
+    /** Visits all rows of requests, mostly actor by actor. Their paths lack the scope of a cluster. */
+    public void forEachRequest(Consumer<RequestRow> visitor) {
+        if (hasRequestTable()) {
+            visit(() -> RequestPages.forEach(connection, visitor));
+        }
+    }
+
+    /** Visits the rows of one actor's requests, in any order. */
+    public void forEachRequest(String key, Consumer<RequestRow> visitor) {
+        if (hasRequestTable()) {
+            visit(() -> RequestPages.forEach(connection, key, visitor));
+        }
+    }
+
     /** Returns the recently deleted keys with their last sequence numbers. */
     public Map<String, Long> deleted() {
         var deleted = new TreeMap<String, Long>();
@@ -131,6 +160,17 @@ public final class TableSnapshot implements AutoCloseable {
     /** Returns the number of entry rows that belong to no actor. */
     public long countOrphanedEntries() {
         return query(() -> connection.queryLong(ORPHANED_ENTRIES));
+    }
+
+    private interface Visit {
+        void run() throws SQLException;
+    }
+
+    private static void visit(Visit visit) {
+        query(() -> {
+            visit.run();
+            return true;
+        });
     }
 
     private static <T> T query(DatabaseConnection.Work<T> query) {

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 public record CopyCommand(List<JournalLocation> from, JournalLocation to, Set<String> options) implements Command {
     /** Reports what would be copied, without writing anything. */
     static final String DRY_RUN = "--dry-run";
-    /** Copies even the states that may be stale. */
+    /** Copies even the states that may be stale, or that would lose request ids. */
     static final String YES = "--yes";
     /** Converts a standalone system's actors for a cluster. */
     static final String CLUSTER = "--cluster";
@@ -73,30 +73,37 @@ public record CopyCommand(List<JournalLocation> from, JournalLocation to, Set<St
     }
 
     private int copy(List<StoredStates> sources, PrintStream out) throws IOException {
-        var converter = converter(sources);
+        var kind = targetKind(sources);
+        var requests = new RequestCopier(sources, to, kind);
+        var converter = converter(requests.states(), kind);
         if (options.contains(DRY_RUN)) {
-            var totals = new StateCopier(to).run(sources, converter, state -> {});
+            var totals = new StateCopier(to).run(requests.states(), converter, state -> {});
             printSummary("would copy", totals, out);
-            converter.warnings().forEach(each -> out.println(text(each)));
-            return ExitStatus.OK;
+        } else {
+            try (var target = to.target()) {
+                var copier = new StateCopier(to);
+                var totals = copier.run(requests.states(), converter, target::put);
+                requireConfirmed(converter.warnings(), "Specify the journals of all nodes");
+                requireConfirmed(requests.warnings(), "Wait until they have expired, copy into tables of version 4");
+                copier.verify(target);
+                requests.copy(target);
+                target.commit();
+                printSummary("copied", totals, out);
+            }
         }
-        try (var target = to.target()) {
-            var copier = new StateCopier(to);
-            var totals = copier.run(sources, converter, target::put);
-            requireConfirmed(converter);
-            copier.verify(target);
-            target.commit();
-            printSummary("copied", totals, out);
-            converter.warnings().forEach(each -> out.println(text(each)));
-        }
+        converter.warnings().forEach(each -> out.println(text(each)));
+        requests.warnings().forEach(each -> out.println(text(each)));
         return ExitStatus.OK;
     }
 
-    private StateConverter converter(List<StoredStates> sources) {
+    private TargetJournalKind targetKind(List<StoredStates> sources) {
         boolean isClustered = sources.stream().anyMatch(each -> each.anyKeyMatches(key -> !key.startsWith("/")));
-        var kind = options.contains(ALONE) || !isClustered && !options.contains(CLUSTER)
+        return options.contains(ALONE) || !isClustered && !options.contains(CLUSTER)
                 ? TargetJournalKind.SYSTEM
                 : to.isShared() ? TargetJournalKind.CLUSTER : TargetJournalKind.NODE;
+    }
+
+    private StateConverter converter(List<StoredStates> sources, TargetJournalKind kind) {
         for (var form : to.forms()) {
             var converter = form.converter(sources, kind);
             if (converter != null) {
@@ -108,11 +115,11 @@ public record CopyCommand(List<JournalLocation> from, JournalLocation to, Set<St
                         + " that ends in -all.jar");
     }
 
-    private void requireConfirmed(StateConverter converter) {
-        if (!converter.warnings().isEmpty() && !options.contains(YES)) {
+    private void requireConfirmed(List<StateConverter.Warning> warnings, String remedy) {
+        if (!warnings.isEmpty() && !options.contains(YES)) {
             throw new UsageException("nothing was copied: "
-                    + converter.warnings().stream().map(CopyCommand::text).collect(Collectors.joining(". "))
-                    + ". Specify the journals of all nodes, or add --yes to copy these states anyway");
+                    + warnings.stream().map(CopyCommand::text).collect(Collectors.joining(". "))
+                    + ". " + remedy + ", or add --yes to copy these states anyway");
         }
     }
 

@@ -3,8 +3,10 @@ package dev.casty.journal.tool.command;
 import dev.casty.codec.CodecException;
 import dev.casty.journal.Entry;
 import dev.casty.journal.tool.command.JournalEditor.Edit;
+import dev.casty.journal.tool.console.ExitStatus;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.console.UsageException;
+import dev.casty.journal.tool.location.DatabaseLocation;
 import dev.casty.journal.tool.location.JournalView;
 import dev.casty.journal.tool.state.ActorState;
 import dev.casty.journal.tool.state.ReplayResult;
@@ -29,8 +31,35 @@ public record DeleteCommand(EditTarget target, String path, boolean confirmed, b
 
     @Override
     public int run(PrintStream out) throws IOException {
-        return new JournalEditor(target, "nothing was deleted", "Nothing was deleted.")
-                .run(target.first().inspect(), this::plan, out);
+        long ids = 0;
+        boolean hasState = true;
+        if (target.first() instanceof DatabaseLocation database) {
+            try (var states = database.states()) {
+                ids = states.requests(path, 1).count();
+                hasState = states.hasState(path);
+            }
+        }
+        if (hasState || ids == 0) {
+            int status = new JournalEditor(target, "nothing was deleted", "Nothing was deleted.")
+                    .run(target.first().inspect(), this::plan, out);
+            if (status != ExitStatus.OK) {
+                return status;
+            }
+        } else if (!purges || !confirmed) {
+            throw new UsageException("the state of " + Text.printable(path) + " was already deleted. " + keptIds(ids));
+        }
+        if (ids > 0 && purges && target.first() instanceof DatabaseLocation database) {
+            database.tables().deleteRequests(path);
+            out.println("deleted " + Text.count(ids, "request id", "request ids") + " of " + Text.printable(path));
+        } else if (ids > 0) {
+            out.println(keptIds(ids));
+        }
+        return ExitStatus.OK;
+    }
+
+    private static String keptIds(long ids) {
+        return "The table of requests keeps its " + Text.count(ids, "id", "ids")
+                + " until they expire. To discard them, use --purge --yes";
     }
 
     private Edit plan(JournalView view) throws IOException {

@@ -4,11 +4,13 @@ import dev.casty.codec.CodecException;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.console.UsageException;
 import dev.casty.journal.tool.location.JournalLocation;
+import dev.casty.journal.tool.location.NewestRequests;
 import dev.casty.journal.tool.state.ActorState;
 import dev.casty.journal.tool.state.ExportedState;
 import dev.casty.journal.tool.state.ReplayResult;
 import dev.casty.journal.tool.state.StoredActor;
 import dev.casty.journal.tool.state.StoredActors;
+import dev.casty.runtime.durable.inspection.OfflineRequests;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.FileAlreadyExistsException;
@@ -28,10 +30,18 @@ public record ExportCommand(JournalLocation location, String path, Path file) im
             var state = new ActorState();
             var result = ReplayResult.replay(view, actor, state);
             check(actor, result);
-            write(text(actor, state));
+            var requests = view.requests(actor.key().key(), OfflineRequests.MAX_IDS);
+            write(text(actor, state, requests));
             out.println("wrote the state of " + Text.printable(actor.path()) + ", as of entry "
                     + Text.number(actor.key().sequence()) + ", to " + Text.printable(file.toString())
                     + ". Later changes by a running system are not included");
+            if (requests.omitted() > 0) {
+                out.println("The file doesn't include the oldest " + Text.number(requests.omitted())
+                        + " of the actor's "
+                        + Text.number(requests.count())
+                        + " request ids. They stay in this journal, but after an import into another one, once"
+                        + " requests would fail or could run twice. To move them too, use `copy`");
+            }
             var children = actors.below(actor);
             if (!children.isEmpty()) {
                 out.println("The file doesn't include the actor's "
@@ -58,8 +68,9 @@ public record ExportCommand(JournalLocation location, String path, Path file) im
         return new UsageException(Text.printable(path) + " was not exported: " + reason);
     }
 
-    private String text(StoredActor actor, ActorState state) {
+    private String text(StoredActor actor, ActorState state, NewestRequests requests) {
         try {
+            state.add(requests);
             return new ExportedState(actor.path(), state.snapshot()).text();
         } catch (CodecException e) {
             throw failure(Text.printable(e.getMessage()));

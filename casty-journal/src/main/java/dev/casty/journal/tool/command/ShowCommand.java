@@ -22,8 +22,16 @@ public record ShowCommand(JournalLocation location, String path, boolean entries
     @Override
     public int run(PrintStream out) throws IOException {
         try (var view = location.inspect()) {
-            var actor = new StoredActors(view, location).get(path);
+            var actors = new StoredActors(view, location);
+            if (!actors.has(path) && view.requests(path, 1).count() > 0) {
+                out.println("actor: " + Text.printable(path));
+                out.println("no state is stored under this path");
+                showRequests(view, path, out);
+                return view.reportDamage(out);
+            }
+            var actor = actors.get(path);
             show(view, actor, out);
+            showRequests(view, actor.key().key(), out);
             if (entries) {
                 for (var each : actor.key().entries()) {
                     showEntry(view, actor, each, out);
@@ -58,6 +66,19 @@ public record ShowCommand(JournalLocation location, String path, boolean entries
             out.println("entry " + Text.number(result.failedSequence())
                     + " is not in the form that Casty writes, so this is the state before it: "
                     + result.reason());
+        }
+    }
+
+    private void showRequests(JournalView view, String key, PrintStream out) {
+        var requests = view.requests(key, limits().elements());
+        if (requests.count() > 0) {
+            out.println("in the table of requests: " + Text.count(requests.count(), "id", "ids")
+                    + (requests.omitted() > 0
+                            ? ", of which the oldest " + Text.number(requests.omitted()) + " aren't shown"
+                            : ""));
+            var rows = new ActorState();
+            rows.add(requests);
+            rows.printParts(out, limits());
         }
     }
 

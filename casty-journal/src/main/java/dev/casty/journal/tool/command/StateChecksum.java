@@ -1,13 +1,16 @@
 package dev.casty.journal.tool.command;
 
 import dev.casty.journal.Entry;
+import dev.casty.journal.JournalException;
+import dev.casty.runtime.storage.request.RequestRow;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** An order-independent checksum over a set of states, used to verify a copy. */
+/** An order-independent checksum over a set of states or requests, used to verify a copy. */
 final class StateChecksum {
     private final MessageDigest digest;
     private long sum;
@@ -30,11 +33,27 @@ final class StateChecksum {
                     .flip());
             digest.update(each.payload());
         }
+        finishElement();
+    }
+
+    void add(RequestRow row) {
+        var text = String.join("\0", row.actor(), row.id(), row.message(), Long.toString(row.expiresMillis()));
+        digest.update(text.getBytes(StandardCharsets.UTF_8));
+        Stream.concat(Stream.ofNullable(row.fingerprint()), Stream.ofNullable(row.reply()))
+                .forEach(digest::update);
+        finishElement();
+    }
+
+    private void finishElement() {
         sum += ByteBuffer.wrap(digest.digest()).getLong();
         count++;
     }
 
-    boolean isSameAs(StateChecksum other) {
-        return sum == other.sum && count == other.count;
+    void requireSameAs(StateChecksum source) {
+        if (sum != source.sum || count != source.count) {
+            throw new JournalException(
+                    "the copy differs from its source. Retry; if it differs again, a disk or the memory is"
+                            + " faulty, or Casty has a bug");
+        }
     }
 }

@@ -1,7 +1,6 @@
 package dev.casty.journal.tool.command;
 
 import dev.casty.codec.CodecException;
-import dev.casty.journal.JournalException;
 import dev.casty.journal.Stored;
 import dev.casty.journal.WakeTime;
 import dev.casty.journal.tool.console.Text;
@@ -98,10 +97,6 @@ final class StateCopier {
                 }
             });
         }
-        if (!written.isSameAs(checksum)) {
-            throw new JournalException(
-                    "the copy differs from its source. Retry; if it differs again, a disk or the memory is"
-                            + " faulty, or Casty has a bug");
-        }
+        written.requireSameAs(checksum);
     }
 }

@@ -4,10 +4,11 @@ import dev.casty.journal.Journal;
 import dev.casty.journal.tool.console.Progress;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.postgres.journal.StateTables;
+import dev.casty.postgres.journal.TableSnapshot;
 import dev.casty.runtime.storage.journal.StateForm;
-import dev.casty.runtime.storage.journal.StoredStates;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The location of a journal in PostgreSQL.
@@ -33,7 +34,7 @@ public record DatabaseLocation(String url, StateTables tables, List<StateForm> f
     }
 
     @Override
-    public StoredStates states() {
+    public DatabaseStates states() {
         return new DatabaseStates(tables.read(), tables.toString());
     }
 
@@ -48,7 +49,25 @@ public record DatabaseLocation(String url, StateTables tables, List<StateForm> f
             return "";
         }
         try (var reading = tables.read()) {
-            return Objects.requireNonNullElse(reading.find(this::isActorKey), "");
+            return Objects.requireNonNullElse(occupantOf(reading), "");
+        }
+    }
+
+    /** Returns an actor that has a state or a request id in the tables, or null. */
+    @Nullable
+    String occupantOf(TableSnapshot reading) {
+        var withState = reading.find(this::isActorKey);
+        return withState == null ? reading.findActorWithRequests() : withState;
+    }
+
+    /** New tables have it. */
+    @Override
+    public boolean hasRequestTable() {
+        if (!tables.exist()) {
+            return true;
+        }
+        try (var reading = tables.read()) {
+            return reading.hasRequestTable();
         }
     }
 

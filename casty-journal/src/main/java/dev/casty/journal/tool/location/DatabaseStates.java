@@ -7,7 +7,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /** Reads the states of a journal in PostgreSQL, as the source of a copy or to verify one. */
-record DatabaseStates(TableSnapshot reading, String describe) implements StoredStates {
+public record DatabaseStates(TableSnapshot reading, String describe) implements StoredStates {
+    /** Precedes the path of an actor in the layout of a cluster. */
+    static final String CLUSTER_SCOPE = "shared:";
+
     @Override
     public void forEach(BiConsumer<String, Stored> state) {
         reading.forEach(state);
@@ -21,6 +24,20 @@ record DatabaseStates(TableSnapshot reading, String describe) implements StoredS
     @Override
     public Stored read(String key) {
         return reading.read(key);
+    }
+
+    /** Reads an actor's rows in the table of requests. */
+    public NewestRequests requests(String path, int limit) {
+        var requests = new NewestRequests(limit);
+        reading.forEachRequest(path, requests);
+        return requests;
+    }
+
+    /** Returns whether an actor has a state in either layout, which share its requests. */
+    public boolean hasState(String path) {
+        var plain = path.startsWith(CLUSTER_SCOPE) ? path.substring(CLUSTER_SCOPE.length()) : path;
+        return !read(plain).entries().isEmpty()
+                || !read(CLUSTER_SCOPE + plain).entries().isEmpty();
     }
 
     @Override

@@ -6,9 +6,9 @@ import dev.casty.runtime.storage.journal.ConvertedState;
 import dev.casty.runtime.storage.journal.StoredStates;
 
 /** Writes copied states into a journal in PostgreSQL. */
-record DatabaseTarget(TableImport filling, DatabaseLocation location) implements CopyTarget {
-    DatabaseTarget {
-        var existing = filling.written().find(location::isActorKey);
+public record DatabaseTarget(TableImport filling, DatabaseLocation location) implements CopyTarget {
+    public DatabaseTarget {
+        var existing = location.occupantOf(filling.written());
         if (existing != null) {
             filling.close();
             throw new JournalException(location.notEmptyMessage(existing));

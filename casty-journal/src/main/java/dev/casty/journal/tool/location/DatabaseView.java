@@ -136,6 +136,13 @@ public final class DatabaseView implements JournalView {
     }
 
     @Override
+    public NewestRequests requests(String key, int limit) {
+        var requests = new NewestRequests(limit);
+        reading.forEachRequest(key, requests);
+        return requests;
+    }
+
+    @Override
     public int reportDamage(PrintStream out) {
         if (errors.isEmpty()) {
             return ExitStatus.OK;

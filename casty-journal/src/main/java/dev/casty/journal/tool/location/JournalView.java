@@ -18,6 +18,11 @@ public interface JournalView extends Closeable {
     /** Returns a phrase that says where an entry is stored, such as "in the database". */
     String describeLocation(EntryReport entry);
 
+    /** Reads an actor's rows in the table of requests, which only a database can have. */
+    default NewestRequests requests(String key, int limit) {
+        return new NewestRequests(limit);
+    }
+
     /** Prints a warning if the journal is damaged, and returns the {@code ExitStatus}. */
     int reportDamage(PrintStream out);
 }

@@ -3,9 +3,12 @@ package dev.casty.journal.tool.state;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Unpacker;
 import dev.casty.codec.ValueType;
+import dev.casty.journal.WakeTime;
 import dev.casty.journal.tool.console.Text;
+import dev.casty.journal.tool.location.NewestRequests;
 import dev.casty.journal.tool.value.MessagePackFormatter;
 import dev.casty.journal.tool.value.PrintLimits;
+import dev.casty.runtime.durable.inspection.OfflineRequests;
 import dev.casty.runtime.durable.inspection.StoredParts;
 import dev.casty.runtime.durable.inspection.StoredState;
 import dev.casty.runtime.durable.signature.JoinedSignatures;
@@ -35,6 +38,20 @@ public final class ActorState {
     public void add(byte[] entry) {
         state.add(entry);
         reminderCount(); // decodes the reminders, so that a malformed one is reported with its entry
+    }
+
+    /** Adds rows from the table of requests, as if the state had their ids. If those are all, it needs no table. */
+    public void add(NewestRequests requests) {
+        boolean replacesTable = requests.omitted() == 0 && OfflineRequests.needsTable(() -> state);
+        if (requests.count() > 0 || replacesTable) {
+            state.add(OfflineRequests.change(requests.rows(), replacesTable, WakeTime.NEVER)
+                    .payload());
+        }
+    }
+
+    /** Prints only the reminders, deliveries, requests and so on. */
+    public void printParts(PrintStream out, PrintLimits limits) {
+        new PartsPrinter(out, limits).print(state.parts());
     }
 
     /** Returns the name of the actor's class, or an empty string if no entry names it. */
@@ -124,7 +141,7 @@ public final class ActorState {
             out.print("  " + Text.printable(name + label) + ": ");
             print(serialized(name), state.edits(name), out, limits);
         }
-        new PartsPrinter(out, limits).print(state.parts());
+        printParts(out, limits);
     }
 
     private byte[] serialized(String key) {

@@ -116,6 +116,22 @@ public final class RequestPages {
                 .findFirst();
     }
 
+    /** Deletes all rows of an actor in one statement, and returns their number. */
+    public static int delete(DatabaseConnection connection, String storedPath) throws SQLException {
+        var range = Range.of(storedPath);
+        return connection.update(
+                "DELETE FROM {request} WHERE hash > ? AND hash <= ? AND actor = ?",
+                range.after(),
+                range.last(),
+                RequestKey.actorOf(storedPath));
+    }
+
+    /** Returns the actor of any row, or nothing if the table is empty. */
+    public static Optional<String> anyActor(DatabaseConnection connection) throws SQLException {
+        return connection.query("SELECT actor FROM {request} ORDER BY hash LIMIT 1", row -> row.getString(1)).stream()
+                .findFirst();
+    }
+
     /** Visits the rows of all actors. Those of one actor are adjacent, unless the hashes of two actors collide. */
     public static void forEach(DatabaseConnection connection, Consumer<RequestRow> visitor) throws SQLException {
         forEach(connection, Range.ALL, visitor);

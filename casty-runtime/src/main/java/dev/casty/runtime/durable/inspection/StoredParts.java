@@ -110,7 +110,7 @@ public final class StoredParts {
         return decoded;
     }
 
-    private StateParts decode(String key) {
+    StateParts decode(String key) {
         var chunks = byKey.get(key);
         while (chunks != null && chunks.decoded < chunks.all.size()) {
             if (chunks.failure != null) {

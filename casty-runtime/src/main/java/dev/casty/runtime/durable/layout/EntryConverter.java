@@ -51,7 +51,7 @@ public final class EntryConverter {
     }
 
     /** Converts an entry that is being appended. */
-    static Entry convert(Entry entry, Layout to) {
+    public static Entry convert(Entry entry, Layout to) {
         if (entry.kind() == Entry.Kind.DELETION) {
             return entry;
         } else if (to == Layout.STANDALONE) {

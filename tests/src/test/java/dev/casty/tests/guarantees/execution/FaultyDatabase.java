@@ -27,7 +27,7 @@ final class FaultyDatabase implements AutoCloseable {
     /** Long enough for the nodes to reconnect and commit in between. */
     private static final Duration TERMINATION_INTERVAL = Duration.ofMillis(300);
 
-    private static final List<String> TABLES = List.of("actor", "entry", "writer", "fence");
+    private static final List<String> TABLES = List.of("actor", "entry", "writer", "fence", "request");
 
     /** The SQLSTATEs of a lock timeout and a deadlock. */
     private static final Set<String> LOCK_CONFLICTS = Set.of("55P03", "40P01");
