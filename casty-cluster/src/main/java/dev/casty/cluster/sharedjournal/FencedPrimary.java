@@ -20,7 +20,6 @@ import dev.casty.runtime.storage.readmodel.Attachments;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +44,6 @@ public final class FencedPrimary implements ShardPrimary {
     private final SharedStateStore states;
     private final Loop loop;
     private final Effects effects;
-    private final UnaryOperator<byte[]> framing = this::frame;
     private volatile Phase phase = Phase.FENCING;
 
     private enum Phase {
@@ -180,7 +178,8 @@ public final class FencedPrimary implements ShardPrimary {
     /** Writes a change as the actor has encoded it. Later changes may join it while it is queued. On any thread. */
     void appendDraft(String key, long sequence, EntryContent draft, Receipt receipt) {
         if (phase == Phase.OPEN) {
-            var framed = draft.converted(framing, ShardedEntry.CHANGE_HEADER_BYTES + WakeTime.BYTES);
+            var framed =
+                    draft.converted(change -> frame(change, draft), ShardedEntry.CHANGE_HEADER_BYTES + WakeTime.BYTES);
             var entry = new CommitEntry(claim, key, sequence, Entry.Kind.CHANGE, framed);
             Commit.of(entry, new TranslatingReceipt(key, receipt)).submitTo(states.journal());
         } else {
@@ -188,8 +187,8 @@ public final class FencedPrimary implements ShardPrimary {
         }
     }
 
-    private byte[] frame(byte[] change) {
-        return states.withTime(WakeTime.of(change), ShardedEntry.wrapChange(change));
+    private byte[] frame(byte[] change, EntryContent draft) {
+        return states.withTime(WakeTime.of(change), ShardedEntry.wrapChange(change), draft);
     }
 
     private static StateUnavailableException notOwned(String key) {

@@ -157,17 +157,17 @@ public final class SharedStateStore {
             // A journal may acknowledge synchronously, and an actor that starts then must not get the earlier state.
             cached = null;
         }
-        var payload = withTime(wakeTimes.applyAsLong(new Entry(kind, framed.payload())), framed.payload());
+        var payload = withTime(wakeTimes.applyAsLong(new Entry(kind, framed.payload())), framed.payload(), framed);
         Commit.of(new CommitEntry(claim, key, sequence, kind, framed.withPayload(payload)), receipt)
                 .submitTo(journal);
     }
 
     /** Prefixes a payload that is about to be written with its wake-up time, if it has one. */
-    byte[] withTime(long wakeMillis, byte[] payload) {
+    byte[] withTime(long wakeMillis, byte[] payload, EntryContent content) {
         if (wakeMillis == WakeTime.NEVER) {
             return payload;
         }
-        wakeAt.accept(wakeMillis);
+        wakeAt.accept(Math.max(wakeMillis, content.attachments().wakeHeldUntilMillis()));
         return WakeTime.put(wakeMillis, payload);
     }
 

@@ -7,6 +7,7 @@ import dev.casty.postgres.journal.batch.JointCommit;
 import dev.casty.postgres.journal.batch.PendingEntry;
 import dev.casty.postgres.journal.query.ActorQuery;
 import dev.casty.postgres.journal.query.DueQuery;
+import dev.casty.postgres.journal.query.HeldWakeTimes;
 import dev.casty.postgres.journal.query.LoadBatch;
 import dev.casty.postgres.journal.query.Query;
 import dev.casty.postgres.journal.query.ReaderPool;
@@ -55,6 +56,7 @@ final class GroupCommitWriter implements AutoCloseable {
     private final ReaderPool readers;
     private final JournalMetrics metrics;
     private final WriterHealth health;
+    private final HeldWakeTimes heldWakeTimes;
     private final Consumer<List<EntryRun>> onWritten;
     private final long heartbeatNanos;
     private final TaskQueue<QueuedTask> queue = new TaskQueue<>(MAX_BATCH_ENTRIES, MAX_BATCH_BYTES);
@@ -79,6 +81,7 @@ final class GroupCommitWriter implements AutoCloseable {
             ReaderPool readers,
             JournalMetrics metrics,
             WriterHealth health,
+            HeldWakeTimes heldWakeTimes,
             Duration heartbeat,
             Duration maxRide,
             Consumer<List<EntryRun>> onWritten) {
@@ -87,6 +90,7 @@ final class GroupCommitWriter implements AutoCloseable {
         this.readers = readers;
         this.metrics = metrics;
         this.health = health;
+        this.heldWakeTimes = heldWakeTimes;
         heartbeatNanos = heartbeat.toNanos();
         riding = new RidingLoads(readers, maxRide);
         maxRideNanos = maxRide.toNanos();
@@ -217,7 +221,9 @@ final class GroupCommitWriter implements AutoCloseable {
         isCommitting = true;
         try {
             var runs = EntryRun.of(entries);
+            heldWakeTimes.beforeWrite(runs);
             committer.write(runs, loads);
+            heldWakeTimes.afterWrite(runs);
             metrics.written(runs, System.nanoTime() - startNanos);
             onWritten.accept(runs);
         } catch (RuntimeException | Error e) {

@@ -16,6 +16,7 @@ import dev.casty.postgres.journal.lease.WriterSession;
 import dev.casty.postgres.journal.query.CountQuery;
 import dev.casty.postgres.journal.query.DueQuery;
 import dev.casty.postgres.journal.query.FenceQuery;
+import dev.casty.postgres.journal.query.HeldWakeTimes;
 import dev.casty.postgres.journal.query.KeyPageQuery;
 import dev.casty.postgres.journal.query.KeysQuery;
 import dev.casty.postgres.journal.query.Query;
@@ -54,6 +55,7 @@ public final class PostgresLog implements CommitJournal, ReadModels {
     private static final int SNAPSHOT_THRESHOLD_BYTES = 512;
 
     private final JournalMetrics metrics = new JournalMetrics();
+    private final HeldWakeTimes heldWakeTimes = new HeldWakeTimes();
     private final JournalConnections connections;
     private final WriterLease lease;
     private final Query.Context context;
@@ -83,6 +85,7 @@ public final class PostgresLog implements CommitJournal, ReadModels {
                 readers,
                 metrics,
                 health,
+                heldWakeTimes,
                 options.lease().dividedBy(HEARTBEATS_PER_LEASE),
                 timeout.dividedBy(RIDES_PER_TIMEOUT),
                 purger::written);
@@ -135,7 +138,7 @@ public final class PostgresLog implements CommitJournal, ReadModels {
     CompletableFuture<Long> fence(int range, long token) {
         var query = new FenceQuery(range, token, context);
         readers.submit(query);
-        return query.result();
+        return query.result().whenComplete((highest, failure) -> heldWakeTimes.takenOver(range));
     }
 
     CompletableFuture<List<String>> keys(RangeFilter ranges) {
@@ -208,7 +211,7 @@ public final class PostgresLog implements CommitJournal, ReadModels {
     }
 
     CompletableFuture<Due> due(RangeFilter ranges, long nowMillis, long againMillis, int max) {
-        var query = new DueQuery(ranges, nowMillis, againMillis, max, context);
+        var query = new DueQuery(heldWakeTimes, ranges, nowMillis, againMillis, max, context);
         writer.enqueue(query);
         return query.result();
     }

@@ -77,7 +77,7 @@ final class StateWriter {
                 return;
             }
         }
-        var attached = state.takeAttachments();
+        var attached = takeAttachments(state);
         if (absorbed != null && appender.coalesce(changes, attached, simple)) {
             snapshots.onCoalesced(absorbed, changes.payload());
         } else {
@@ -174,7 +174,7 @@ final class StateWriter {
         }
         stored = true;
         snapshots.onChange(payload);
-        appender.append(key, Entry.Kind.CHANGE, payload, state.takeAttachments());
+        appender.append(key, Entry.Kind.CHANGE, payload, takeAttachments(state));
         if (state.isDeleted() && snapshots.isDue()) {
             snapshots.take(state::tombstone, true);
         }
@@ -199,8 +199,13 @@ final class StateWriter {
         snapshots.reset();
         snapshots.count(Entry.Kind.SNAPSHOT, snapshot);
         stored = true;
-        appender.replace(key, snapshot, queryable, state.takeAttachments(), simple);
+        appender.replace(key, snapshot, queryable, takeAttachments(state), simple);
         announceWakeTime(state);
+    }
+
+    private static Attachments takeAttachments(StateTracker<Object> state) {
+        var parts = state.partsIfAny();
+        return state.takeAttachments().withWakeHeldUntil(parts == null ? 0 : parts.wakeHeldUntilMillis());
     }
 
     private void reportFeature(byte[] payload) {

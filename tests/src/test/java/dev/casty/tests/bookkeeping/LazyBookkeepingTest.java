@@ -49,6 +49,27 @@ class LazyBookkeepingTest {
     }
 
     @Test
+    void aBusySenderKeepsItsWakeTimeAndIsNeverWoken() {
+        Simulation.run(1, journal, simulation -> {
+            for (int payment = 0; payment < 30; payment++) {
+                wallet(simulation, 0).ask(new Wallet.Pay(1 + payment));
+                for (int change = 0; change < 4; change++) {
+                    simulation.advance(ofMillis(250));
+                    wallet(simulation, 0).ask(new Wallet.Change(1));
+                    wallet(simulation, 1 + payment).ask(new Wallet.Change(1));
+                }
+            }
+            assertThat(journal.changesOf(wallet(simulation, 0).path()).stream().skip(5))
+                    .noneMatch(each -> each.wakeMillis() == WakeTime.NEVER);
+
+            simulation.advance(ofSeconds(9));
+            assertThat(journal.changesOf(wallet(simulation, 0).path()).getLast().wakeMillis())
+                    .isEqualTo(WakeTime.NEVER);
+            assertThat(journal.woken).isEmpty();
+        });
+    }
+
+    @Test
     void anIsolatedTransferTakesFiveEntriesAndLeavesNothing() {
         Simulation.run(1, journal, simulation -> {
             wallet(simulation, 1).ask(new Wallet.Pay(2));

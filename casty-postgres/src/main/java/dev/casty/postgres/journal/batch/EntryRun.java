@@ -275,9 +275,14 @@ public final class EntryRun {
         return Payloads.join(payloads);
     }
 
-    /** Returns the wake time in epoch milliseconds, or 0 if there is none. */
+    /** Returns the wake time in epoch milliseconds: 0 if it is held in memory, and -1 if there is none. */
     long wakeMillis() {
-        return wakeMillis > LATEST_MILLIS ? 0 : storable(wakeMillis);
+        return wakeMillis > LATEST_MILLIS ? -1 : wakeHeldUntilMillis() == 0 ? storable(wakeMillis) : 0;
+    }
+
+    /** See {@link Attachments#wakeHeldUntilMillis}. */
+    public long wakeHeldUntilMillis() {
+        return attachments.wakeHeldUntilMillis();
     }
 
     /** Returns the nearest time that the database can store. */

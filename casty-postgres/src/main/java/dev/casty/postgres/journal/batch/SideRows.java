@@ -2,7 +2,6 @@ package dev.casty.postgres.journal.batch;
 
 import dev.casty.postgres.database.ViewTable;
 import dev.casty.postgres.journal.request.RequestColumns;
-import dev.casty.runtime.storage.readmodel.Attachments;
 import dev.casty.runtime.storage.readmodel.LogRecord;
 import dev.casty.runtime.storage.request.RequestRow;
 import java.util.ArrayList;
@@ -47,7 +46,7 @@ public final class SideRows {
     public SideRows(List<EntryRun> runs, StateRows states, Collection<ViewTable> views) {
         sql = states.sql();
         states.addParameters(runs, parameters);
-        if (runs.stream().anyMatch(each -> each.attachments() != Attachments.NONE)) {
+        if (runs.stream().anyMatch(each -> each.attachments().hasRows())) {
             views.forEach(each -> addRows(each, runs));
             addEvents(runs.stream()
                     .flatMap(each -> each.attachments().events().stream())

@@ -26,6 +26,7 @@ public final class DueQuery extends Query<Due> {
     /** The pause after more than {@link #MAX_ROWS} due actors of other nodes, in which those nodes catch up. */
     private static final long BACKLOG_PAUSE_MILLIS = 100;
 
+    private final HeldWakeTimes held;
     private final RangeFilter ranges;
     private final long nowMillis;
     private final long againMillis;
@@ -33,8 +34,10 @@ public final class DueQuery extends Query<Due> {
 
     private record Row(String key, boolean hasRange, long wakeMillis) {}
 
-    public DueQuery(RangeFilter ranges, long nowMillis, long againMillis, int max, Context context) {
+    public DueQuery(
+            HeldWakeTimes held, RangeFilter ranges, long nowMillis, long againMillis, int max, Context context) {
         super(context);
+        this.held = held;
         this.ranges = ranges;
         this.nowMillis = EntryRun.storable(nowMillis);
         this.againMillis = EntryRun.storable(againMillis);
@@ -43,18 +46,21 @@ public final class DueQuery extends Query<Due> {
 
     @Override
     public Due execute(DatabaseConnection connection) throws SQLException {
+        long heldMillis = held.release(connection, ranges, nowMillis);
         var due = find(connection, max + 1L);
+        long nextMillis = Math.min(due.nextMillis(), heldMillis);
         if (due.keys().isEmpty()) {
-            return due;
+            return new Due(due.keys(), nextMillis);
         }
         connection.update(POSTPONE, againMillis, due.keys().toArray(String[]::new));
-        return new Due(due.keys(), Math.min(due.nextMillis(), againMillis));
+        return new Due(due.keys(), Math.min(nextMillis, againMillis));
     }
 
     private Due find(DatabaseConnection connection, long limit) throws SQLException {
         List<Row> rows = connection.query(
                 "SELECT key, range IS NOT NULL, (extract(epoch FROM wake_at) * 1000)::bigint FROM {actor} WHERE "
-                        + ranges.conditionOrNoRange() + " AND wake_at IS NOT NULL ORDER BY wake_at LIMIT ?",
+                        + ranges.conditionOrNoRange() + " AND " + HeldWakeTimes.IS_NOT_HELD
+                        + " ORDER BY wake_at LIMIT ?",
                 row -> new Row(row.getString(1), row.getBoolean(2), row.getLong(3)),
                 ranges.parametersBefore(limit));
         var keys = new ArrayList<String>();

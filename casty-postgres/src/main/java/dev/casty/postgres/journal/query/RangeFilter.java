@@ -3,20 +3,28 @@ package dev.casty.postgres.journal.query;
 import dev.casty.journal.SharedJournal;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A selection of actor rows by range, as an SQL condition. */
 public final class RangeFilter {
-    public static final RangeFilter ALL = new RangeFilter("true", key -> true);
+    /** Stands for the rows without a range in {@link #ids}. */
+    private static final int NO_RANGE = -1;
+    /** Stands for all rows in {@link #ids}. */
+    private static final int ANY_RANGE = -2;
+
+    public static final RangeFilter ALL = new RangeFilter(Set.of(ANY_RANGE), "true", key -> true);
 
     /** The rows that belong to no range. */
-    public static final RangeFilter NONE = new RangeFilter("range IS NULL", key -> true);
+    public static final RangeFilter NONE = new RangeFilter(Set.of(NO_RANGE), "range IS NULL", key -> true);
 
+    private final Set<Integer> ids;
     private final String condition;
     private final Predicate<String> withoutRange;
     private final Object[] parameters;
 
-    private RangeFilter(String condition, Predicate<String> withoutRange, Object... parameters) {
+    private RangeFilter(Set<Integer> ids, String condition, Predicate<String> withoutRange, Object... parameters) {
+        this.ids = ids;
         this.condition = condition;
         this.withoutRange = withoutRange;
         this.parameters = parameters;
@@ -24,9 +32,27 @@ public final class RangeFilter {
 
     public static RangeFilter of(Set<Integer> ranges) {
         return new RangeFilter(
+                ranges,
                 "range = ANY (?)",
                 key -> ranges.contains(SharedJournal.rangeOf(key)),
                 ranges.stream().mapToInt(each -> each).toArray());
+    }
+
+    /** Returns the ranges, or a number that identifies a selection which doesn't consist of ranges. */
+    Set<Integer> ids() {
+        return ids;
+    }
+
+    /** Returns whether the selection includes a range, which is -1 for a key that has none. */
+    boolean includes(int range) {
+        return this == ALL || ids.contains(range);
+    }
+
+    /** Returns the selection without some of its ranges, which must leave at least one of its {@link #ids}. */
+    RangeFilter without(Set<Integer> others) {
+        return ids.size() == 1
+                ? this
+                : of(ids.stream().filter(each -> !others.contains(each)).collect(Collectors.toSet()));
     }
 
     String condition() {

@@ -226,8 +226,9 @@ public final class CallTable extends KeyedPart<CallTable.Call> {
                 StoredReply.read(in));
     }
 
+    /** {@link StateParts#wakeMillis} accounts for the active calls. */
     @Override
     public long wakeMillis() {
-        return hasActiveCalls() ? 0 : checkMillis();
+        return checkMillis();
     }
 }

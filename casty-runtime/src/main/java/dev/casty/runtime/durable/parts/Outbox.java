@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * to the actor's thread.
  */
 public final class Outbox implements StatePart {
+    /** The time after which a running sender with unfinished work is reported as due, unless it has renewed that. */
+    public static final long LEASE_MILLIS = 10_000;
+
     private final Map<Long, DeliverySequence> sequences = new LinkedHashMap<>();
     private int pending;
     private long pendingBytes;
@@ -32,6 +35,8 @@ public final class Outbox implements StatePart {
     private int unfinished;
     /** Zero (immediately) until the sender has resumed, because the start hook may write an entry before that. */
     private long wakeMillis;
+
+    private boolean isLeased;
 
     private final List<Consumer<Packer>> outcomes = new ArrayList<>();
     private final List<DeliverySequence> progressed = new ArrayList<>();
@@ -63,6 +68,11 @@ public final class Outbox implements StatePart {
     /** Whether a delivery is pending or a sequence has yet to be closed. */
     public boolean hasUnfinishedWork() {
         return unfinished > 0;
+    }
+
+    /** Whether exactly one sequence has a pending delivery or has yet to be closed. */
+    public boolean hasOneUnfinishedSequence() {
+        return unfinished == 1;
     }
 
     /** Whether the journal may have a wake time that is due to this outbox. */
@@ -237,6 +247,18 @@ public final class Outbox implements StatePart {
     /** Sets the time at which an actor with unfinished work is reactivated. It is stored with the next entry. */
     public void wakeAt(long millis) {
         wakeMillis = millis;
+        isLeased = false;
+    }
+
+    /** Sets a wake time that is only needed if the running sender ends before it has finished its work. */
+    public void renewLease(long nowMillis) {
+        wakeMillis = nowMillis + LEASE_MILLIS;
+        isLeased = true;
+    }
+
+    /** Returns the wake time if it is a lease, and otherwise 0. */
+    long leaseMillis() {
+        return isLeased && unfinished > 0 ? wakeMillis : 0;
     }
 
     /**
@@ -247,7 +269,7 @@ public final class Outbox implements StatePart {
         if (wakeMillis == 0) {
             return false;
         }
-        wakeMillis = 0;
+        wakeAt(0);
         restateProgress(sequence);
         return true;
     }

@@ -260,11 +260,28 @@ public final class StateParts {
 
     /** Returns the time at which the actor has to be reactivated. */
     public long wakeMillis() {
+        return hasActiveCalls() ? 0 : wakeMillisWithoutActiveCalls();
+    }
+
+    private long wakeMillisWithoutActiveCalls() {
         long earliest = hasRequests() && new PendingErasure(this).isDue() ? 0 : tombstoneExpiryMillis();
         for (var part : all) {
             earliest = part == null ? earliest : Math.min(earliest, part.wakeMillis());
         }
         return earliest;
+    }
+
+    private boolean hasActiveCalls() {
+        return hasCalls() && calls().hasActiveCalls();
+    }
+
+    /** See {@link dev.casty.runtime.storage.readmodel.Attachments#wakeHeldUntilMillis}. */
+    public long wakeHeldUntilMillis() {
+        long lease = hasOutbox() ? outbox().leaseMillis() : 0;
+        if (lease == 0 || wakeMillisWithoutActiveCalls() < lease) {
+            return 0;
+        }
+        return hasActiveCalls() ? lease - Outbox.LEASE_MILLIS / 2 : lease;
     }
 
     /** Returns a snapshot that contains these parts, with the wake time and the format marker that they need. */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The delay counts from the last other entry, so the steps of a closing don't each wait for it again.
  */
 public final class Bookkeeping {
-    /** Less than the ten seconds after which the journal reports a sender with unfinished work as due. */
+    /** Less than a sender's lease, so that the journal doesn't report it as due meanwhile. */
     private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(8);
     /** Lets a quiet actor write a burst of bookkeeping as one entry. */
     private static final long BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -86,7 +86,7 @@ public final class Bookkeeping {
                 whenQuiet.run();
             }
             flush();
-        } else if (waiting != null || hasUnwritten()) {
+        } else if (whenQuiet != null || waiting != null || hasUnwritten()) {
             writeLater();
         }
     }

@@ -36,10 +36,8 @@ import org.jspecify.annotations.Nullable;
  * an old delivery again after a newer one.
  */
 public final class OutboxSender {
-    /** How often idle sequences are closed; also the delay to reactivate a crashed sender. */
-    private static final long SWEEP_MILLIS = 10_000;
-
-    private static final long SWEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(SWEEP_MILLIS);
+    /** How often idle sequences are closed, and the lease is renewed. */
+    private static final long SWEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(Outbox.LEASE_MILLIS);
 
     private static final long MAX_DECODED_BYTES = 1 << 20;
 
@@ -160,9 +158,9 @@ public final class OutboxSender {
         long now = activation.nanoTime();
         destination.lastUsedNanos = now;
         destination.uses++;
-        closer.passivateWhenDone(false);
+        closer.deliveryAdded(now);
         delivery.entry.addedAt(activation.wallMillis());
-        outbox.wakeAt(delivery.entry.addedMillis() + SWEEP_MILLIS);
+        outbox.renewLease(delivery.entry.addedMillis());
         if (destination.channel.addIfNext(delivery)) {
             delivery.content = content;
             activation.hold(newAttempt(destination, delivery, now).withContent(content, activation));
@@ -548,11 +546,13 @@ public final class OutboxSender {
     /** Closes idle sequences, and notices unanswered attempts. */
     private void sweep() {
         destinations.values().forEach(retries::checkUnanswered);
+        closer.forgetLastUnlessBusy();
         closeIdle(SWEEP_NANOS, activation.isRelay());
     }
 
     /** The actor is about to write its bookkeeping anyway, and has added no delivery for a while. */
     private void becameQuiet() {
+        closer.forgetLast();
         if (recovered.isEmpty() && destinations.values().stream().anyMatch(Destination::canClose)) {
             closeIdle(0, false);
         }
@@ -564,13 +564,14 @@ public final class OutboxSender {
                 || closer.isEmpty() && destinations.values().stream().noneMatch(Destination::canClose)) {
             return false;
         }
-        closer.passivateWhenDone(true);
+        closer.passivateWhenDone();
         closeNow();
         return true;
     }
 
     /** Closes all sequences without pending deliveries, without waiting for the next entry of either side. */
     void closeNow() {
+        closer.forgetLast();
         closeIdle(0, true);
         closer.hurry();
     }
@@ -595,7 +596,7 @@ public final class OutboxSender {
         destinations.values().removeIf(each -> each.sequences.isEmpty() && each.isIdle(now, idleNanos));
         recent = null;
         if (outbox.pending() == 0) {
-            outbox.wakeAt(activation.wallMillis() + SWEEP_MILLIS);
+            outbox.renewLease(activation.wallMillis());
         }
         if (!closings.isEmpty()) {
             activation.bookkeeping.runWhenDurable(() -> closings.forEach(Runnable::run));
@@ -612,6 +613,7 @@ public final class OutboxSender {
 
     /** Stops sending. An attempt in flight is handed to the next activation, unless that is on another node. */
     public void close(boolean isMoving) {
+        closer.forgetLast();
         for (var destination : destinations.values()) {
             var head = destination.channel.head();
             if (head != null) {

@@ -13,6 +13,7 @@ import dev.casty.runtime.durable.parts.DeliverySequence;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,12 +28,20 @@ final class SequenceCloser {
     /** About an hour, for a receiver that is known to be gone. */
     private static final int MAX_ATTEMPTS_IF_GONE = 150;
 
+    /** A sender is busy while it adds deliveries at shorter intervals. */
+    private static final long BUSY_NANOS = TimeUnit.SECONDS.toNanos(7);
+
     private final EffectContext activation;
     private final Set<Closing> inProgress = new LinkedHashSet<>();
     /** The number of closings that don't wait for the next entry of either side. */
     private int urgent;
 
     private boolean passivatesWhenDone;
+    private boolean hasDelivered;
+    private long lastDeliveryNanos;
+    private boolean isBusy;
+    /** A closed sequence that is still in the outbox. */
+    private @Nullable DeliverySequence last;
 
     SequenceCloser(EffectContext activation) {
         this.activation = activation;
@@ -68,9 +77,45 @@ final class SequenceCloser {
         List.copyOf(inProgress).forEach(Closing::hurry);
     }
 
-    /** Sets whether the actor asks for its passivation when the last closing has ended. */
-    void passivateWhenDone(boolean passivates) {
-        passivatesWhenDone = passivates;
+    /** Makes the actor ask for its passivation when the last closing has ended, unless it adds a delivery before. */
+    void passivateWhenDone() {
+        passivatesWhenDone = true;
+    }
+
+    void deliveryAdded(long nowNanos) {
+        forgetLast();
+        passivatesWhenDone = false;
+        isBusy = hasDelivered && nowNanos - lastDeliveryNanos < BUSY_NANOS;
+        hasDelivered = true;
+        lastDeliveryNanos = nowNanos;
+    }
+
+    /**
+     * A busy sender keeps its last sequence until it has the next one. Its wake time would otherwise come and go, and
+     * each time the database would have to update an index. After a crash, the sequence is simply closed again.
+     */
+    private void forget(DeliverySequence closed, boolean isUrgent) {
+        var outbox = activation.parts.outbox();
+        if (isBusy && !isUrgent && last == null && outbox.hasOneUnfinishedSequence()) {
+            last = closed;
+        } else {
+            outbox.close(closed);
+        }
+    }
+
+    /** Removes the closed sequence that a busy sender has kept. */
+    void forgetLast() {
+        isBusy = false;
+        if (last != null) {
+            activation.parts.outbox().close(last);
+            last = null;
+        }
+    }
+
+    void forgetLastUnlessBusy() {
+        if (activation.nanoTime() - lastDeliveryNanos >= BUSY_NANOS) {
+            forgetLast();
+        }
     }
 
     private final class Closing {
@@ -166,7 +211,7 @@ final class SequenceCloser {
         /** Only the last closing asks for an entry, which resets the journal's wake time. */
         private void finish() {
             inFlight = null;
-            activation.parts.outbox().close(sequence);
+            forget(sequence, isUrgent);
             inProgress.remove(this);
             urgent -= isUrgent ? 1 : 0;
             if (inProgress.isEmpty() && passivatesWhenDone) {
