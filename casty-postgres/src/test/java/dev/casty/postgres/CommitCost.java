@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * Measures what a change costs the database: rows, transactions, statements and CPU time. It drives the journal of one
- * node directly, with the entries of a small actor. Usage: {@code CommitCost CALLERS CHANGES ENTRY_ROWS|TAILS}.
+ * node directly, with the entries of a small actor. Usage: {@code CommitCost CALLERS CHANGES ENTRY_ROWS|TAILS|REQUESTS}.
  */
 final class CommitCost {
     private static final int SHARDS = 85;

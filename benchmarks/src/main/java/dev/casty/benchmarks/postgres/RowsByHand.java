@@ -16,7 +16,7 @@ final class RowsByHand implements AutoCloseable {
         actor AS (
             INSERT INTO hand_actor (key, sequence, changed_at) SELECT key, sequence, now() FROM given
             ON CONFLICT (key) DO UPDATE SET sequence = excluded.sequence, changed_at = excluded.changed_at)
-        INSERT INTO hand_entry (key, sequence, piece, piece_count, snapshot, entries, payload)
+        INSERT INTO hand_entry (key, sequence, piece, piece_total, snapshot, entries, payload)
         SELECT key, sequence, 0, 1, false, 1, payload FROM given
         """;
 

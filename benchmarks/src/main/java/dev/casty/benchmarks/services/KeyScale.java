@@ -52,7 +52,7 @@ final class KeyScale {
             INSERT INTO casty_actor (key, sequence, changed_at, tail, tail_entries, tail_snapshot)
                 SELECT key || n, sequence, changed_at, tail, tail_entries, tail_snapshot
                 FROM casty_actor, generate_series(100000002, 100000000 + %1$d) n;
-            INSERT INTO casty_entry SELECT key || n, sequence, piece, piece_count, snapshot, entries, payload
+            INSERT INTO casty_entry SELECT key || n, sequence, piece, piece_total, snapshot, entries, payload
                 FROM casty_entry, generate_series(100000002, 100000000 + %1$d) n;
             ANALYZE
             """.formatted(keys);

@@ -28,7 +28,7 @@ final class StoredShops {
 
     private static final String ENTRIES = """
         INSERT INTO casty_entry
-        SELECT copy.key, sequence, piece, piece_count, snapshot, entries, %s
+        SELECT copy.key, sequence, piece, piece_total, snapshot, entries, %s
         FROM unnest(?::text[]) AS copy (key), casty_entry WHERE casty_entry.key = ?
         """.formatted(WITH_OWN_SEQUENCE.formatted("payload"));
 
