@@ -12,6 +12,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -158,6 +159,7 @@ public interface ActorSystem extends AutoCloseable {
         private Duration askTimeout = Duration.ofSeconds(5);
         private int workers = SystemConfig.defaultWorkers();
         private Duration shutdownTimeout = SystemConfig.DEFAULT_SHUTDOWN_TIMEOUT;
+        private OptionalLong memoryBudget = OptionalLong.empty();
         private @Nullable Journal journal;
         private final List<SystemListener> listeners = new ArrayList<>();
         private final List<LimitOverride> limits = new ArrayList<>();
@@ -217,6 +219,23 @@ public interface ActorSystem extends AutoCloseable {
          */
         public Builder shutdownTimeout(Duration shutdownTimeout) {
             this.shutdownTimeout = SystemConfig.checkShutdownTimeout(shutdownTimeout);
+            return this;
+        }
+
+        /**
+         * Sets the estimated heap, in bytes, that durable {@code @Keyed} actors may take. By default, all systems in the
+         * JVM share a third of the maximum heap. {@code Long.MAX_VALUE} turns the budget off.
+         *
+         * <p>When the budget is nearly full, the least recently used actors are passivated before their idle time, and
+         * activations wait if that doesn't keep up. An actor stays in memory if it has work that prevents any
+         * passivation, or an idle time of more than 10 minutes. {@link ActorSystem#health} warns if such actors fill
+         * the budget.
+         *
+         * @throws IllegalArgumentException if {@code bytes} is not positive
+         * @since 0.1.0
+         */
+        public Builder memoryBudget(long bytes) {
+            memoryBudget = OptionalLong.of(SystemConfig.checkMemoryBudget(bytes));
             return this;
         }
 
@@ -314,7 +333,8 @@ public interface ActorSystem extends AutoCloseable {
                     provisions,
                     holdsBackgroundWork,
                     shutdownTimeout,
-                    List.copyOf(limits));
+                    List.copyOf(limits),
+                    memoryBudget);
             return LocalSystem.start(config, workers);
         }
     }

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -292,6 +293,16 @@ public record ClusterConfig(
     }
 
     /**
+     * Returns the estimated heap, in bytes, that this node's durable keyed actors may take. It is empty by default, which
+     * stands for a share of the heap. See {@link dev.casty.ActorSystem.Builder#memoryBudget}.
+     *
+     * @since 0.1.0
+     */
+    public OptionalLong memoryBudget() {
+        return ExtraSettings.of(provisions).memoryBudget();
+    }
+
+    /**
      * Returns the scope of durable {@code @Keyed} actors; {@code ClusterScope.replicas(3)} by default. States are stored
      * under their scope, so it must be the same on all nodes and must not change. A shared journal ignores it.
      */
@@ -392,6 +403,7 @@ public record ClusterConfig(
         private Provisions provisions = Provisions.none();
         private int workers = ExtraSettings.DEFAULTS.workers();
         private Duration shutdownTimeout = ExtraSettings.DEFAULTS.shutdownTimeout();
+        private OptionalLong memoryBudget = ExtraSettings.DEFAULTS.memoryBudget();
         private ClusterScope keyedScope = ExtraSettings.DEFAULTS.keyedScope();
         private final Map<String, LimitOverride> limits = new TreeMap<>();
 
@@ -544,6 +556,12 @@ public record ClusterConfig(
             return this;
         }
 
+        /** See {@link ClusterConfig#memoryBudget}. */
+        public Builder memoryBudget(long bytes) {
+            memoryBudget = OptionalLong.of(SystemConfig.checkMemoryBudget(bytes));
+            return this;
+        }
+
         /**
          * See {@link ClusterConfig#keyedScope}.
          *
@@ -647,7 +665,7 @@ public record ClusterConfig(
                     advertisedPort,
                     leaveTimeout,
                     authority,
-                    new ExtraSettings(workers, shutdownTimeout, keyedScope, List.copyOf(limits.values()))
+                    new ExtraSettings(workers, shutdownTimeout, keyedScope, List.copyOf(limits.values()), memoryBudget)
                             .addTo(provisions));
         }
     }

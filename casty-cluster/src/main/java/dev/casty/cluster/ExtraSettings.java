@@ -5,6 +5,7 @@ import dev.casty.Provisions;
 import dev.casty.runtime.actor.host.SystemConfig;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 
 /**
  * The settings of a {@link ClusterConfig} that are not among its record components. Add new settings here.
@@ -13,9 +14,18 @@ import java.util.List;
  * stored as a binding in the configuration's {@link Provisions}, so they also survive a copy that is made component by
  * component. No actor can request the binding, because its type is not public.
  */
-record ExtraSettings(int workers, Duration shutdownTimeout, ClusterScope keyedScope, List<LimitOverride> limits) {
+record ExtraSettings(
+        int workers,
+        Duration shutdownTimeout,
+        ClusterScope keyedScope,
+        List<LimitOverride> limits,
+        OptionalLong memoryBudget) {
     static final ExtraSettings DEFAULTS = new ExtraSettings(
-            SystemConfig.defaultWorkers(), SystemConfig.DEFAULT_SHUTDOWN_TIMEOUT, ClusterScope.replicas(3), List.of());
+            SystemConfig.defaultWorkers(),
+            SystemConfig.DEFAULT_SHUTDOWN_TIMEOUT,
+            ClusterScope.replicas(3),
+            List.of(),
+            OptionalLong.empty());
 
     static ExtraSettings of(Provisions provisions) {
         return provisions.bound(ExtraSettings.class).orElse(DEFAULTS);

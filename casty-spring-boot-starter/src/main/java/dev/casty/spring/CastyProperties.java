@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.convert.DurationUnit;
+import org.springframework.util.unit.DataSize;
 
 /**
  * The {@code casty.*} configuration properties. The parameter descriptions in this file become the configuration
@@ -21,6 +22,8 @@ import org.springframework.boot.convert.DurationUnit;
  * @param workers Number of virtual threads that run actors, from 1 to 1024. Defaults to the number of processors.
  * @param shutdownTimeout Time that actors have at shutdown to handle their queued messages and stop, after which
  *     running handlers are interrupted.
+ * @param memoryBudget Estimated heap that durable keyed actors may take, such as 512MB, beyond which the least recently
+ *     used ones are passivated early. Defaults to a third of the maximum heap.
  * @param journal Directory of the file journal in which durable actors store their state. Ignored if there is a Journal
  *     bean.
  * @param requireProvided Whether to fail at startup if any actor class has a provided constructor parameter for which
@@ -37,6 +40,7 @@ record CastyProperties(
         @DefaultValue("5s") Duration askTimeout,
         @Nullable Integer workers,
         @DefaultValue("10s") Duration shutdownTimeout,
+        @Nullable DataSize memoryBudget,
         @Nullable Path journal,
         @DefaultValue("false") boolean requireProvided,
         @DefaultValue("false") boolean strict,

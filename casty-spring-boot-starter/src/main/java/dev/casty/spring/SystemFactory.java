@@ -49,6 +49,7 @@ final class SystemFactory {
                 .provide(new BeanProvider(beans));
         apply("casty.workers", properties.workers(), settings::workers);
         apply("casty.shutdown-timeout", properties.shutdownTimeout(), settings::shutdownTimeout);
+        apply("casty.memory-budget", properties.memoryBudget(), size -> settings.memoryBudget(size.toBytes()));
         limits().forEach(settings::limit);
         ifSet(journal, settings::journal);
         if (properties.requireProvided()) {
@@ -74,6 +75,7 @@ final class SystemFactory {
                 .provide(new BeanProvider(beans));
         apply("casty.workers", properties.workers(), settings::workers);
         apply("casty.shutdown-timeout", properties.shutdownTimeout(), settings::shutdownTimeout);
+        apply("casty.memory-budget", properties.memoryBudget(), size -> settings.memoryBudget(size.toBytes()));
         limits().forEach(settings::limit);
         ifSet(journal(journalBean), settings::journal);
         if (properties.requireProvided()) {

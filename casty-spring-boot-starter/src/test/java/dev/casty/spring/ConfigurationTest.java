@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.ActorSystem;
 import dev.casty.dashboard.DashboardPages;
 import dev.casty.dashboard.Operators;
+import dev.casty.journal.Journal;
+import dev.casty.journal.MemoryJournal;
 import dev.casty.postgres.PostgresJournal;
 import dev.casty.spring.actuator.RepairEndpoint;
 import java.nio.file.Path;
@@ -73,6 +75,16 @@ class ConfigurationTest {
                         .filteredOn(figure -> figure.measure().name().equals("casty.workers"))
                         .singleElement()
                         .satisfies(figure -> assertThat(figure.value()).isEqualTo(3)));
+    }
+
+    @Test
+    void theMemoryBudgetReachesTheSystem() {
+        contexts.withPropertyValues("casty.strict=true", "casty.memory-budget=3MB")
+                .withBean(Journal.class, MemoryJournal::new)
+                .run(context -> assertThat(context.getBean(ActorSystem.class).figures())
+                        .filteredOn(figure -> figure.measure().name().equals("casty.memory.budget"))
+                        .singleElement()
+                        .satisfies(figure -> assertThat(figure.value()).isEqualTo(3 << 20)));
     }
 
     @Test

@@ -98,6 +98,17 @@ public final class ClusterSimulation implements AutoCloseable {
     }
 
     /**
+     * Sets the memory budget of each node from now on, including those that start later. See
+     * {@link Simulation#memoryBudget}.
+     *
+     * @since 0.1.0
+     */
+    public ClusterSimulation memoryBudget(long bytes) {
+        nodes.overrideMemoryBudget(bytes);
+        return this;
+    }
+
+    /**
      * Runs a test in a simulation. The nodes have formed a cluster by the time the test starts.
      *
      * @param size the number of nodes

@@ -7,6 +7,7 @@ import dev.casty.cluster.node.DefaultClusterSystem;
 import dev.casty.cluster.node.WireTypes;
 import dev.casty.cluster.transport.Transport;
 import dev.casty.runtime.actor.host.Platform;
+import dev.casty.runtime.actor.host.SystemConfig;
 import dev.casty.runtime.durable.spec.TypeIndex;
 import dev.casty.testkit.network.SimulatedNetwork;
 import dev.casty.testkit.run.SimulationRun;
@@ -21,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.WeakHashMap;
@@ -45,6 +47,7 @@ final class SimulatedNodes {
     private final Map<Integer, MutableProvider> provisions = new HashMap<>();
     private final Map<Integer, Integer> protocolVersions = new HashMap<>();
     private final Map<String, LimitOverride> limits = new TreeMap<>();
+    private OptionalLong memoryBudget = OptionalLong.empty();
     private final Map<Integer, Release> releases = new HashMap<>();
 
     private Supplier<ClusterConfig.Builder> preset = () -> ClusterConfig.lan().replaceAfter(REPLACE_AFTER);
@@ -118,6 +121,11 @@ final class SimulatedNodes {
         nodes.forEach(each -> each.overrideLimit(override));
     }
 
+    void overrideMemoryBudget(long bytes) {
+        memoryBudget = OptionalLong.of(SystemConfig.checkMemoryBudget(bytes));
+        nodes.forEach(each -> each.overrideMemoryBudget(bytes));
+    }
+
     /** Returns whether every node knows the journals of all nodes. */
     boolean haveFormedCluster() {
         return nodes.stream().allMatch(each -> each.node().rosterSize() == nodes.size());
@@ -170,6 +178,7 @@ final class SimulatedNodes {
                 .forgetAfter(FORGET_AFTER)
                 .provide(provisionsOf(number));
         limits.values().forEach(config::limit);
+        memoryBudget.ifPresent(config::memoryBudget);
         storage.openAuthority(number).ifPresent(config::authority);
         var port = network.open(number, protocolVersions.getOrDefault(number, Transport.VERSION));
         if (number < ports.size()) {

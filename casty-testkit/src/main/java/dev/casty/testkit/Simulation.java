@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
@@ -68,6 +69,7 @@ public final class Simulation implements AutoCloseable {
     private final FakeRegistry fakes;
     private final EventInbox events;
     private SimulatedProcess process;
+    private OptionalLong memoryBudget = OptionalLong.empty();
     private @Nullable Release release;
     private LocalSystem system;
 
@@ -104,7 +106,8 @@ public final class Simulation implements AutoCloseable {
                         Provisions.none().with(provisions),
                         false,
                         SystemConfig.DEFAULT_SHUTDOWN_TIMEOUT,
-                        List.copyOf(limits.values())),
+                        List.copyOf(limits.values()),
+                        memoryBudget),
                 seams,
                 new SingleNodeScopes());
     }
@@ -239,6 +242,21 @@ public final class Simulation implements AutoCloseable {
     public Simulation limit(LimitOverride override) {
         limits.put(override.name(), override);
         system.overrideLimit(override);
+        return this;
+    }
+
+    /**
+     * Sets the memory budget from now on, like {@link ActorSystem.Builder#memoryBudget}; it survives restarts. The
+     * default is 256 MiB, whatever the size of the heap. With a budget of 1, durable keyed actors are passivated as soon
+     * as they are idle.
+     *
+     * @return this simulation
+     * @throws IllegalArgumentException if {@code bytes} is not positive
+     * @since 0.1.0
+     */
+    public Simulation memoryBudget(long bytes) {
+        memoryBudget = OptionalLong.of(SystemConfig.checkMemoryBudget(bytes));
+        system.overrideMemoryBudget(bytes);
         return this;
     }
 

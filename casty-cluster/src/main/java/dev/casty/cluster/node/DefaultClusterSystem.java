@@ -98,7 +98,8 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
                     config.provisions(),
                     holdsBackgroundWork,
                     config.shutdownTimeout(),
-                    config.limits());
+                    config.limits(),
+                    config.memoryBudget());
             node = new ClusterNode(
                     new NodeComponents(this, config, local, transport, platform, types, events::publish));
         } catch (RuntimeException | Error e) {
@@ -224,6 +225,11 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
     /** Replaces the numbers of a limit on a running node, for simulations. */
     public void overrideLimit(LimitOverride override) {
         node.local().overrideLimit(override);
+    }
+
+    /** Replaces the memory budget of a running node, for simulations. */
+    public void overrideMemoryBudget(long bytes) {
+        node.local().overrideMemoryBudget(bytes);
     }
 
     @Override

@@ -128,6 +128,11 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
     // ---- turns
 
     @Override
+    void launchDurable() {
+        Residency.launch(this, Objects.requireNonNull(persistence(), "persistence"));
+    }
+
+    @Override
     void beginTurn() {
         if (is(CellState.STARTING)) {
             Lifecycle.activate(this);
@@ -594,7 +599,10 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
 
     @Override
     public void settleSoon() {
-        tellSystem(SystemMessage.Settled.INSTANCE);
+        // A snapshot that a passivated actor has abandoned still reports back, and must not reactivate it.
+        if (!is(CellState.PASSIVATED)) {
+            tellSystem(SystemMessage.Settled.INSTANCE);
+        }
     }
 
     @Override

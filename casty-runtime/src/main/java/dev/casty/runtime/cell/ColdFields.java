@@ -41,6 +41,10 @@ final class ColdFields {
     @Nullable
     ReceiveTimeout receiveTimeout;
 
+    /** Null unless the activation counts toward the memory budget. */
+    @Nullable
+    Residency residency;
+
     /** The actor's wait for other actors, whether it blocks the running handler or suspends the actor. */
     volatile @Nullable WaitEdge wait;
     /** The mailbox, if it is bounded. Set only during construction. */

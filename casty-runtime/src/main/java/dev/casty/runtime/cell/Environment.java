@@ -5,6 +5,7 @@ import dev.casty.codec.Surroundings;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.actor.host.MarkedFeature;
 import dev.casty.runtime.actor.send.SenderSystem;
+import dev.casty.runtime.cell.budget.MemoryBudget;
 import dev.casty.runtime.cell.spawn.SpawnRules;
 import dev.casty.runtime.durable.effects.context.SystemEffects;
 import dev.casty.runtime.durable.effects.limit.Limits;
@@ -144,6 +145,11 @@ public interface Environment extends SenderSystem, SpawnRules.Resources {
     /** Returns the keyed actor with this name, creating it from the name if it is not in memory. Thread-safe. */
     default Cell activate(String name, ActorType<?, ?> type) {
         throw new IllegalStateException("this system doesn't activate keyed actors");
+    }
+
+    /** Returns the memory budget. Used by durable actors only. */
+    default MemoryBudget memoryBudget() {
+        throw new UnsupportedOperationException("this environment has no memory budget");
     }
 
     default Limits limits() {

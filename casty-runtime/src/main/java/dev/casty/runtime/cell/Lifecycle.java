@@ -108,6 +108,7 @@ final class Lifecycle {
         if (persistence != null) {
             restoreBehaviors(cell, persistence.recover(instance));
             StoredSpecs.update(cell, persistence);
+            Residency.recovered(cell, persistence);
         }
     }
 
@@ -341,6 +342,7 @@ final class Lifecycle {
         if (cold == null) {
             return;
         }
+        Residency.end(cell);
         // After the parent, so that a parent that watches its child has removed it before the notification arrives.
         DeathWatch.terminate(cell);
         if (cold.passivation != null) {

@@ -86,6 +86,12 @@ final class Passivation {
         }
     }
 
+    /** Returns when the actor last handled a message, or {@code otherwise} if it is not running. May be stale. */
+    long lastActivityNanos(long otherwise) {
+        var timer = idleTimer;
+        return timer == null ? otherwise : timer.lastActivityNanos();
+    }
+
     void cancelTimer() {
         if (idleTimer != null) {
             idleTimer.cancel();
@@ -96,7 +102,7 @@ final class Passivation {
     static void passivateIfIdle(Cell cell) {
         var cold = cell.cold();
         var passivation = cold.passivation;
-        if (cell.is(CellState.RUNNING) && passivation != null && hasNoWork(cold) && !cell.hasMessages()) {
+        if (passivation != null && isIdle(cell)) {
             if (cold.effects != null && cold.effects.closesChannelsFirst()) {
                 return;
             }
@@ -114,15 +120,25 @@ final class Passivation {
         }
     }
 
-    private static boolean hasNoWork(ColdFields cold) {
-        var children = cold.children;
-        return !cold.hasOutstandingCalls()
-                && cold.receiveTimeout == null
+    /** Whether the actor is running, and has no work that only this instance could finish. */
+    static boolean isIdle(Cell cell) {
+        var cold = cell.cold();
+        return cell.is(CellState.RUNNING)
+                && !cold.hasOutstandingCalls()
                 && (cold.effects == null || cold.effects.isIdle())
-                && (children == null || children.isEmpty())
-                && (cold.timers == null || cold.timers.isEmpty())
-                && (cold.stash == null || cold.stash.isEmpty())
-                && (cold.deathWatch == null || cold.deathWatch.isEmpty());
+                && !isHeld(cell)
+                && !cell.hasMessages();
+    }
+
+    /** Whether the actor has something that keeps it in memory indefinitely, unlike a message or a pending reply. */
+    static boolean isHeld(Cell cell) {
+        var cold = cell.cold();
+        var children = cold.children;
+        return cold.receiveTimeout != null
+                || children != null && !children.isEmpty()
+                || cold.timers != null && !cold.timers.isEmpty()
+                || cold.stash != null && !cold.stash.isEmpty()
+                || cold.deathWatch != null && !cold.deathWatch.isEmpty();
     }
 
     /** The spec lets a stored ref reactivate the actor. An unreferenced actor without a state stores nothing. */
@@ -158,6 +174,7 @@ final class Passivation {
             cold.passivation.cancelTimer();
         }
         cell.environment().listeners().actorStopped(cell, !cold.isKeyedStop);
+        Residency.end(cell);
         cell.shrinkForPassivation();
         cell.environment().passivated(cell);
     }

@@ -27,6 +27,7 @@ import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.dispatch.Runner;
 import dev.casty.runtime.dispatch.Task;
 import dev.casty.runtime.dispatch.WakeUpBatch;
+import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.durable.RequestLookups;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -89,6 +90,9 @@ abstract class ScheduledCell extends NamedCell implements Task {
             cold().bounded = new BoundedQueue(capacity);
         }
     }
+
+    /** Calls {@link #prefetch}, now or when the memory budget has room. */
+    abstract void launchDurable();
 
     abstract void beginTurn();
 
@@ -259,15 +263,18 @@ abstract class ScheduledCell extends NamedCell implements Task {
 
     /** Submits the first turn of an activation. Any previous actor with the same name must have stopped. */
     final void launch() {
-        var persistence = persistence();
-        if (persistence == null) {
+        if (persistence() == null) {
             environment().dispatcher().execute(this);
         } else {
-            // Workers must not wait for the journal: at startup, more actors recover than there are workers.
-            persistence.prefetch(
-                    environment().effects().stateLocks(),
-                    () -> environment().dispatcher().execute(this));
+            launchDurable();
         }
+    }
+
+    /** Workers must not wait for the journal: at startup, more actors recover than there are workers. */
+    final void prefetch(Persistence persistence) {
+        persistence.prefetch(
+                environment().effects().stateLocks(),
+                () -> environment().dispatcher().execute(this));
     }
 
     // ---- turns: one thread at a time
@@ -324,6 +331,9 @@ abstract class ScheduledCell extends NamedCell implements Task {
                 rejectAll();
             } else {
                 trackBacklog(remaining == 0);
+                if (hasCold()) {
+                    updateResidency();
+                }
             }
         } finally {
             endTurn(awaitsLookup);
@@ -351,6 +361,13 @@ abstract class ScheduledCell extends NamedCell implements Task {
         }
     }
 
+    private void updateResidency() {
+        var residency = cold().residency;
+        if (residency != null) {
+            residency.afterTurn();
+        }
+    }
+
     private void endTurn(boolean awaitsLookup) {
         if (state == CellState.RUNNING && !awaitsLookup || isStopped()) {
             if (needsAnotherTurn()) {
@@ -372,6 +389,7 @@ abstract class ScheduledCell extends NamedCell implements Task {
     private void endLastTurn() {
         completePassivation();
         if (is(CellState.PASSIVATED)) {
+            dropSettledNotice();
             if (needsAnotherTurn() && !reactivate()) {
                 environment().dispatcher().executeLater(this);
             }
@@ -383,6 +401,14 @@ abstract class ScheduledCell extends NamedCell implements Task {
                 return;
             }
             rejectAll();
+        }
+    }
+
+    /** Passivation has processed all receipts, so a notice about them is no reason to reactivate the actor. */
+    private void dropSettledNotice() {
+        var newest = systemMail;
+        if (newest != null && newest.message instanceof SystemMessage.Settled) {
+            SYSTEM_MAIL.compareAndSet(this, newest, newest.next);
         }
     }
 

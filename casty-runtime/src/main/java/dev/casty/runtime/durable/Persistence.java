@@ -464,6 +464,16 @@ public final class Persistence {
         return snapshots.storedBytes();
     }
 
+    /** Starts estimating the state's heap, which only the memory budget needs. */
+    public void estimateHeap() {
+        snapshots.estimateHeap();
+    }
+
+    /** Returns the estimated heap of the state, or 0 before {@link #estimateHeap}. */
+    public long heapBytes() {
+        return snapshots.heapBytes();
+    }
+
     /** Whether the journal tracks wake times and reports the actors that are due. */
     public boolean wakesActors() {
         return journal.wakesActors();

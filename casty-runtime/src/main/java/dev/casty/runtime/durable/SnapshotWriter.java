@@ -47,6 +47,7 @@ final class SnapshotWriter {
     private long bytes;
     private @Nullable BackgroundSnapshot inProgress;
     private boolean hasNewestMarker;
+    private @Nullable HeapEstimate heap;
     /** Whether the next snapshot is encoded inline regardless of size, because the last one failed or fell behind. */
     private boolean forceInline;
 
@@ -125,6 +126,14 @@ final class SnapshotWriter {
         return bytes + changeBytes;
     }
 
+    void estimateHeap() {
+        heap = new HeapEstimate(storedBytes());
+    }
+
+    long heapBytes() {
+        return heap == null ? 0 : heap.bytes();
+    }
+
     /** Abandons any background snapshot. */
     void cancel() {
         inProgress = null;
@@ -137,8 +146,14 @@ final class SnapshotWriter {
         if (kind == Entry.Kind.SNAPSHOT || bytes == 0) {
             bytes = size;
             changeBytes = 0;
+            if (heap != null) {
+                heap.onSnapshot(payload);
+            }
         } else {
             changeBytes += size;
+            if (heap != null) {
+                heap.onChange(payload.length);
+            }
         }
     }
 
@@ -157,6 +172,9 @@ final class SnapshotWriter {
     /** Counts the growth of the last change when another one is coalesced with it. */
     void onCoalesced(byte[] before, byte[] payload) {
         changeBytes += payload.length - before.length;
+        if (heap != null) {
+            heap.onChange(payload.length - before.length);
+        }
         hasNewestMarker |= FormatGuard.isNewestIn(payload);
         if (inProgress != null) {
             inProgress.laterChanges.set(inProgress.laterChanges.size() - 1, payload);

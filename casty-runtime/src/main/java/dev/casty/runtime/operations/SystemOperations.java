@@ -208,7 +208,7 @@ public final class SystemOperations implements Operations {
         return states.count();
     }
 
-    /** Returns a function that wakes a poller's batches of due actors, one batch at a time, within a share of the heap. */
+    /** Returns a function that wakes a poller's batches of due actors, one batch at a time, within the memory budget. */
     public Function<List<String>, CompletableFuture<?>> paced(Consumer<String> wake) {
         return new WakeUpPacer(actors, wake)::wakeAll;
     }

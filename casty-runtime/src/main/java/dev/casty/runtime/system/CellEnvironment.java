@@ -18,6 +18,8 @@ import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.Environment;
 import dev.casty.runtime.cell.LocalReceivers;
 import dev.casty.runtime.cell.TopLevelActors;
+import dev.casty.runtime.cell.budget.HeapShare;
+import dev.casty.runtime.cell.budget.MemoryBudget;
 import dev.casty.runtime.cell.spawn.Reactivation;
 import dev.casty.runtime.cell.spawn.SpawnRules;
 import dev.casty.runtime.dispatch.Dispatcher;
@@ -56,6 +58,9 @@ import org.jspecify.annotations.Nullable;
  * top-level registry. It delegates to the cluster node if there is one. Thread-safe.
  */
 final class CellEnvironment implements Environment {
+    /** A simulation must not depend on the heap, or on other systems. */
+    private static final long SIMULATED_BUDGET_BYTES = 256 << 20;
+
     private final ActorSystem localSystem;
     private final SystemConfig config;
     private final Platform platform;
@@ -75,6 +80,7 @@ final class CellEnvironment implements Environment {
     private final SystemQueries queries;
     private final SystemProjections projections;
     private final Limits limits;
+    private final MemoryBudget memoryBudget;
     private final @Nullable WakeUpPoller wakeUpPoller;
     private final AtomicLong lastNumber = new AtomicLong();
 
@@ -141,6 +147,18 @@ final class CellEnvironment implements Environment {
                 host,
                 projections.repairs());
         wakeUpPoller = journal == null ? null : newWakeUpPoller(journal, this::wake);
+        memoryBudget = new MemoryBudget(platform, heapShare(config, platform));
+    }
+
+    private static HeapShare heapShare(SystemConfig config, Platform platform) {
+        return config.memoryBudget().isEmpty() && platform.isProduction()
+                ? HeapShare.JVM
+                : new HeapShare(config.memoryBudget().orElse(SIMULATED_BUDGET_BYTES));
+    }
+
+    @Override
+    public MemoryBudget memoryBudget() {
+        return memoryBudget;
     }
 
     SystemShutdown shutdown() {

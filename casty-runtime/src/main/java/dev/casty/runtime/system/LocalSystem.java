@@ -92,6 +92,7 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
         healthChecks.add(environment.queries()::health);
         healthChecks.add(environment.projections()::health);
         healthChecks.add(environment.limits()::health);
+        healthChecks.add(environment.memoryBudget()::health);
         config.limits().forEach(this::overrideLimit);
         keyed = new LocalKeyedActors(environment, new BlockingReads(platform, config.askTimeout()));
     }
@@ -231,6 +232,11 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
         environment.limits().override(override, environment.types().all().values());
     }
 
+    /** Replaces the memory budget from now on. */
+    public final void overrideMemoryBudget(long bytes) {
+        environment.memoryBudget().limitTo(bytes);
+    }
+
     // ---- monitoring
 
     @Override
@@ -279,6 +285,7 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
             figures.addAll(operations.figures());
             figures.addAll(environment.projections().figures());
             figures.addAll(environment.limits().figures());
+            figures.addAll(environment.memoryBudget().figures());
             // At least a second, because the wall clock may have been set back.
             figures.add(STALLED.of(journal.obstacle()
                     .map(each -> Math.max(1, each.since().until(clock().instant(), ChronoUnit.SECONDS)))
@@ -313,6 +320,7 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
         operations.close();
         environment.projections().close();
         environment.limits().close();
+        environment.memoryBudget().close();
         environment.effects().close();
         environment.eventBus().close();
         environment.streams().close();

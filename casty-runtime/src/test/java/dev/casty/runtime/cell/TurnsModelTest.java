@@ -152,6 +152,11 @@ public class TurnsModelTest {
         }
 
         @Override
+        void launchDurable() {
+            throw new AssertionError("the cell is not durable");
+        }
+
+        @Override
         void beginTurn() {}
 
         @Override

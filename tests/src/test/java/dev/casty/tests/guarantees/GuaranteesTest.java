@@ -87,18 +87,23 @@ class GuaranteesTest {
         "SHARED, 5719, a message looks for a named actor whose stop waits for the database"
     })
     void rareDeploymentsThatOnceFailedKeepTheGuarantees(Storage storage, long seed, String scenario) {
-        check(deploying, storage, seed);
+        check(withFeaturesUpTo(Feature.DEPLOY, Set.of(Feature.DEPLOY)), storage, seed);
+    }
+
+    /** Later features would turn a seed that once failed into a different program. */
+    private static Checker withFeaturesUpTo(Feature last, Set<Feature> required) {
+        return new Checker(new Selection(
+                EnumSet.range(Feature.CHANGE, last), Selection.ALL.faults(), Selection.ALL.kinds(), required));
     }
 
     @Test
     void aKeyedActorWhoseReminderDeletesItOnAFullDiskDoesNotRestartForever() {
-        var features = EnumSet.range(Feature.CHANGE, Feature.ONCE);
-        check(new Checker(new Selection(features, Selection.ALL.faults(), Selection.ALL.kinds())), Storage.FILE, 3852);
+        check(withFeaturesUpTo(Feature.ONCE, Set.of()), Storage.FILE, 3852);
     }
 
     @Test
     void aDeletedActorForgetsAReplyThatItsPollingCallerHasGivenUpOn() {
-        check(checker, Storage.FILE, 4750);
+        check(withFeaturesUpTo(Feature.NO_DEADLINE, Set.of()), Storage.FILE, 4750);
     }
 
     @Test

@@ -12,9 +12,9 @@ import org.junit.jupiter.api.Test;
 /** Rule 18: a node that restarts with a backlog of large actors that are due doesn't have them all in memory. */
 @Slow
 class WakeUpBacklogTest {
-    private static final int BYTES = 1_000_000;
-    /** The actors that fit into the sixteenth of the heap that wake-ups may use. */
-    private static final int BUDGET = (int) (Runtime.getRuntime().maxMemory() / 16 / BYTES);
+    private static final int BYTES = 100_000;
+    /** The actors that fit into the memory budget, each of which holds its content twice. */
+    private static final int BUDGET = 40;
 
     private static final class Residents implements SystemListener {
         int now;
@@ -39,7 +39,8 @@ class WakeUpBacklogTest {
     }
 
     private static void restartWithBacklog(ClusterSimulation cluster) {
-        int count = 2 * BUDGET;
+        int count = 4 * BUDGET;
+        cluster.memoryBudget(2L * BYTES * BUDGET);
         for (int each = 0; each < count; each++) {
             ScanRef.of(cluster.node(0), each).ask(new Scan.Save(BYTES, ofMinutes(1)));
         }

@@ -100,6 +100,9 @@ public interface HostedSystem extends ActorSystem, EventSource, HealthChecks {
     /** Replaces the numbers of a limit from now on. */
     void overrideLimit(LimitOverride override);
 
+    /** Replaces the memory budget from now on. */
+    void overrideMemoryBudget(long bytes);
+
     // ---- sending for the host's targets; as for any actor, a durable sender's changes are committed first
 
     void tell(ActorEndpoint to, Object message);

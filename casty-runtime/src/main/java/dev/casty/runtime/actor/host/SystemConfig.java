@@ -7,6 +7,7 @@ import dev.casty.telemetry.SystemListener;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param holdsBackgroundWork whether reminders and redelivery wait until the application starts them
  * @param shutdownTimeout how long actors have to drain their mailboxes and stop before handlers are interrupted
  * @param limits the overrides of limits, of which the last for each name applies
+ * @param memoryBudget the bytes that durable keyed actors may take; empty for a share of the heap
  */
 public record SystemConfig(
         String name,
@@ -28,7 +30,8 @@ public record SystemConfig(
         Provisions provisions,
         boolean holdsBackgroundWork,
         Duration shutdownTimeout,
-        List<LimitOverride> limits) {
+        List<LimitOverride> limits,
+        OptionalLong memoryBudget) {
     public static final Duration DEFAULT_SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
 
     /** The monitor visits every worker once per millisecond. */
@@ -41,7 +44,16 @@ public record SystemConfig(
             @Nullable Journal journal,
             List<SystemListener> listeners,
             Provisions provisions) {
-        this(name, askTimeout, journal, listeners, provisions, false, DEFAULT_SHUTDOWN_TIMEOUT, List.of());
+        this(
+                name,
+                askTimeout,
+                journal,
+                listeners,
+                provisions,
+                false,
+                DEFAULT_SHUTDOWN_TIMEOUT,
+                List.of(),
+                OptionalLong.empty());
     }
 
     /** Creates settings without listeners or dependencies. */
@@ -60,6 +72,14 @@ public record SystemConfig(
             throw new IllegalArgumentException("workers must be between 1 and " + MAX_WORKERS + ", but was " + workers);
         }
         return workers;
+    }
+
+    /** Returns the argument if it is a valid memory budget, and otherwise throws. */
+    public static long checkMemoryBudget(long bytes) {
+        if (bytes <= 0) {
+            throw new IllegalArgumentException("memoryBudget must be positive, but was " + bytes);
+        }
+        return bytes;
     }
 
     /** Returns the argument if it is a valid shutdown timeout, and otherwise throws. */

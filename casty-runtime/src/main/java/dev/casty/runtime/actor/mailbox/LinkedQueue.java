@@ -2,6 +2,7 @@ package dev.casty.runtime.actor.mailbox;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -189,10 +190,16 @@ public abstract class LinkedQueue {
      * method, but the result may be stale.
      */
     public final <M> @Nullable M first(Class<M> kind, int limit) {
+        return kind.cast(find(kind::isInstance, limit));
+    }
+
+    /** Like {@link #first}, for the first message that meets a condition. */
+    public final @Nullable Object find(Predicate<Object> condition, int limit) {
         var node = head();
         for (int seen = 0; node != null && seen < limit; seen++) {
-            if (kind.isInstance(node.message)) {
-                return kind.cast(node.message);
+            var message = node.message;
+            if (message != null && condition.test(message)) {
+                return message;
             }
             node = (QueueNode) NEXT.getAcquire(node);
         }

@@ -41,6 +41,10 @@ public final class ReceiveTimeout extends ScheduledMessage {
         }
     }
 
+    public long lastActivityNanos() {
+        return lastActivityNanos;
+    }
+
     public void recordActivity() {
         lastActivityNanos = now();
     }

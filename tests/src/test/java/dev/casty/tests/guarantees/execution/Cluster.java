@@ -87,6 +87,11 @@ final class Cluster implements Deployment {
     }
 
     @Override
+    public void memoryBudget(long bytes) {
+        environment.memoryBudget(bytes);
+    }
+
+    @Override
     public void moveClock(long byMillis) {
         environment.moveClock(Duration.ofMillis(byMillis));
     }

@@ -27,6 +27,8 @@ interface ClusterEnvironment {
 
     void moveClock(Duration by);
 
+    void memoryBudget(long bytes);
+
     /** Returns the switch for a fault of the network or the storage. It may be turned off more than once. */
     Consumer<Boolean> outage(Action.Inject fault, int node);
 

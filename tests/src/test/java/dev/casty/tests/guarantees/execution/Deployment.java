@@ -25,6 +25,8 @@ interface Deployment {
 
     void moveClock(long byMillis);
 
+    void memoryBudget(long bytes);
+
     /** Starts a fault of the nodes, the network or the storage, and returns the task that ends it. */
     Runnable inject(Action.Inject fault);
 

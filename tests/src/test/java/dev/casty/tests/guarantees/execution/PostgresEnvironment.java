@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -39,6 +40,7 @@ public final class PostgresEnvironment implements ClusterEnvironment, AutoClosea
     private final List<Machine> machines = new ArrayList<>();
     private final Map<Integer, ClusterSystem> running = new TreeMap<>();
     private final Map<String, Integer> faults = new TreeMap<>();
+    private OptionalLong memoryBudget = OptionalLong.empty();
     private World world;
 
     /** As in the simulation, the clock starts when the cluster has formed. */
@@ -118,6 +120,7 @@ public final class PostgresEnvironment implements ClusterEnvironment, AutoClosea
     public void restart(int node) {
         machines.get(node).pooler().startAgain();
         running.put(node, ClusterSystem.start(machines.get(node).config()));
+        applyMemoryBudget(running.get(node));
     }
 
     /** The threads of a node can't be killed, so it is first cut off from the database and from the recorder. */
@@ -144,6 +147,16 @@ public final class PostgresEnvironment implements ClusterEnvironment, AutoClosea
             Thread.currentThread().interrupt();
             throw new AssertionError(e);
         }
+    }
+
+    @Override
+    public void memoryBudget(long bytes) {
+        memoryBudget = OptionalLong.of(bytes);
+        running.values().forEach(this::applyMemoryBudget);
+    }
+
+    private void applyMemoryBudget(ClusterSystem node) {
+        memoryBudget.ifPresent(((DefaultClusterSystem) node)::overrideMemoryBudget);
     }
 
     @Override

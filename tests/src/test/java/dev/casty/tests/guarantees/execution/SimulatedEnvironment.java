@@ -72,6 +72,11 @@ final class SimulatedEnvironment implements ClusterEnvironment {
     }
 
     @Override
+    public void memoryBudget(long bytes) {
+        simulation.memoryBudget(bytes);
+    }
+
+    @Override
     public void moveClock(Duration by) {
         simulation.setClock(by);
     }

@@ -71,6 +71,11 @@ final class SingleNode implements Deployment {
     }
 
     @Override
+    public void memoryBudget(long bytes) {
+        simulation.memoryBudget(bytes);
+    }
+
+    @Override
     public void moveClock(long byMillis) {
         simulation.setClock(Duration.ofMillis(byMillis));
     }

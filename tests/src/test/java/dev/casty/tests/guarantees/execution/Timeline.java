@@ -72,6 +72,7 @@ final class Timeline {
             case Action.Repair repair -> operator.start(application.node(repair.node()), repair);
             case Action.Deploy deploy -> rollout.deploy(deploy);
             case Action.Shop shop -> shopkeeper.trade(application.node(shop.node()), shop);
+            case Action.Budget budget -> deployment.memoryBudget(budget.bytes());
             case Action.Wait wait -> advanceTo(now() + wait.millis());
             case Action.Inject inject -> inject(inject);
             case Action.Transact transact -> transact(transact);

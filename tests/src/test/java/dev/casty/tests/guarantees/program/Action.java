@@ -33,6 +33,9 @@ public sealed interface Action {
      */
     record Deploy(Release release, boolean atOnce, boolean isGraceful) implements Action {}
 
+    /** Sets the memory budget of all nodes, until the next action of this kind. */
+    record Budget(int bytes) implements Action {}
+
     /** Advances virtual time. With zero, a single node runs only some of its pending work. */
     record Wait(int millis) implements Action {}
 

@@ -54,10 +54,12 @@ public enum Feature {
     NO_DEADLINE,
     /** A second release of the actors, which may be rolled back. */
     DEPLOY,
+    /** A memory budget that changes at random, and may leave no room at all. */
+    EVICTION,
 
     /** Views, the event log, a projection, erasure and sagas. A program has them only if they are required. */
     SHOP;
 
     /** The features that have random numbers of their own, so that they leave the rest of a seed's program unchanged. */
-    public static final Set<Feature> ADDED = Set.copyOf(EnumSet.range(KEYS, DEPLOY));
+    public static final Set<Feature> ADDED = Set.copyOf(EnumSet.range(KEYS, EVICTION));
 }

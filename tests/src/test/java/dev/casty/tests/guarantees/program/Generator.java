@@ -24,7 +24,8 @@ public final class Generator {
             Feature.DELIVERY_TERMS,
             Feature.NO_DEADLINE,
             Feature.LARGE_VALUES,
-            Feature.DEPLOY);
+            Feature.DEPLOY,
+            Feature.EVICTION);
 
     private final SplittableRandom random;
     private final List<Feature> features;
@@ -83,6 +84,7 @@ public final class Generator {
             case NO_DEADLINE -> new TermsGenerator(seed, feature).removeDeadlines(program);
             case LARGE_VALUES -> new LargeValueGenerator(seed).addTo(program);
             case DEPLOY -> new DeploymentGenerator(seed, added).addTo(program);
+            case EVICTION -> EvictionGenerator.addTo(program);
             default -> throw new IllegalArgumentException(feature + " is not a layer");
         };
     }

@@ -1,0 +1,208 @@
+package dev.casty.runtime.cell;
+
+import dev.casty.runtime.actor.ask.Ask;
+import dev.casty.runtime.cell.budget.MemoryBudget;
+import dev.casty.runtime.cell.budget.Resident;
+import dev.casty.runtime.durable.Persistence;
+import dev.casty.runtime.time.Expiring;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Connects one activation of a cell to the {@link MemoryBudget}: it reports the actor's size, and passivates the actor
+ * on request once it has no work.
+ *
+ * <p>The budget covers durable keyed actors, and any other actor with an idle time that was activated only because its
+ * reminders or deliveries were due. An idle time above the default is a request to stay in memory, which is honored
+ * unless the actor was activated in that way.
+ */
+final class Residency extends Resident {
+    private static final long DEFAULT_IDLE_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+    // The measured sizes of the runtime's objects for one actor; see docs/decisions/memory-budget.md.
+    private static final int ACTOR_BYTES = 1_700;
+    private static final int EFFECTS_BYTES = 1_800;
+
+    /** The size is reported again when it has changed by this fraction. */
+    private static final int TOLERANCE = 8;
+
+    /** An activation may wait until an ask has this many times as long left. */
+    private static final int PATIENCE = 3;
+
+    private static final int MAX_CHECKED_MESSAGES = 16;
+
+    /** Lets a woken actor's expired timers fire, such as a call's deadline, for which it would be woken again. */
+    private static final long DUE_GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
+    private final Cell cell;
+    private final Persistence persistence;
+    private long reportedBytes;
+    private volatile boolean wasDue;
+    private Stage stage = Stage.RESIDENT;
+
+    private enum Stage {
+        RESIDENT,
+        /** Chosen for eviction. The budget may have pinned the actor since, because it takes too long. */
+        CHOSEN,
+        PINNED
+    }
+
+    private Residency(Cell cell, Persistence persistence) {
+        this.cell = cell;
+        this.persistence = persistence;
+    }
+
+    private static Residency attach(Cell cell, Persistence persistence) {
+        var residency = new Residency(cell, persistence);
+        cell.cold().residency = residency;
+        persistence.estimateHeap();
+        return residency;
+    }
+
+    private MemoryBudget budget() {
+        return cell.environment().memoryBudget();
+    }
+
+    // ---- the actor's thread
+
+    /** Starts reading the state of a cell that is being launched, as soon as the budget allows it. */
+    static void launch(Cell cell, Persistence persistence) {
+        if (cell.plan().durable() && cell.isKeyed()) {
+            cell.environment().memoryBudget().admit(attach(cell, persistence));
+        } else {
+            cell.prefetch(persistence);
+        }
+    }
+
+    /** Ends the load. It must end before {@code OnStart} runs, which may wait for another activation. */
+    static void recovered(Cell cell, Persistence persistence) {
+        var residency = cell.cold().residency;
+        boolean mayPassivate = residency != null || cell.cold().passivation != null || cell.isClustered();
+        if (mayPassivate && isDue(cell, persistence) && !cell.hasMessages()) {
+            residency = residency == null ? attach(cell, persistence) : residency;
+            residency.wasDue = true;
+        }
+        if (residency != null) {
+            residency.reportSize();
+        }
+    }
+
+    private static boolean isDue(Cell cell, Persistence persistence) {
+        var parts = persistence.state().partsIfAny();
+        return parts != null && parts.wakeMillis() <= cell.wallMillis();
+    }
+
+    /** Called at the end of each turn, since every change of the size and the end of any work take a turn. */
+    void afterTurn() {
+        reportSize();
+        if (stage == Stage.RESIDENT || !cell.isRunning() || cell.hasSystemMail()) {
+            return; // another turn takes the system messages, which would reactivate a passivated cell
+        } else if (stage == Stage.CHOSEN) {
+            tryToLeave();
+        } else if (mayLeave() && Passivation.isIdle(cell)) {
+            stage = Stage.RESIDENT;
+            budget().unpin(this);
+        }
+    }
+
+    private void reportSize() {
+        long bytes = ACTOR_BYTES + (cell.cold().effects == null ? 0 : EFFECTS_BYTES) + persistence.heapBytes();
+        if (Math.abs(bytes - reportedBytes) > reportedBytes / TOLERANCE) {
+            reportedBytes = bytes;
+            budget().resize(this, bytes);
+        }
+    }
+
+    private void tryToLeave() {
+        if (cell.cold().passivation == null && !cell.isKeyed()) {
+            end(cell); // a clustered actor turns out to have no idle time
+        } else if (!mayLeave() || Passivation.isHeld(cell)) {
+            stage = Stage.PINNED;
+            budget().pin(this);
+        } else if (Passivation.isIdle(cell) && budget().unpin(this)) {
+            stage = Stage.RESIDENT;
+        } else {
+            passivate();
+        }
+    }
+
+    /** A dormant cell stops by itself. An actor that is still due would be woken again at once, and so on forever. */
+    private boolean mayLeave() {
+        var passivation = cell.cold().passivation;
+        return passivation != null
+                && (wasDue ? !isDue(cell, persistence) : passivation.idleNanos() <= DEFAULT_IDLE_NANOS)
+                && cell.instanceIfAny() != null;
+    }
+
+    private void passivate() {
+        cell.enterHook();
+        try {
+            Passivation.passivateIfIdle(cell);
+        } finally {
+            cell.leaveHook();
+        }
+    }
+
+    /** Releases the share of a cell that has stopped or been passivated. */
+    static void end(Cell cell) {
+        var residency = cell.cold().residency;
+        if (residency != null) {
+            cell.cold().residency = null;
+            boolean isPassivated = cell.is(CellState.PASSIVATED) || cell.hasPassivated();
+            residency.budget().remove(residency, isPassivated && residency.stage == Stage.CHOSEN);
+        }
+    }
+
+    // ---- any thread
+
+    @Override
+    protected Class<?> actorClass() {
+        return cell.type().standsFor().actorClass();
+    }
+
+    @Override
+    protected long lastUseNanos(long otherwise) {
+        var passivation = cell.cold().passivation;
+        return passivation == null ? otherwise : passivation.lastActivityNanos(otherwise);
+    }
+
+    /** A bounded mailbox would fill up, and a cell that is being retired holds up a handover. */
+    @Override
+    protected boolean isUrgent(long waitedNanos) {
+        return cell.isBounded()
+                || cell.isTerminating()
+                || cell.find(each -> nanosLeft(each, waitedNanos) / PATIENCE <= waitedNanos, MAX_CHECKED_MESSAGES)
+                        != null;
+    }
+
+    private static long nanosLeft(Object element, long waitedNanos) {
+        long left = element instanceof Ask ask ? ask.nanosLeft() : Long.MAX_VALUE;
+        // An asynchronous ask knows only its whole timeout.
+        return element instanceof Expiring timed ? Math.min(left, timed.timeoutNanos() - waitedNanos) : left;
+    }
+
+    @Override
+    protected boolean isEnding() {
+        return cell.is(CellState.PASSIVATING) || cell.isStopping() || cell.is(CellState.PASSIVATED);
+    }
+
+    @Override
+    protected void load() {
+        cell.prefetch(persistence);
+    }
+
+    @Override
+    protected void evict() {
+        if (wasDue) {
+            cell.environment().scheduler().schedule(DUE_GRACE_NANOS, this::requestPassivation);
+        } else {
+            requestPassivation();
+        }
+    }
+
+    /** The actor passivates only after it has taken this request, which would otherwise reactivate it. */
+    private void requestPassivation() {
+        if (!isEnding()) {
+            cell.runInTurn(() -> stage = Stage.CHOSEN);
+        }
+    }
+}
