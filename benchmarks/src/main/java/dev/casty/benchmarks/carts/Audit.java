@@ -2,6 +2,8 @@ package dev.casty.benchmarks.carts;
 
 import dev.casty.benchmarks.fork.Outcome;
 import dev.casty.benchmarks.fork.Reading;
+import dev.casty.benchmarks.subject.Deployment;
+import dev.casty.benchmarks.subject.Findings;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Executors;
@@ -12,6 +14,9 @@ import java.util.stream.Stream;
  * can neither flush late writes nor answer from memory. A new JVM then reads the carts.
  */
 public record Audit(Deployment deployment, List<String> jvmOptions, List<Expectation> expectations) {
+    /** What the page says about a successful audit. */
+    public static final String VERIFIED = "the stored totals of the audited carts equaled their acknowledged changes";
+
     /**
      * The changes that one {@link CartTraffic} has made to its audited carts.
      *

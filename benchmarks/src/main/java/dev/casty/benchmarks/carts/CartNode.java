@@ -1,15 +1,37 @@
 package dev.casty.benchmarks.carts;
 
+import dev.casty.benchmarks.fork.Database;
+import dev.casty.benchmarks.subject.Deployment;
+import dev.casty.benchmarks.subject.Subject;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.sql.SQLException;
-import java.time.Duration;
 
 /** One instance of the cart service. Its methods block and are thread-safe. It runs until its JVM is killed. */
 public interface CartNode {
-    /** The timeout of a call, which must tolerate a cold JVM under full load. */
-    Duration TIMEOUT = Duration.ofSeconds(30);
+    /** Creates empty storage for carts in the database and inside {@code parent}. */
+    static Deployment deploy(Subject subject, Database database, Path parent) throws IOException, SQLException {
+        var url = database.newSchema() + "&" + DistantDatabase.URL_PARAMETER;
+        if (subject == Subject.PEKKO) {
+            PekkoCarts.createTables(url);
+        } else if (!subject.hasActors()) {
+            SqlCarts.createTable(url);
+        }
+        return Deployment.create(subject, url, parent);
+    }
 
-    /** How long a cluster tolerates a paused node. Longer than the defaults, because all nodes share a few cores. */
-    Duration MAX_PAUSE = Duration.ofSeconds(10);
+    /** Starts a node in this JVM. Blocks until it has served a read, so all nodes must start concurrently. */
+    static CartNode start(Deployment deployment, int node) throws InterruptedException, SQLException {
+        var subject = deployment.subject();
+        CartNode started = switch (subject) {
+            case TRANSACTION, TRANSACTION_INSTANCES, UPSERT ->
+                new SqlCarts(deployment.url(), subject == Subject.UPSERT);
+            case CASTY, CASTY_CLUSTER, CASTY_REPLICAS -> new CastyCarts(deployment, node);
+            case PEKKO -> new PekkoCarts(deployment, node);
+        };
+        started.count(new CartId(Lookup.BY_KEY, "probe"));
+        return started;
+    }
 
     /** Adds an item, creating the cart if necessary, and returns the number of items once the change is durable. */
     long add(CartId cart) throws SQLException;

@@ -1,5 +1,6 @@
 package dev.casty.benchmarks.carts;
 
+import dev.casty.benchmarks.subject.Subject;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param aot whether each subject starts from an AOT cache, which a training run creates
  */
 public record CartOptions(
-        List<CartSubject> subjects,
+        List<Subject> subjects,
         List<CartLoad> loads,
         boolean quick,
         Path disk,
@@ -28,10 +29,5 @@ public record CartOptions(
     /** Returns how often each subject is measured under each load. */
     public int runs() {
         return quick ? 1 : RUNS;
-    }
-
-    /** Reverses the subjects in every other run, which changes the subject that inherits another's leftover work. */
-    public static List<CartSubject> order(List<CartSubject> subjects, int run) {
-        return run % 2 == 0 ? subjects : subjects.reversed();
     }
 }

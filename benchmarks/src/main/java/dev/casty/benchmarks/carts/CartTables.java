@@ -6,6 +6,7 @@ import dev.casty.benchmarks.fork.Reading;
 import dev.casty.benchmarks.page.NumberFormats;
 import dev.casty.benchmarks.page.Results;
 import dev.casty.benchmarks.page.Table;
+import dev.casty.benchmarks.subject.Subject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,31 +21,31 @@ final class CartTables {
     private static final String STARTUP = "startup";
     private static final String DATABASE_MICROS = "database-micros";
 
-    private final List<CartSubject> subjects;
+    private final List<Subject> subjects;
     private final List<CartLoad> loads;
     private final Map<Cell, ForkResults> rounds = new HashMap<>();
-    private final Results<CartSubject> warmUps = new Results<>(CartSubject.class);
+    private final Results<Subject> warmUps = new Results<>(Subject.class);
 
-    private record Cell(CartSubject subject, Lookup lookup, CartLoad load) {}
+    private record Cell(Subject subject, Lookup lookup, CartLoad load) {}
 
-    CartTables(List<CartSubject> subjects, List<CartLoad> loads) {
+    CartTables(List<Subject> subjects, List<CartLoad> loads) {
         this.subjects = subjects;
         this.loads = loads;
     }
 
-    void addStartup(CartSubject subject, Duration time) {
+    void addStartup(Subject subject, Duration time) {
         warmUps.add(subject, new Outcome.Measured(List.of(new Reading(STARTUP, time.toMillis() / 1e3)), true));
     }
 
-    void addWarmUp(CartSubject subject, Outcome outcome) {
+    void addWarmUp(Subject subject, Outcome outcome) {
         warmUps.add(subject, outcome);
     }
 
-    void addRound(CartSubject subject, Lookup lookup, CartLoad load, Outcome outcome) {
+    void addRound(Subject subject, Lookup lookup, CartLoad load, Outcome outcome) {
         of(new Cell(subject, lookup, load)).add(outcome);
     }
 
-    void addDatabaseCpu(CartSubject subject, Lookup lookup, CartLoad load, double nanosPerCall) {
+    void addDatabaseCpu(Subject subject, Lookup lookup, CartLoad load, double nanosPerCall) {
         addRound(
                 subject,
                 lookup,
@@ -74,7 +75,7 @@ final class CartTables {
     private Table table(String title, Function<Cell, String> format) {
         var table = new Table(row(title, CartLoad::title));
         for (var subject : subjects) {
-            for (var lookup : subject.lookups()) {
+            for (var lookup : Lookup.of(subject)) {
                 var label = subject.title() + (lookup == Lookup.BY_NAME ? ", by name" : "");
                 table.row(row(label, load -> format.apply(new Cell(subject, lookup, load))));
             }
@@ -95,7 +96,7 @@ final class CartTables {
     }
 
     private String compared(Cell cell, String reading, DoubleFunction<String> format) {
-        var baseline = of(new Cell(CartSubject.TRANSACTION, Lookup.BY_KEY, cell.load));
+        var baseline = of(new Cell(Subject.TRANSACTION, Lookup.BY_KEY, cell.load));
         return NumberFormats.compared(of(cell).of(reading), baseline.of(reading), format);
     }
 

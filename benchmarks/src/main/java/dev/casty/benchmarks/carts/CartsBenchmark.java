@@ -9,6 +9,9 @@ import dev.casty.benchmarks.fork.RunningJvm;
 import dev.casty.benchmarks.fork.Spread;
 import dev.casty.benchmarks.page.NumberFormats;
 import dev.casty.benchmarks.page.Section;
+import dev.casty.benchmarks.subject.Deployment;
+import dev.casty.benchmarks.subject.Findings;
+import dev.casty.benchmarks.subject.Subject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,16 +30,16 @@ import java.util.Optional;
  * its short rounds, because a warm-up takes far longer than a measurement. A subject that fails drops out.
  */
 public final class CartsBenchmark {
-    private static final List<CartSubject> DEFAULT_SUBJECTS =
-            List.copyOf(EnumSet.complementOf(EnumSet.of(CartSubject.TRANSACTION_INSTANCES)));
+    private static final List<Subject> DEFAULT_SUBJECTS =
+            List.copyOf(EnumSet.complementOf(EnumSet.of(Subject.TRANSACTION_INSTANCES)));
 
     private final CartOptions options;
-    private final List<CartSubject> subjects;
+    private final List<Subject> subjects;
     private final List<CartLoad> loads;
     private final Duration warmUpLimit;
     private final Duration training;
     private final Duration round;
-    private final Map<CartSubject, Contestant> running = new EnumMap<>(CartSubject.class);
+    private final Map<Subject, Contestant> running = new EnumMap<>(Subject.class);
     private final Findings findings = new Findings();
     private final Spread backgroundCores = new Spread();
     private final CartTables tables;
@@ -73,30 +76,32 @@ public final class CartsBenchmark {
                 attempt(subject, "the warm-up", () -> warmUp(subject, start(subject, database, folder, classPath)));
             }
             for (int run = 0; run < options.runs(); run++) {
-                var order = CartOptions.order(subjects, run);
+                var order = Subject.order(subjects, run);
                 loads.forEach(load -> order.forEach(subject -> measureRounds(subject, load, database)));
             }
             audit(classPath);
             var background = NumberFormats.spread(backgroundCores, NumberFormats::digits);
-            return findings.appendTo(tables
-                    + "\nThe database was %s. Just before a measurement, it and the idle JVMs used %s cores.\n"
-                            .formatted(server, background));
+            return findings.appendTo(
+                    tables
+                            + "\nThe database was %s. Just before a measurement, it and the idle JVMs used %s cores.\n"
+                                    .formatted(server, background),
+                    Audit.VERIFIED);
         } finally {
             running.values().forEach(each -> each.jvm.close());
             Folders.delete(folder);
         }
     }
 
-    private RunningJvm start(CartSubject subject, Database database, Path folder, List<String> classPath)
+    private RunningJvm start(Subject subject, Database database, Path folder, List<String> classPath)
             throws IOException, SQLException, InterruptedException {
         System.out.println(subject.id() + ": starting");
         var jvmOptions = new ArrayList<>(classPath);
         if (options.aot()) {
             // Without AOTMode=on, the JVM would ignore a cache that it can't use.
-            var cache = train(Deployment.create(subject, database, folder), classPath);
+            var cache = train(CartNode.deploy(subject, database, folder), classPath);
             jvmOptions.addAll(List.of("-XX:AOTMode=on", "-XX:AOTCache=" + cache));
         }
-        var deployment = Deployment.create(subject, database, folder);
+        var deployment = CartNode.deploy(subject, database, folder);
         backgroundCores.add(BackgroundLoad.awaitQuiet());
         long startNanos = System.nanoTime();
         var jvm = CartsFork.start("carts", deployment, jvmOptions);
@@ -118,7 +123,7 @@ public final class CartsBenchmark {
         return cache;
     }
 
-    private void warmUp(CartSubject subject, RunningJvm jvm) throws IOException, InterruptedException {
+    private void warmUp(Subject subject, RunningJvm jvm) throws IOException, InterruptedException {
         var reported = Duration.ofSeconds(CartsFork.FIRST_SECONDS.getLast());
         var minimum = subject.hasActors() && !options.quick() ? reported : Duration.ZERO;
         var limit = subject.hasActors() ? warmUpLimit : warmUpLimit.dividedBy(4);
@@ -126,17 +131,17 @@ public final class CartsBenchmark {
         // A pure load takes branches that the mix doesn't. The long cold round stores enough carts for a measured one.
         for (var load : loads) {
             var length = load == CartLoad.COLD ? round.multipliedBy(2) : round;
-            for (var lookup : subject.lookups()) {
+            for (var lookup : Lookup.of(subject)) {
                 call(subject, jvm, Command.REHEARSE, lookup, load, length);
             }
         }
     }
 
-    private void measureRounds(CartSubject subject, CartLoad load, Database database) {
+    private void measureRounds(Subject subject, CartLoad load, Database database) {
         if (load == CartLoad.DISTANT && !subject.usesDatabase()) {
             return;
         }
-        for (var lookup : subject.lookups()) {
+        for (var lookup : Lookup.of(subject)) {
             var contestant = running.get(subject);
             if (contestant != null) {
                 attempt(subject, "a round", () -> measureRound(subject, contestant.jvm, lookup, load, database));
@@ -144,7 +149,7 @@ public final class CartsBenchmark {
         }
     }
 
-    private void measureRound(CartSubject subject, RunningJvm jvm, Lookup lookup, CartLoad load, Database database)
+    private void measureRound(Subject subject, RunningJvm jvm, Lookup lookup, CartLoad load, Database database)
             throws IOException, InterruptedException {
         backgroundCores.add(BackgroundLoad.awaitQuiet());
         var databaseCpu = database.startCpuTimer();
@@ -160,7 +165,7 @@ public final class CartsBenchmark {
         }
     }
 
-    private Outcome.Measured call(CartSubject subject, RunningJvm jvm, Object... command)
+    private Outcome.Measured call(Subject subject, RunningJvm jvm, Object... command)
             throws IOException, InterruptedException {
         var result = jvm.call(command);
         System.out.println(subject.id() + " " + Arrays.toString(command) + ": " + result);
@@ -173,7 +178,7 @@ public final class CartsBenchmark {
         new EnumMap<>(running)
                 .forEach((subject, each) -> attempt(subject, "the audit", () -> {
                     var expectations = new ArrayList<Audit.Expectation>();
-                    for (var lookup : subject.lookups()) {
+                    for (var lookup : Lookup.of(subject)) {
                         expectations.add(Audit.Expectation.parse(lookup, each.jvm.call(Command.EXPECTATION, lookup)));
                     }
                     each.jvm.close();
@@ -182,7 +187,7 @@ public final class CartsBenchmark {
         Audit.runAll("carts", audits, findings);
     }
 
-    private void attempt(CartSubject subject, String name, Findings.Step step) {
+    private void attempt(Subject subject, String name, Findings.Step step) {
         if (!findings.attempt(subject, name, step)) {
             Optional.ofNullable(running.remove(subject)).ifPresent(failed -> failed.jvm.close());
         }

@@ -1,20 +1,19 @@
 package dev.casty.benchmarks.carts;
 
-import dev.casty.benchmarks.fork.ForkedJvm;
 import dev.casty.benchmarks.fork.ParentJvm;
 import dev.casty.benchmarks.fork.Reading;
 import dev.casty.benchmarks.fork.RunningJvm;
 import dev.casty.benchmarks.fork.WarmUp;
+import dev.casty.benchmarks.subject.Callers;
+import dev.casty.benchmarks.subject.Deployment;
+import dev.casty.benchmarks.subject.Parallel;
+import dev.casty.benchmarks.subject.Subject;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorCompletionService;
-import java.util.concurrent.Executors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The main class of a JVM that runs all nodes of one subject, and their callers, on the harness's commands. */
 final class CartsFork {
@@ -37,7 +36,7 @@ final class CartsFork {
 
     private static final Duration FORK_TIMEOUT = MAX_WARM_UP.plusMinutes(1);
 
-    private final CartSubject subject;
+    private final Subject subject;
     private final List<CartNode> nodes;
     private final List<CartTraffic> traffics;
 
@@ -56,28 +55,16 @@ final class CartsFork {
 
     private CartsFork(Deployment deployment) throws InterruptedException, ExecutionException {
         subject = deployment.subject();
-        traffics = subject.lookups().stream().map(CartTraffic::new).toList();
-        nodes = inParallel(
-                subject.nodes(), IntStream.range(0, subject.nodes()).mapToObj(i -> () -> deployment.start(i)));
+        traffics = Lookup.of(subject).stream().map(CartTraffic::new).toList();
+        nodes = Parallel.map(subject.nodes(), node -> CartNode.start(deployment, node));
     }
 
     static RunningJvm start(String purpose, Deployment deployment, List<String> jvmOptions) throws IOException {
-        var options = Stream.concat(Stream.of("-Xms3g", "-Xmx3g"), jvmOptions.stream())
-                .toList();
-        var name = purpose + "-" + deployment.subject().id();
-        return new ForkedJvm(name, options, CartsFork.class, deployment.toArguments(), FORK_TIMEOUT).start();
+        return deployment.fork(purpose, CartsFork.class, jvmOptions, FORK_TIMEOUT);
     }
 
     public static void main(String[] args) {
-        try {
-            var fork = new CartsFork(Deployment.parse(args));
-            while (true) {
-                fork.execute(ParentJvm.nextCommand());
-            }
-        } catch (Throwable e) {
-            e.printStackTrace();
-            Runtime.getRuntime().halt(1);
-        }
+        ParentJvm.serve(() -> new CartsFork(Deployment.parse(args))::execute);
     }
 
     private void execute(List<String> words) throws InterruptedException, ExecutionException {
@@ -94,7 +81,7 @@ final class CartsFork {
     }
 
     private CartTraffic traffic(String lookup) {
-        return traffics.get(subject.lookups().indexOf(Lookup.valueOf(lookup)));
+        return traffics.get(Lookup.of(subject).indexOf(Lookup.valueOf(lookup)));
     }
 
     /** Returns the name of the reading for one of {@link #FIRST_SECONDS}. */
@@ -105,7 +92,7 @@ final class CartsFork {
     private void warmUp(Duration minimum, Duration limit) throws InterruptedException {
         var warmUp = new WarmUp(limit);
         long startNanos = System.nanoTime();
-        var callers = new Callers(nodes, traffics, CartTraffic::nextMixed);
+        var callers = startCallers(traffics, CartTraffic::nextMixed);
         int seconds = 0;
         do {
             callers.runFor(Duration.ofSeconds(++seconds).minusNanos(System.nanoTime() - startNanos));
@@ -127,7 +114,7 @@ final class CartsFork {
         long activations = Activations.count();
         long startNanos = System.nanoTime();
         long skipped = 0;
-        var callers = new Callers(nodes, List.of(traffic), each -> storedOnly ? each.nextStored() : each.next(load));
+        var callers = startCallers(List.of(traffic), each -> storedOnly ? each.nextStored() : each.next(load));
         if (callers.runFor(LEAD_IN)) {
             callers.takeLatencyNanos();
             skipped = callers.completed();
@@ -148,27 +135,31 @@ final class CartsFork {
         }
     }
 
+    /** Divides the callers among the nodes and the given sets of carts. A null call ends the load. */
+    private Callers startCallers(List<CartTraffic> sets, Function<CartTraffic, CartTraffic.@Nullable Call> source) {
+        return new Callers(caller -> {
+            var node = nodes.get(caller % nodes.size());
+            var traffic = sets.get(caller / nodes.size() % sets.size());
+            var call = source.apply(traffic);
+            if (call == null) {
+                return false;
+            }
+            if (call.isChange()) {
+                node.add(call.cart());
+            } else {
+                node.count(call.cart());
+            }
+            traffic.acknowledge(call);
+            return true;
+        });
+    }
+
     private static double rate(long calls, long startNanos) {
         return calls * 1e9 / (System.nanoTime() - startNanos);
     }
 
     private void audit(List<CartId> carts) throws InterruptedException, ExecutionException {
-        List<Long> items = inParallel(
-                Callers.COUNT, carts.stream().map(cart -> () -> nodes.getFirst().count(cart)));
+        List<Long> items = Parallel.map(carts.size(), i -> nodes.getFirst().count(carts.get(i)));
         new Reading(STORED, items.stream().mapToDouble(Long::doubleValue).sum()).print();
-    }
-
-    /** Doesn't wait for the remaining tasks if one fails, because the other nodes of a cluster would never return. */
-    private static <T> List<T> inParallel(int threads, Stream<Callable<T>> tasks)
-            throws InterruptedException, ExecutionException {
-        var executor = Executors.newFixedThreadPool(threads);
-        var completions = new ExecutorCompletionService<T>(executor);
-        int count = tasks.map(completions::submit).toList().size();
-        executor.shutdown();
-        var results = new ArrayList<T>();
-        while (results.size() < count) {
-            results.add(completions.take().get());
-        }
-        return results;
     }
 }

@@ -2,58 +2,23 @@ package dev.casty.benchmarks.carts;
 
 import dev.casty.ActorSpec;
 import dev.casty.ActorSystem;
-import dev.casty.cluster.ClusterConfig;
+import dev.casty.benchmarks.subject.ActorSystems;
+import dev.casty.benchmarks.subject.Deployment;
 import dev.casty.cluster.ClusterScope;
-import dev.casty.cluster.ClusterSystem;
-import dev.casty.journal.FileJournal;
-import dev.casty.postgres.PostgresJournal;
 import org.jspecify.annotations.Nullable;
 
 /** The cart service on Casty. No ref or spec is kept between calls. */
 final class CastyCarts implements CartNode {
-    private static final long POLL_MILLIS = 20;
-
     private final ActorSystem system;
     private final @Nullable ClusterScope scope;
 
-    private CastyCarts(ActorSystem system, @Nullable ClusterScope scope) {
-        this.system = system;
-        this.scope = scope;
-    }
-
-    static CastyCarts local(String url) {
-        var builder = ActorSystem.builder().journal(PostgresJournal.at(url)).askTimeout(TIMEOUT);
-        return new CastyCarts(builder.build(), null);
-    }
-
-    static CastyCarts withSharedJournal(Deployment deployment, int node) throws InterruptedException {
-        var config = ClusterConfig.lan().journal(PostgresJournal.at(deployment.url()));
-        return new CastyCarts(join(config, deployment, node), ClusterScope.cluster());
-    }
-
-    static CastyCarts withReplicas(Deployment deployment, int node) throws InterruptedException {
-        var all = deployment.ports().stream()
-                .map(port -> Deployment.HOST + ":" + port)
-                .toArray(String[]::new);
-        var journal = FileJournal.at(deployment.folder().resolve("node-" + node));
-        var config = ClusterConfig.lan().seeds(all).founders(all).journal(journal);
-        return new CastyCarts(join(config, deployment, node), ClusterScope.replicas(all.length));
-    }
-
-    private static ClusterSystem join(ClusterConfig.Builder config, Deployment deployment, int node)
-            throws InterruptedException {
-        var system = ClusterSystem.start(config.bindHost(Deployment.HOST)
-                .port(deployment.ports().get(node))
-                .askTimeout(TIMEOUT)
-                .joinTimeout(TIMEOUT.multipliedBy(2))
-                .lease(MAX_PAUSE)
-                .quorumTimeout(MAX_PAUSE)
-                .build());
-        while (system.members().size() < deployment.ports().size()
-                || !system.health().ready()) {
-            Thread.sleep(POLL_MILLIS);
-        }
-        return system;
+    CastyCarts(Deployment deployment, int node) throws InterruptedException {
+        system = ActorSystems.start(deployment, node);
+        scope = switch (deployment.subject()) {
+            case CASTY_CLUSTER -> ClusterScope.cluster();
+            case CASTY_REPLICAS -> ClusterScope.replicas(deployment.ports().size());
+            default -> null;
+        };
     }
 
     @Override

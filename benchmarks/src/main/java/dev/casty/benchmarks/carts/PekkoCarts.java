@@ -3,6 +3,7 @@ package dev.casty.benchmarks.carts;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.casty.benchmarks.fork.Database;
+import dev.casty.benchmarks.subject.Deployment;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
@@ -49,9 +50,9 @@ final class PekkoCarts implements CartNode {
                 "seed-port",
                 deployment.ports().getFirst(),
                 "timeout",
-                TIMEOUT,
+                Deployment.TIMEOUT,
                 "max-pause",
-                MAX_PAUSE,
+                Deployment.MAX_PAUSE,
                 "idle",
                 CartId.IDLE);
         return ConfigFactory.load(ConfigFactory.parseMap(values)
@@ -79,7 +80,7 @@ final class PekkoCarts implements CartNode {
 
     private long ask(CartId cart, long quantity) {
         return sharding.entityRefFor(cart.isCold() ? COLD : CART, cart.key())
-                .<Long>ask(replyTo -> new PekkoCart.Command(quantity, replyTo), TIMEOUT)
+                .<Long>ask(replyTo -> new PekkoCart.Command(quantity, replyTo), Deployment.TIMEOUT)
                 .toCompletableFuture()
                 .join();
     }

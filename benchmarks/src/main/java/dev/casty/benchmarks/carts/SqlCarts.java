@@ -1,29 +1,22 @@
 package dev.casty.benchmarks.carts;
 
-import com.zaxxer.hikari.HikariDataSource;
 import dev.casty.benchmarks.fork.Database;
+import dev.casty.benchmarks.subject.ConnectionPool;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.concurrent.Semaphore;
 
 /** The hand-written service: a row per cart, changed by a locking transaction or by a single upsert. */
 final class SqlCarts implements CartNode {
-    private static final int CONNECTIONS = 16;
     private static final String SELECT = "SELECT items FROM cart WHERE id = ?";
     private static final String UPSERT =
             "INSERT INTO cart VALUES (?, 1) ON CONFLICT (id) DO UPDATE SET items = cart.items + 1 RETURNING items";
 
-    private final HikariDataSource pool = new HikariDataSource();
-    /** HikariCP alone lets a caller take back the connection that it has just returned, which starves the others. */
-    private final Semaphore permits = new Semaphore(CONNECTIONS, true);
-
+    private final ConnectionPool pool;
     private final boolean singleStatement;
 
     SqlCarts(String url, boolean singleStatement) {
         this.singleStatement = singleStatement;
-        pool.setJdbcUrl(url);
-        pool.setMaximumPoolSize(CONNECTIONS);
-        pool.setConnectionTimeout(TIMEOUT.toMillis());
+        pool = new ConnectionPool(url);
     }
 
     static void createTable(String url) throws SQLException {
@@ -32,8 +25,7 @@ final class SqlCarts implements CartNode {
 
     @Override
     public long add(CartId cart) throws SQLException {
-        permits.acquireUninterruptibly();
-        try (var connection = pool.getConnection()) {
+        return pool.call(connection -> {
             if (singleStatement) {
                 return query(connection, UPSERT, cart);
             }
@@ -43,19 +35,12 @@ final class SqlCarts implements CartNode {
             long items = before == 0 ? query(connection, UPSERT, cart) : update(connection, cart, before + 1);
             connection.commit();
             return items;
-        } finally {
-            permits.release();
-        }
+        });
     }
 
     @Override
     public long count(CartId cart) throws SQLException {
-        permits.acquireUninterruptibly();
-        try (var connection = pool.getConnection()) {
-            return query(connection, SELECT, cart);
-        } finally {
-            permits.release();
-        }
+        return pool.call(connection -> query(connection, SELECT, cart));
     }
 
     private static long query(Connection connection, String sql, CartId cart) throws SQLException {

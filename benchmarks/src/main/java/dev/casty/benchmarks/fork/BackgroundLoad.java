@@ -25,7 +25,7 @@ public final class BackgroundLoad {
 
     /** Returns the average number of cores that the processes use during this time. */
     private static double cores(Duration time) throws InterruptedException {
-        var timer = new CpuTimer(ProcessHandle.current().descendants());
+        var timer = new CpuTimer(ProcessHandle.current()::descendants);
         Thread.sleep(time);
         return timer.elapsedNanos() / (double) time.toNanos();
     }

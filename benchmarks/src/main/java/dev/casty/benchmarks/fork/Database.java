@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The PostgreSQL server of a benchmark. Each subject gets a new schema, so existing tables are never touched. */
@@ -19,12 +20,18 @@ public final class Database implements AutoCloseable {
         this.url = url;
     }
 
-    /** Uses the server at this JDBC URL or, if it is null, starts a temporary server with {@code fsync} on. */
-    public static Database open(@Nullable String url) {
+    /**
+     * Uses the server at this JDBC URL or, if it is null, starts a temporary server with {@code fsync} on.
+     *
+     * @param settings further parameters of a temporary server, such as {@code shared_buffers=1GB}
+     */
+    public static Database open(@Nullable String url, String... settings) {
         if (url != null) {
             return new Database(null, url);
         }
-        var server = PostgresServer.start("fsync=on", "max_connections=200");
+        var server =
+                PostgresServer.start(Stream.concat(Stream.of("fsync=on", "max_connections=200"), Stream.of(settings))
+                        .toArray(String[]::new));
         return new Database(server, server.url());
     }
 
@@ -36,20 +43,26 @@ public final class Database implements AutoCloseable {
         return url + (url.contains("?") ? "&" : "?") + "currentSchema=" + schema;
     }
 
-    /** Describes the server's version and durability setting. */
-    public String describe() throws SQLException {
+    /** Describes the server's version, its durability setting, and any other parameters with these names. */
+    public String describe(String... parameters) throws SQLException {
         try (var connection = DriverManager.getConnection(url);
-                var statement = connection.createStatement();
-                var fsync = statement.executeQuery("SHOW fsync")) {
-            fsync.next();
-            return "PostgreSQL %d with `fsync` %s"
-                    .formatted(connection.getMetaData().getDatabaseMajorVersion(), fsync.getString(1));
+                var statement = connection.createStatement()) {
+            var settings = new ArrayList<String>();
+            for (var name :
+                    Stream.concat(Stream.of("fsync"), Stream.of(parameters)).toList()) {
+                try (var value = statement.executeQuery("SHOW " + name)) {
+                    value.next();
+                    settings.add("`" + name + "` " + value.getString(1));
+                }
+            }
+            return "PostgreSQL %d with %s"
+                    .formatted(connection.getMetaData().getDatabaseMajorVersion(), String.join(", ", settings));
         }
     }
 
     /** Starts measuring the CPU time of the temporary server. It stays zero for any other server. */
     public CpuTimer startCpuTimer() {
-        return new CpuTimer(ProcessHandle.current()
+        return new CpuTimer(() -> ProcessHandle.current()
                 .descendants()
                 .filter(each -> each.info().command().orElse("").endsWith("postgres")));
     }

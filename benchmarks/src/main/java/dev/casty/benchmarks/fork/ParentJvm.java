@@ -6,6 +6,7 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Callable;
 
 /** A fork's side of the line protocol with the harness, whose side is {@link RunningJvm}. */
 public final class ParentJvm {
@@ -13,12 +14,31 @@ public final class ParentJvm {
     static final String FORKED = "benchmark.forked";
 
     static final String WAITING = "WAITING";
+    static final String SETTLED = "SETTLED";
     static final String UNSETTLED = "UNSETTLED";
 
     private static final BufferedReader COMMANDS =
             new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
 
     private ParentJvm() {}
+
+    /** Executes the harness's commands in a fork. */
+    public interface CommandHandler {
+        void execute(List<String> words) throws Exception;
+    }
+
+    /** Creates a handler and passes it all commands. Halts the JVM on any failure, whatever threads are still running. */
+    public static void serve(Callable<CommandHandler> factory) {
+        try {
+            var handler = factory.call();
+            while (true) {
+                handler.execute(nextCommand());
+            }
+        } catch (Throwable e) {
+            e.printStackTrace();
+            Runtime.getRuntime().halt(1);
+        }
+    }
 
     /** Completes the previous command and returns the words of the next. Halts the JVM if the input is closed. */
     public static List<String> nextCommand() throws IOException {
@@ -37,10 +57,8 @@ public final class ParentJvm {
         }
     }
 
-    /** Marks this fork's results if its warm-up has ended at the time limit. */
+    /** Marks this fork's results until its next warm-up if this one has ended at the time limit. */
     public static void report(WarmUp warmUp) {
-        if (!warmUp.hasSettled()) {
-            System.out.println(UNSETTLED);
-        }
+        System.out.println(warmUp.hasSettled() ? SETTLED : UNSETTLED);
     }
 }

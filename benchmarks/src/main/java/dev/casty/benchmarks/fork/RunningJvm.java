@@ -43,8 +43,8 @@ public final class RunningJvm implements AutoCloseable {
             for (var line = output.readLine(); line != null; line = output.readLine()) {
                 if (line.equals(ParentJvm.WAITING)) {
                     lines.add(line);
-                } else if (line.equals(ParentJvm.UNSETTLED)) {
-                    settled = false;
+                } else if (line.equals(ParentJvm.SETTLED) || line.equals(ParentJvm.UNSETTLED)) {
+                    settled = line.equals(ParentJvm.SETTLED);
                 } else {
                     Files.writeString(log, line + "\n", StandardOpenOption.APPEND);
                     if (line.startsWith(Reading.PREFIX)) {

@@ -2,8 +2,11 @@ package dev.casty.benchmarks.harness;
 
 import dev.casty.benchmarks.carts.CartLoad;
 import dev.casty.benchmarks.carts.CartOptions;
-import dev.casty.benchmarks.carts.CartSubject;
 import dev.casty.benchmarks.fork.Plan;
+import dev.casty.benchmarks.payments.PaymentLoad;
+import dev.casty.benchmarks.payments.PaymentOptions;
+import dev.casty.benchmarks.payments.PaymentsBenchmark;
+import dev.casty.benchmarks.subject.Subject;
 import dev.casty.benchmarks.workload.Workload;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -25,6 +28,7 @@ record Options(
         List<Part> parts,
         List<Workload> workloads,
         List<Peer> peers,
+        PaymentOptions payments,
         CartOptions carts,
         Path disk,
         @Nullable Path output) {
@@ -33,11 +37,13 @@ record Options(
         --part LIST       %s
         --workload LIST   for workloads, which becomes the default part: %s
         --peer LIST       likewise: %s
-        --subject LIST    for carts, which becomes the default part, and for http and warm-up: %s
+        --payment LIST    for payments, which becomes the default part: %s
+        --stored-ids N    likewise: the request ids that stored-ids begins with; ten million by default
+        --subject LIST    for carts, which becomes the default part, and for payments, http and warm-up: %s
         --load LIST       for carts and, except for cold and distant, http: %s
         --classes FOLDER  for carts and warm-up: measure the Casty modules of another compiled checkout
         --aot             for carts and warm-up: train an AOT cache and start from it (JDK 25)
-        --postgres URL    for carts, http, scaling and warm-up: a JDBC URL to use instead of a temporary server
+        --postgres URL    for payments, carts, http, scaling and warm-up: a JDBC URL to use instead of a temporary server
         --forks N         JVMs per result in the other parts; by default 1 for parts of the page, and otherwise 5
         --disk FOLDER     where file journals are written and then deleted; java.io.tmpdir by default
         --quick           run just long enough to see that the benchmarks work
@@ -46,7 +52,8 @@ record Options(
                     Arguments.ids(Part.values()),
                     Arguments.ids(Workload.values()),
                     Arguments.ids(Peer.values()),
-                    Arguments.ids(CartSubject.values()),
+                    Arguments.ids(PaymentLoad.values()),
+                    Arguments.ids(Subject.values()),
                     Arguments.ids(CartLoad.values()));
 
     private static final Set<String> FLAGS = Set.of("--quick", "--aot");
@@ -54,6 +61,8 @@ record Options(
             "--part",
             "--workload",
             "--peer",
+            "--payment",
+            "--stored-ids",
             "--subject",
             "--load",
             "--classes",
@@ -73,18 +82,27 @@ record Options(
         var disk = Path.of(arguments.value("--disk").orElse(System.getProperty("java.io.tmpdir")));
         var parts = arguments.selection("--part", Part.values(), defaultParts(arguments));
         boolean complete = parts.equals(Part.ON_PAGE) && !arguments.hasAny("--quick", "--part");
+        var subjects = arguments.selection("--subject", Subject.values(), List.of());
+        var postgres = arguments.value("--postgres").orElse(null);
         var options = new Options(
                 quick,
                 arguments.value("--forks").map(Integer::parseInt).orElse(0),
                 parts,
                 arguments.selection("--workload", Workload.values(), Workloads.ON_PAGE),
                 arguments.selection("--peer", Peer.values(), Workloads.PEERS_ON_PAGE),
+                new PaymentOptions(
+                        subjects,
+                        arguments.selection("--payment", PaymentLoad.values(), List.of(PaymentLoad.values())),
+                        arguments.value("--stored-ids").map(Integer::parseInt).orElse(quick ? 10_000 : 10_000_000),
+                        quick,
+                        disk,
+                        postgres),
                 new CartOptions(
-                        arguments.selection("--subject", CartSubject.values(), List.of()),
+                        subjects,
                         arguments.selection("--load", CartLoad.values(), List.of()),
                         quick,
                         disk,
-                        arguments.value("--postgres").orElse(null),
+                        postgres,
                         arguments.value("--classes").map(Path::of).orElse(null),
                         arguments.hasAny("--aot")),
                 disk,
@@ -97,14 +115,19 @@ record Options(
         if (arguments.hasAny("--workload", "--peer")) {
             return List.of(Part.WORKLOADS);
         }
+        if (arguments.hasAny("--payment", "--stored-ids")) {
+            return List.of(Part.PAYMENTS);
+        }
         return arguments.hasAny("--subject", "--load", "--classes", "--aot") ? List.of(Part.CARTS) : Part.ON_PAGE;
     }
 
     private void validate(Arguments arguments) {
-        var singleFork = EnumSet.of(Part.CARTS, Part.HTTP, Part.SCALING, Part.WARM_UP);
+        var singleFork = EnumSet.of(Part.PAYMENTS, Part.CARTS, Part.HTTP, Part.SCALING, Part.WARM_UP);
         requireEffect(arguments, "--postgres", singleFork);
         requireEffect(arguments, "--forks", EnumSet.complementOf(singleFork));
-        requireEffect(arguments, "--subject", Set.of(Part.CARTS, Part.HTTP, Part.WARM_UP));
+        requireEffect(arguments, "--subject", Set.of(Part.PAYMENTS, Part.CARTS, Part.HTTP, Part.WARM_UP));
+        requireEffect(arguments, "--payment", Set.of(Part.PAYMENTS));
+        requireEffect(arguments, "--stored-ids", Set.of(Part.PAYMENTS));
         requireEffect(arguments, "--load", Set.of(Part.CARTS, Part.HTTP));
         if (arguments.hasAny("--classes", "--aot")
                 && !Set.of(Part.CARTS, Part.WARM_UP).containsAll(parts)) {
@@ -113,6 +136,13 @@ record Options(
         if (parts.contains(Part.HTTP)
                 && !Collections.disjoint(carts.loads(), Set.of(CartLoad.COLD, CartLoad.DISTANT))) {
             throw new IllegalArgumentException("the part http does not support the loads cold and distant");
+        }
+        if (parts.contains(Part.PAYMENTS) && !PaymentsBenchmark.SUBJECTS.containsAll(payments.subjects())) {
+            throw new IllegalArgumentException(
+                    "the part payments supports only the subjects transaction, casty and casty-cluster");
+        }
+        if (payments.storedIds() < 0) {
+            throw new IllegalArgumentException("--stored-ids must not be negative, but was " + payments.storedIds());
         }
         if (forks < 0) {
             throw new IllegalArgumentException("--forks must not be negative, but was " + forks);

@@ -6,6 +6,7 @@ import dev.casty.benchmarks.fairness.FairnessForks;
 import dev.casty.benchmarks.flat.FlatForks;
 import dev.casty.benchmarks.http.HttpBenchmark;
 import dev.casty.benchmarks.page.Section;
+import dev.casty.benchmarks.payments.PaymentsBenchmark;
 import dev.casty.benchmarks.remote.RemoteForks;
 import dev.casty.benchmarks.replicas.Replicas;
 import dev.casty.benchmarks.scaling.ScalingForks;
@@ -18,6 +19,8 @@ import java.util.List;
 
 /** A group of benchmarks that can run independently. */
 enum Part {
+    /** Payments between accounts, against hand-written SQL. */
+    PAYMENTS,
     /** The cart service in process, against hand-written SQL and Pekko. */
     CARTS,
     /** The cart service behind Spring Boot. */
@@ -48,11 +51,12 @@ enum Part {
     START_UP;
 
     /** The parts of {@code docs/performance.md}, which run by default. */
-    static final List<Part> ON_PAGE = List.copyOf(EnumSet.range(CARTS, REMOTE_ASKS));
+    static final List<Part> ON_PAGE = List.copyOf(EnumSet.range(PAYMENTS, REMOTE_ASKS));
 
     Section measure(Options options) throws IOException, SQLException, InterruptedException {
         var plan = options.plan(this);
         return switch (this) {
+            case PAYMENTS -> new PaymentsBenchmark(options.payments()).measure();
             case CARTS -> CartsBenchmark.measure(options.carts());
             case HTTP -> new HttpBenchmark(options.carts()).measure();
             case SCALING -> new ScalingForks(options.quick(), options.carts().postgres()).measure();

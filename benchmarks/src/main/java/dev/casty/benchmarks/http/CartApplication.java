@@ -2,11 +2,11 @@ package dev.casty.benchmarks.http;
 
 import dev.casty.benchmarks.carts.CartId;
 import dev.casty.benchmarks.carts.CartNode;
-import dev.casty.benchmarks.carts.Deployment;
 import dev.casty.benchmarks.carts.Lookup;
 import dev.casty.benchmarks.fork.ParentJvm;
 import dev.casty.benchmarks.fork.Reading;
 import dev.casty.benchmarks.fork.WarmUp;
+import dev.casty.benchmarks.subject.Deployment;
 import java.sql.SQLException;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -30,7 +30,7 @@ final class CartApplication {
 
     public static void main(String[] args) {
         try {
-            var node = Deployment.parse(args).start(Integer.getInteger(NODE, 0));
+            var node = CartNode.start(Deployment.parse(args), Integer.getInteger(NODE, 0));
             var context = new SpringApplicationBuilder(CartApplication.class)
                     .initializers(each -> each.getBeanFactory().registerSingleton("cartNode", node))
                     .run(

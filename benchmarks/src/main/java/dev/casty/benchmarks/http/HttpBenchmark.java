@@ -2,10 +2,8 @@ package dev.casty.benchmarks.http;
 
 import dev.casty.benchmarks.carts.Audit;
 import dev.casty.benchmarks.carts.CartLoad;
+import dev.casty.benchmarks.carts.CartNode;
 import dev.casty.benchmarks.carts.CartOptions;
-import dev.casty.benchmarks.carts.CartSubject;
-import dev.casty.benchmarks.carts.Deployment;
-import dev.casty.benchmarks.carts.Findings;
 import dev.casty.benchmarks.fork.BackgroundLoad;
 import dev.casty.benchmarks.fork.Database;
 import dev.casty.benchmarks.fork.Folders;
@@ -13,6 +11,9 @@ import dev.casty.benchmarks.page.NumberFormats;
 import dev.casty.benchmarks.page.Results;
 import dev.casty.benchmarks.page.Section;
 import dev.casty.benchmarks.page.Table;
+import dev.casty.benchmarks.subject.Deployment;
+import dev.casty.benchmarks.subject.Findings;
+import dev.casty.benchmarks.subject.Subject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.sql.SQLException;
@@ -27,16 +28,16 @@ import java.util.Optional;
 
 /** Starts and warms up each subject's service once, and then alternates between them. A failed subject drops out. */
 public final class HttpBenchmark {
-    private static final List<CartSubject> DEFAULT_SUBJECTS =
-            List.copyOf(EnumSet.complementOf(EnumSet.of(CartSubject.CASTY_REPLICAS)));
+    private static final List<Subject> DEFAULT_SUBJECTS =
+            List.copyOf(EnumSet.complementOf(EnumSet.of(Subject.CASTY_REPLICAS)));
 
     private final CartOptions options;
-    private final List<CartSubject> subjects;
+    private final List<Subject> subjects;
     private final List<CartLoad> loads;
     private final Duration warmUpPerNode;
     private final Duration trial;
-    private final Map<CartSubject, HttpService> running = new EnumMap<>(CartSubject.class);
-    private final Map<CartLoad, Results<CartSubject>> results = new EnumMap<>(CartLoad.class);
+    private final Map<Subject, HttpService> running = new EnumMap<>(Subject.class);
+    private final Map<CartLoad, Results<Subject>> results = new EnumMap<>(CartLoad.class);
     private final Findings findings = new Findings();
 
     public HttpBenchmark(CartOptions options) {
@@ -45,7 +46,7 @@ public final class HttpBenchmark {
         loads = options.loads().isEmpty() ? List.of(CartLoad.BUSY) : options.loads();
         warmUpPerNode = Duration.ofSeconds(options.quick() ? 1 : 80);
         trial = Duration.ofMillis(options.quick() ? 400 : 2_500);
-        loads.forEach(load -> results.put(load, new Results<>(CartSubject.class)));
+        loads.forEach(load -> results.put(load, new Results<>(Subject.class)));
     }
 
     /** Runs the benchmark and returns its section of the results page. */
@@ -53,10 +54,10 @@ public final class HttpBenchmark {
         var folder = Files.createTempDirectory(Files.createDirectories(options.disk()), "casty-http");
         try (var database = Database.open(options.postgres())) {
             for (var subject : subjects) {
-                attempt(subject, "the warm-up", () -> start(Deployment.create(subject, database, folder)));
+                attempt(subject, "the warm-up", () -> start(CartNode.deploy(subject, database, folder)));
             }
             for (int run = 0; run < options.runs(); run++) {
-                var order = CartOptions.order(subjects, run);
+                var order = Subject.order(subjects, run);
                 results.keySet().forEach(load -> order.forEach(subject -> search(subject, load)));
             }
             running.values().forEach(HttpService::close);
@@ -64,7 +65,7 @@ public final class HttpBenchmark {
                     "http", running.values().stream().map(HttpService::audit).toList(), findings);
             var tables = new ArrayList<String>();
             results.forEach((load, each) -> tables.add(table(load, each).toString()));
-            return findings.appendTo(String.join("\n", tables));
+            return findings.appendTo(String.join("\n", tables), Audit.VERIFIED);
         } finally {
             running.values().forEach(HttpService::close);
             Folders.delete(folder);
@@ -80,7 +81,7 @@ public final class HttpBenchmark {
         service.warmUp(loads, warmUpPerNode.multipliedBy(subject.nodes()));
     }
 
-    private void search(CartSubject subject, CartLoad load) {
+    private void search(Subject subject, CartLoad load) {
         var service = running.get(subject);
         var ofLoad = Objects.requireNonNull(results.get(load));
         if (service != null) {
@@ -93,13 +94,13 @@ public final class HttpBenchmark {
         }
     }
 
-    private void attempt(CartSubject subject, String name, Findings.Step step) {
+    private void attempt(Subject subject, String name, Findings.Step step) {
         if (!findings.attempt(subject, name, step)) {
             Optional.ofNullable(running.remove(subject)).ifPresent(HttpService::close);
         }
     }
 
-    private Table table(CartLoad load, Results<CartSubject> ofLoad) {
+    private Table table(CartLoad load, Results<Subject> ofLoad) {
         var table = new Table(List.of(
                 load.title(),
                 "Requests per second with p99 under " + HttpService.MAX_P99.toMillis() + " ms",

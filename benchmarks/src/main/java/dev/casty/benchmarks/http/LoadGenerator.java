@@ -1,8 +1,8 @@
 package dev.casty.benchmarks.http;
 
 import dev.casty.benchmarks.carts.CartLoad;
-import dev.casty.benchmarks.carts.CartNode;
 import dev.casty.benchmarks.carts.CartTraffic;
+import dev.casty.benchmarks.subject.Deployment;
 import java.io.IOException;
 import java.nio.channels.Selector;
 import java.time.Duration;
@@ -22,7 +22,7 @@ final class LoadGenerator implements AutoCloseable {
     static final int CONNECTIONS = 256;
 
     private static final double NANOS = 1e9;
-    private static final Duration MAX_SILENCE = CartNode.TIMEOUT.plusSeconds(5);
+    private static final Duration MAX_SILENCE = Deployment.TIMEOUT.plusSeconds(5);
 
     private final Selector selector;
     private final CartTraffic traffic;

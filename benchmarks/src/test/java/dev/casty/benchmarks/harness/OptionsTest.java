@@ -25,7 +25,13 @@ class OptionsTest {
 
     @Test
     void anOptionThatCannotTakeEffectIsAnError() {
-        for (var each : List.of("--part http --aot", "--part http --load cold", "--part carts --forks 2", "--load x")) {
+        for (var each : List.of(
+                "--part http --aot",
+                "--part http --load cold",
+                "--part carts --forks 2",
+                "--load x",
+                "--part carts --stored-ids 5",
+                "--part payments --subject pekko")) {
             assertThatThrownBy(() -> Options.read(each), each).isInstanceOf(IllegalArgumentException.class);
         }
     }

@@ -1,4 +1,4 @@
-package dev.casty.benchmarks.carts;
+package dev.casty.benchmarks.subject;
 
 import java.sql.SQLException;
 import java.time.Duration;
@@ -10,11 +10,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
-import org.jspecify.annotations.Nullable;
 
-/** A closed-loop load: virtual threads, spread over the nodes, that each wait for a reply before calling again. */
-final class Callers {
-    static final int COUNT = 64;
+/** A closed-loop load: virtual threads that each wait for a reply before calling again. */
+public final class Callers {
+    public static final int COUNT = 64;
 
     private final List<Thread> threads = new ArrayList<>();
     private final Recorder latencyNanos = new Recorder(TimeUnit.HOURS.toNanos(1), 2);
@@ -22,40 +21,33 @@ final class Callers {
     private final AtomicLong failed = new AtomicLong();
     private final CountDownLatch ended = new CountDownLatch(1);
 
-    /** Selects a caller's next call, or returns null to end the load. */
-    interface Source {
-        CartTraffic.@Nullable Call next(CartTraffic traffic);
+    /** The work of the callers. */
+    public interface Load {
+        /** Makes the next call of the caller with this index, or returns false to end the load. */
+        boolean call(int caller) throws SQLException;
     }
 
-    /** Starts the threads, dividing them among the given sets of carts. */
-    Callers(List<CartNode> nodes, List<CartTraffic> traffics, Source source) {
+    /** Starts the threads. */
+    public Callers(Load load) {
         for (int i = 0; i < COUNT; i++) {
-            var node = nodes.get(i % nodes.size());
-            var traffic = traffics.get(i / nodes.size() % traffics.size());
-            threads.add(Thread.startVirtualThread(() -> run(node, traffic, source)));
+            int caller = i;
+            threads.add(Thread.startVirtualThread(() -> run(load, caller)));
         }
     }
 
-    private void run(CartNode node, CartTraffic traffic, Source source) {
+    private void run(Load load, int caller) {
         while (ended.getCount() > 0) {
-            var call = source.next(traffic);
-            if (call == null) {
-                ended.countDown();
-            } else {
-                perform(node, traffic, call);
-            }
+            perform(load, caller);
         }
     }
 
-    private void perform(CartNode node, CartTraffic traffic, CartTraffic.Call call) {
+    private void perform(Load load, int caller) {
         long startNanos = System.nanoTime();
         try {
-            if (call.isChange()) {
-                node.add(call.cart());
-            } else {
-                node.count(call.cart());
+            if (!load.call(caller)) {
+                ended.countDown();
+                return;
             }
-            traffic.acknowledge(call);
             completed.increment();
         } catch (SQLException | RuntimeException e) {
             if (failed.getAndIncrement() == 0) {
@@ -65,29 +57,29 @@ final class Callers {
         latencyNanos.recordValue(System.nanoTime() - startNanos);
     }
 
-    /** Blocks for this long and returns true, or returns false as soon as the source has no more calls. */
-    boolean runFor(Duration time) throws InterruptedException {
+    /** Blocks for this long and returns true, or returns false as soon as the load has no more calls. */
+    public boolean runFor(Duration time) throws InterruptedException {
         return !ended.await(time.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     /** Ends the load, and waits for the calls in flight. */
-    void stop() throws InterruptedException {
+    public void stop() throws InterruptedException {
         ended.countDown();
         for (var thread : threads) {
             thread.join();
         }
     }
 
-    long completed() {
+    public long completed() {
         return completed.sum();
     }
 
-    long failed() {
+    public long failed() {
         return failed.get();
     }
 
     /** Returns the latencies of the calls that have ended since the previous call of this method. */
-    Histogram takeLatencyNanos() {
+    public Histogram takeLatencyNanos() {
         return latencyNanos.getIntervalHistogram();
     }
 }

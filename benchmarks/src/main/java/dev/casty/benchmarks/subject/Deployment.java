@@ -1,12 +1,13 @@
-package dev.casty.benchmarks.carts;
+package dev.casty.benchmarks.subject;
 
-import dev.casty.benchmarks.fork.Database;
+import dev.casty.benchmarks.fork.ForkedJvm;
+import dev.casty.benchmarks.fork.RunningJvm;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
@@ -19,19 +20,18 @@ import java.util.stream.Stream;
  * @param folder the folder for file journals
  * @param ports the cluster port of each node
  */
-public record Deployment(CartSubject subject, String url, Path folder, List<Integer> ports) {
+public record Deployment(Subject subject, String url, Path folder, List<Integer> ports) {
     /** The address that all nodes listen on. */
     public static final String HOST = "127.0.0.1";
 
-    /** Creates empty storage in the database and inside {@code parent}. */
-    public static Deployment create(CartSubject subject, Database database, Path parent)
-            throws IOException, SQLException {
-        var url = database.newSchema() + "&" + DistantDatabase.URL_PARAMETER;
-        if (subject == CartSubject.PEKKO) {
-            PekkoCarts.createTables(url);
-        } else if (!subject.hasActors()) {
-            SqlCarts.createTable(url);
-        }
+    /** The timeout of a call, which must tolerate a cold JVM under full load. */
+    public static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    /** How long a cluster tolerates a paused node. Longer than the defaults, because all nodes share a few cores. */
+    public static final Duration MAX_PAUSE = Duration.ofSeconds(10);
+
+    /** Picks free ports, and creates an empty folder inside {@code parent}. */
+    public static Deployment create(Subject subject, String url, Path parent) throws IOException {
         // Below the ephemeral range, so that no connection is assigned a node's port while that node is down.
         var ports = ThreadLocalRandom.current()
                 .ints(100, 20_000, 30_000)
@@ -54,7 +54,7 @@ public record Deployment(CartSubject subject, String url, Path folder, List<Inte
     /** Parses the result of {@link #toArguments}. */
     public static Deployment parse(String... arguments) {
         var ports = Arrays.stream(arguments).skip(3).map(Integer::valueOf).toList();
-        return new Deployment(CartSubject.valueOf(arguments[0]), arguments[1], Path.of(arguments[2]), ports);
+        return new Deployment(Subject.valueOf(arguments[0]), arguments[1], Path.of(arguments[2]), ports);
     }
 
     /** Returns the command-line arguments that pass this deployment to a fork. */
@@ -64,16 +64,11 @@ public record Deployment(CartSubject subject, String url, Path folder, List<Inte
                 .toList();
     }
 
-    /** Starts a node in this JVM. Blocks until it has served a read, so all nodes must start concurrently. */
-    public CartNode start(int node) throws InterruptedException, SQLException {
-        CartNode started = switch (subject) {
-            case TRANSACTION, TRANSACTION_INSTANCES, UPSERT -> new SqlCarts(url, subject == CartSubject.UPSERT);
-            case CASTY -> CastyCarts.local(url);
-            case CASTY_CLUSTER -> CastyCarts.withSharedJournal(this, node);
-            case CASTY_REPLICAS -> CastyCarts.withReplicas(this, node);
-            case PEKKO -> new PekkoCarts(this, node);
-        };
-        started.count(new CartId(Lookup.BY_KEY, "probe"));
-        return started;
+    /** Starts a JVM that runs all nodes. Its main class receives {@link #toArguments}. */
+    public RunningJvm fork(String purpose, Class<?> program, List<String> jvmOptions, Duration timeout)
+            throws IOException {
+        var options = Stream.concat(Stream.of("-Xms3g", "-Xmx3g"), jvmOptions.stream())
+                .toList();
+        return new ForkedJvm(purpose + "-" + subject.id(), options, program, toArguments(), timeout).start();
     }
 }

@@ -1,10 +1,10 @@
-package dev.casty.benchmarks.carts;
+package dev.casty.benchmarks.subject;
 
 import java.util.List;
 import java.util.Locale;
 
-/** The implementations of the cart service. See docs/decisions/benchmark-method.md for their configuration. */
-public enum CartSubject {
+/** The implementations of a service. See docs/decisions/benchmark-method.md for their configuration. */
+public enum Subject {
     TRANSACTION("Hand-written transaction", 1),
     /** The baseline for clusters over HTTP, where each process costs its own web server and compiler. */
     TRANSACTION_INSTANCES("Hand-written transaction, three instances", 3),
@@ -17,7 +17,7 @@ public enum CartSubject {
     private final String title;
     private final int nodes;
 
-    CartSubject(String title, int nodes) {
+    Subject(String title, int nodes) {
         this.title = title;
         this.nodes = nodes;
     }
@@ -36,20 +36,21 @@ public enum CartSubject {
         return nodes;
     }
 
-    boolean hasActors() {
+    public boolean hasActors() {
         return this != TRANSACTION && this != TRANSACTION_INSTANCES && this != UPSERT;
     }
 
-    boolean usesDatabase() {
+    public boolean usesDatabase() {
         return this != CASTY_REPLICAS;
     }
 
     /** Returns the hand-written service with as many processes as this subject has over HTTP. */
-    public CartSubject httpBaseline() {
+    public Subject httpBaseline() {
         return hasActors() && nodes > 1 ? TRANSACTION_INSTANCES : TRANSACTION;
     }
 
-    List<Lookup> lookups() {
-        return this == CASTY || this == CASTY_CLUSTER ? List.of(Lookup.values()) : List.of(Lookup.BY_KEY);
+    /** Reverses the subjects in every other run, which changes the subject that inherits another's leftover work. */
+    public static List<Subject> order(List<Subject> subjects, int run) {
+        return run % 2 == 0 ? subjects : subjects.reversed();
     }
 }

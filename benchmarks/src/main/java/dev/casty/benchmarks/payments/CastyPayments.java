@@ -1,0 +1,36 @@
+package dev.casty.benchmarks.payments;
+
+import dev.casty.ActorSystem;
+import dev.casty.saga.GetResult;
+
+/** The payment service on Casty. No ref is kept between calls. */
+record CastyPayments(ActorSystem system) implements PaymentNode {
+    @Override
+    public void pay(Payment payment) {
+        switch (payment.load()) {
+            case PLAIN -> WalletRef.of(system, payment.payer()).ask(new Wallet.Pay(payment.payee(), Payment.CENTS));
+            case DEPOSIT ->
+                AccountRef.of(system, payment.payee()).once(payment.id()).ask(new Account.Book(Payment.CENTS));
+            case TRANSFER, MERCHANT, STORED_IDS ->
+                AccountRef.of(system, payment.payer())
+                        .once(payment.id())
+                        .ask(new Account.Pay(payment.payee(), Payment.CENTS));
+            case SAGA -> {
+                var transfer = TransferRef.of(system, payment.id());
+                transfer.ask(new Transfer.Order(payment.payer(), payment.payee(), Payment.CENTS));
+                transfer.ask(new GetResult());
+            }
+        }
+    }
+
+    @Override
+    public long balance(int owner) {
+        return WalletRef.of(system, owner).ask(new Wallet.GetBalance())
+                + AccountRef.of(system, owner).ask(new Account.GetBalance());
+    }
+
+    @Override
+    public void close() {
+        system.close();
+    }
+}

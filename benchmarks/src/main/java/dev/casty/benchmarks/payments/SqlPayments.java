@@ -1,0 +1,141 @@
+package dev.casty.benchmarks.payments;
+
+import dev.casty.benchmarks.fork.Database;
+import dev.casty.benchmarks.subject.ConnectionPool;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The hand-written service. One transaction inserts the request id, updates the balances, and inserts a history entry
+ * for each. A background thread deletes expired ids.
+ */
+final class SqlPayments implements PaymentNode {
+    private static final String REMEMBER =
+            "INSERT INTO request VALUES (?, now() + interval '1 day') ON CONFLICT DO NOTHING RETURNING 1";
+    private static final String UPDATE_WALLET =
+            "UPDATE wallet SET balance = balance + ? WHERE id = ? RETURNING balance";
+    private static final String UPDATE_ACCOUNT =
+            "UPDATE account SET balance = balance + ? WHERE id = ? AND NOT frozen RETURNING balance";
+    private static final String ADD_ENTRY = "INSERT INTO entry (account, cents, balance) VALUES (?, ?, ?) RETURNING id";
+    private static final String BALANCE =
+            "SELECT wallet.balance + account.balance FROM wallet JOIN account USING (id) WHERE id = ?";
+
+    private static final int EXPIRY_PAGE = 1_000;
+
+    /** Like Casty's expiry, it works in pages and doesn't wait for the disk. */
+    private static final String DELETE_EXPIRED = """
+        WITH deleted AS (
+            DELETE FROM request WHERE ctid = ANY (ARRAY (
+                SELECT ctid FROM request WHERE expires_at <= now() ORDER BY expires_at LIMIT %d))
+            RETURNING 1)
+        SELECT count(*), set_config('synchronous_commit', 'off', true) FROM deleted
+        """.formatted(EXPIRY_PAGE);
+
+    private final ConnectionPool pool;
+    private final ScheduledExecutorService expiry = Executors.newSingleThreadScheduledExecutor();
+    private final Future<?> expiryTask;
+
+    SqlPayments(String url) {
+        pool = new ConnectionPool(url);
+        expiryTask = expiry.scheduleWithFixedDelay(this::deleteExpired, 0, 1, TimeUnit.SECONDS);
+    }
+
+    /** Creates the tables, with the owners from 0 to {@code lastOwner}. */
+    static void createTables(String url, int lastOwner) throws SQLException {
+        Database.execute(url, """
+            CREATE TABLE wallet (id bigint PRIMARY KEY, balance bigint NOT NULL);
+            CREATE TABLE account (id bigint PRIMARY KEY, frozen boolean NOT NULL, balance bigint NOT NULL);
+            CREATE INDEX ON account (frozen, id);
+            CREATE TABLE entry (
+                id bigserial PRIMARY KEY, account bigint, cents bigint, balance bigint, booked_at timestamptz DEFAULT now());
+            CREATE INDEX ON entry (account, id);
+            CREATE TABLE request (id text PRIMARY KEY, expires_at timestamptz NOT NULL)
+                WITH (autovacuum_vacuum_scale_factor = 0.05, vacuum_truncate = false);
+            CREATE INDEX ON request (expires_at);
+            INSERT INTO wallet SELECT generate_series(0, %d), 0;
+            INSERT INTO account SELECT id, false, 0 FROM wallet;
+            ANALYZE wallet, account
+            """.formatted(lastOwner));
+    }
+
+    @Override
+    public void pay(Payment payment) throws SQLException {
+        pool.call(connection -> {
+            connection.setAutoCommit(false);
+            if (payment.load() != PaymentLoad.PLAIN) {
+                query(connection, REMEMBER, payment.id());
+            }
+            long balance = 0;
+            for (int owner : payment.owners()) {
+                balance = book(connection, payment, owner);
+            }
+            connection.commit();
+            return balance;
+        });
+    }
+
+    private static long book(Connection connection, Payment payment, long owner) throws SQLException {
+        long cents = payment.centsFor(owner);
+        if (payment.load() == PaymentLoad.PLAIN) {
+            return query(connection, UPDATE_WALLET, cents, owner);
+        }
+        long balance = query(connection, UPDATE_ACCOUNT, cents, owner);
+        query(connection, ADD_ENTRY, owner, cents, balance);
+        return balance;
+    }
+
+    /** Also fails if expiry has failed, so that the audit rejects a run that did less work than it should. */
+    @Override
+    public long balance(int owner) throws SQLException {
+        if (expiryTask.state() == Future.State.FAILED) {
+            throw new SQLException(expiryTask.exceptionNow());
+        }
+        return pool.call(connection -> query(connection, BALANCE, owner));
+    }
+
+    private void deleteExpired() {
+        try {
+            long deleted;
+            do {
+                deleted = pool.call(SqlPayments::deletePage);
+            } while (deleted == EXPIRY_PAGE);
+        } catch (SQLException e) {
+            throw new IllegalStateException("failed to delete expired request ids", e);
+        }
+    }
+
+    /** Doesn't prepare the statement, because a plan for the empty table would be kept as the table grows. */
+    private static long deletePage(Connection connection) throws SQLException {
+        try (var statement = connection.createStatement();
+                var count = statement.executeQuery(DELETE_EXPIRED)) {
+            count.next();
+            return count.getLong(1);
+        }
+    }
+
+    /** Fails if there is no row, which means a repeated id or a frozen account. The loads have neither. */
+    private static long query(Connection connection, String sql, Object... parameters) throws SQLException {
+        try (var statement = connection.prepareStatement(sql)) {
+            for (int i = 0; i < parameters.length; i++) {
+                statement.setObject(i + 1, parameters[i]);
+            }
+            try (var row = statement.executeQuery()) {
+                if (!row.next()) {
+                    throw new SQLException("no row for " + Arrays.toString(parameters) + " from " + sql);
+                }
+                return row.getLong(1);
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        expiry.close();
+        pool.close();
+    }
+}
