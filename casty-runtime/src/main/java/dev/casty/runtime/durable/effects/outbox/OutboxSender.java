@@ -45,6 +45,7 @@ public final class OutboxSender {
     private static final long MAX_RETAINED_BYTES = 8 << 20;
 
     private final EffectContext activation;
+    private final StashedEffects stashed;
     private final Outbox outbox;
     private final ReceiverLocator receivers;
     private final Map<Object, Destination> destinations = new LinkedHashMap<>();
@@ -71,6 +72,7 @@ public final class OutboxSender {
     /** {@code endActivation} is called when an outcome arrives after the journal has refused an entry. */
     public OutboxSender(EffectContext activation, StashedEffects stashed, Runnable endActivation) {
         this.activation = activation;
+        this.stashed = stashed;
         this.endActivation = endActivation;
         outbox = activation.parts.outbox();
         receivers = activation.host.receivers();
@@ -132,14 +134,28 @@ public final class OutboxSender {
 
     /** Adds a delivery to the running handler's change. It is a call unless the timeout is zero. */
     public void deliver(GeneratedRef to, Object message, DeliveryTerms.Kind kind, long timeoutMillis) {
-        StoredMessage stored;
+        deliver(to, message, encode(to, message), kind, timeoutMillis);
+    }
+
+    /** Like {@link #deliver}, for a message to the actor itself that can be an {@link EarlyDelivery}. */
+    public void deliverEarly(GeneratedRef self, Object message, DeliveryTerms.Kind kind) {
+        var stored = encode(self, message);
+        var destination = destinationOf(self);
+        var delivery = add(destination, self, stored.withTerms(terms.ofDelivery(destination, message, kind)));
+        delivery.content = receivers.observe(destination.receiver, message);
+        destination.channel.add(delivery);
+        activation.hold(sendInTurn(destination, delivery));
+        activation.runInTurn(new EarlyDelivery(activation, this, stashed, destination, delivery)::offer);
+        throttle.update();
+    }
+
+    private StoredMessage encode(GeneratedRef to, Object message) {
         try {
-            stored = activation.encode(message, to.actorType());
+            return activation.encode(message, to.actorType());
         } catch (CodecException e) {
             throw new IllegalArgumentException(
                     Descriptions.name(message) + " can't be delivered to " + to + ": " + e.getMessage(), e);
         }
-        deliver(to, message, stored, kind, timeoutMillis);
     }
 
     /** Adds a delivery whose message is already encoded. */
@@ -149,31 +165,36 @@ public final class OutboxSender {
         var promised = timeoutMillis == 0
                 ? stored.withTerms(terms.ofDelivery(destination, message, kind))
                 : stored.withTerms(terms.decide(destination, message, kind)).asCall();
-        var delivery = new PendingDelivery(outbox.add(sequenceOf(destination, to), promised));
+        var delivery = add(destination, to, promised);
         var content = receivers.observe(destination.receiver, message);
         if (timeoutMillis > 0) {
             calls().add(delivery.entry, stored, content, timeoutMillis);
         }
-        interruptParking();
-        long now = activation.nanoTime();
-        destination.lastUsedNanos = now;
-        destination.uses++;
-        closer.deliveryAdded(now);
-        delivery.entry.addedAt(activation.wallMillis());
-        outbox.renewLease(delivery.entry.addedMillis());
         if (destination.channel.addIfNext(delivery)) {
             delivery.content = content;
-            activation.hold(newAttempt(destination, delivery, now).withContent(content, activation));
+            activation.hold(
+                    newAttempt(destination, delivery, destination.lastUsedNanos).withContent(content, activation));
         } else {
             // A long backlog is kept only in its encoded form, at the price of its trace context.
             delivery.content = outbox.pendingBytes() > MAX_DECODED_BYTES && delivery.places() > 1 ? null : content;
             destination.channel.add(delivery);
             activation.hold(sendInTurn(destination, delivery));
         }
+        throttle.update();
+    }
+
+    private PendingDelivery add(Destination destination, GeneratedRef to, StoredMessage promised) {
+        var delivery = new PendingDelivery(outbox.add(sequenceOf(destination, to), promised));
+        interruptParking();
+        destination.lastUsedNanos = activation.nanoTime();
+        destination.uses++;
+        closer.deliveryAdded(destination.lastUsedNanos);
+        delivery.entry.addedAt(activation.wallMillis());
+        outbox.renewLease(delivery.entry.addedMillis());
         if (!sweep.isSet()) {
             sweep.setWithin(SWEEP_NANOS);
         }
-        throttle.update();
+        return delivery;
     }
 
     private Destination destinationOf(GeneratedRef to) {
@@ -303,6 +324,18 @@ public final class OutboxSender {
             advance(destination);
         }
         throttle.update();
+    }
+
+    /** Continues a channel whose head was confirmed in its handler's change. */
+    void handledEarly(Destination destination, PendingDelivery head) {
+        removeHead(destination, head, false);
+        sendNext(destination);
+        throttle.update();
+    }
+
+    void failedEarly(Destination destination, PendingDelivery head, Throwable failure) {
+        retries.failed(destination, head, failure, false, true);
+        advance(destination);
     }
 
     /** Records the outcomes at the head of a channel, and sends what follows. */

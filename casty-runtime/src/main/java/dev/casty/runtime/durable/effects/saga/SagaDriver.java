@@ -228,7 +228,14 @@ final class SagaDriver<R extends @Nullable Object> {
         if (trigger != null) {
             boolean isImmediate = session.activation.type().limit(trigger) == null;
             session.unattempted = isImmediate && state().work().effect() == Effect.NONE ? step.name() : "";
-            trigger(trigger);
+            if (isImmediate && !step.reach().isExternal()) {
+                // The step has no effect without its own commit, so it needn't wait for this one.
+                session.sender
+                        .get()
+                        .deliverEarly(GeneratedRef.of(context.self()), trigger, DeliveryTerms.Kind.COMPENSATION);
+            } else {
+                trigger(trigger);
+            }
         } else if (progress().early().containsKey(step.name())) {
             trigger(new Resume());
         }
