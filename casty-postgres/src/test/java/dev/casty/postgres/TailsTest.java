@@ -23,7 +23,7 @@ class TailsTest {
     private static final Claim CLAIM = new Claim(1, 1);
 
     /** The sizes around which an entry is stored differently. */
-    private static final int[] SIZES = {0, 1, 20, 20, 100, 300, 508, 1016, 1020, 1024, 1025, 3000};
+    private static final int[] SIZES = {0, 1, 20, 20, 100, 300, 508, 1016, 1020, 1024, 1025, 1700, 1701, 3000};
 
     private final Sql sql = new Sql();
 
@@ -54,6 +54,21 @@ class TailsTest {
             assertThat(entries(open, "/a")).containsExactly("SNAPSHOT whole", "CHANGE three");
             assertThat(sql.run("TABLE $.written"))
                     .containsExactly("INSERT casty_actor", "UPDATE casty_actor", "UPDATE casty_actor");
+        }
+    }
+
+    @Test
+    void aWholeStateMayBeLargerThanATailThatGrows() {
+        var state = "x".repeat(1_700);
+        try (var open = sql.journal().open()) {
+            append(open, "/a", 1, Kind.CHANGE, state).join();
+            append(open, "/a", 2, Kind.SNAPSHOT, state).join();
+            assertThat(sql.run("SELECT key FROM $.casty_entry")).isEmpty();
+
+            append(open, "/a", 3, Kind.CHANGE, "three").join();
+
+            assertThat(entries(open, "/a")).containsExactly("SNAPSHOT " + state, "CHANGE three");
+            assertThat(sql.run("SELECT length(tail) FROM $.casty_actor")).containsExactly("5");
         }
     }
 

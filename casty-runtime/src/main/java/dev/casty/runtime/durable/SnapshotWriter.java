@@ -27,6 +27,11 @@ import org.slf4j.LoggerFactory;
  */
 final class SnapshotWriter {
     private static final long MAX_SMALL_STATE_BYTES = 4096;
+    /** Up to this size, appending a change to a row is cheaper than encoding a snapshot. */
+    private static final long SHORT_ROW_BYTES = 640;
+    /** The size of the largest snapshot that PostgreSQL keeps in the actor's own row. */
+    private static final long MAX_ROW_BYTES = 1_700;
+
     /** The approximate overhead of a journal entry in addition to its key and payload. */
     private static final int ENTRY_OVERHEAD_BYTES = 32;
     /**
@@ -213,7 +218,20 @@ final class SnapshotWriter {
      */
     boolean supersedes(byte[] change, byte @Nullable [] absorbed) {
         long changed = changeBytes + (absorbed == null ? sizeOf(change) : change.length - absorbed.length);
-        return bytes > 0 && changed <= MAX_INLINE_BYTES && isDueAt(changed);
+        return bytes > 0 && changed <= MAX_INLINE_BYTES && (isDueAt(changed) || isCheaperThan(change, changed));
+    }
+
+    /**
+     * A journal with a low threshold keeps the latest entries in one row, which each change rewrites. A change to the
+     * state's parts, which begins with a wake time, takes hundreds of bytes and would soon make that row overflow. If
+     * the state fits into the row, its snapshot is cheaper.
+     */
+    private boolean isCheaperThan(byte[] change, long changed) {
+        return bytes <= MAX_ROW_BYTES
+                && bytes + changed > SHORT_ROW_BYTES
+                && inProgress == null
+                && journal.snapshotThresholdBytes() < MAX_SMALL_STATE_BYTES
+                && WakeTime.isIn(change);
     }
 
     /**

@@ -5,9 +5,11 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.journal.Entry;
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.testkit.Simulation;
+import java.util.HashMap;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
@@ -45,6 +47,26 @@ class LazyBookkeepingTest {
             payStrangers(simulation, 1_500);
 
             assertThat(journal.changesOf("")).hasSize(4 * 1_500);
+        });
+    }
+
+    @Test
+    void theEntriesOfABusyActorRarelyOverflowItsRow() {
+        journal.snapshotThresholdBytes = 512;
+        Simulation.run(1, journal, simulation -> {
+            payStrangers(simulation, 1_000);
+
+            var tails = new HashMap<String, Integer>();
+            int overflows = 0;
+            for (var each : journal.writes) {
+                if (each.kind() == Entry.Kind.SNAPSHOT) {
+                    tails.put(each.key(), each.bytes());
+                } else if (tails.merge(each.key(), each.bytes(), Integer::sum) > 1_024) {
+                    overflows++;
+                }
+            }
+            assertThat(journal.writes).hasSize(4 * 1_000);
+            assertThat(overflows).isLessThan(journal.writes.size() / 100);
         });
     }
 

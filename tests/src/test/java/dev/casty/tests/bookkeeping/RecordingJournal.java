@@ -22,6 +22,9 @@ final class RecordingJournal implements Journal {
     final List<String> reads = new ArrayList<>();
     final List<String> woken = new ArrayList<>();
 
+    /** By default there are no snapshots, so that each entry is a change. */
+    int snapshotThresholdBytes = Integer.MAX_VALUE;
+
     private final MemoryJournal memory = new MemoryJournal();
     private @Nullable OpenJournal opened;
 
@@ -51,10 +54,9 @@ final class RecordingJournal implements Journal {
                 open.append(key, sequence, kind, payload, receipt);
             }
 
-            /** Without snapshots, each entry stands for one commit. */
             @Override
             public int snapshotThresholdBytes() {
-                return Integer.MAX_VALUE;
+                return snapshotThresholdBytes;
             }
 
             @Override

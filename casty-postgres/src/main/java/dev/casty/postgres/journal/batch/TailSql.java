@@ -13,7 +13,11 @@ import dev.casty.postgres.database.TableFormat;
  * </ul>
  */
 final class TailSql extends RunSql {
-    private static final String IS_LARGE = "length(g.payload) > " + MAX_APPENDED_BYTES;
+    /** A whole state may be larger than a tail that grows, because the next snapshot often replaces it. It isn't toasted. */
+    private static final int MAX_STATE_BYTES = 1_700;
+
+    private static final String IS_LARGE = "length(g.payload) > CASE WHEN g.clears OR g.expected = 0 THEN "
+            + MAX_STATE_BYTES + " ELSE " + MAX_APPENDED_BYTES + " END";
     private static final String IS_TAIL = "g.entries > 0 AND NOT " + IS_LARGE;
 
     /** The columns of a tail that consists of the run alone. */
