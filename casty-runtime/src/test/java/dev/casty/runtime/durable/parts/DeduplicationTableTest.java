@@ -32,7 +32,6 @@ class DeduplicationTableTest {
         table.mark(7, 1);
         journal.commit();
         table.mark(7, 2);
-        table.close(7, NOW);
         table.mark(8, 1);
 
         table.rollBack();
@@ -47,7 +46,7 @@ class DeduplicationTableTest {
     void aClosedMarkExpiresAfterTenMinutesAndAnOpenOneNever() {
         table.mark(7, 3);
         table.mark(8, 4);
-        table.close(7, NOW);
+        table.close(7, true, NOW);
         journal.commit();
 
         assertThat(table.removeExpired(NOW + RETENTION - 1)).isFalse();
@@ -65,10 +64,10 @@ class DeduplicationTableTest {
     void marksExpireInTheOrderOfClosingAfterRecovery() {
         table.mark(7, 1);
         table.mark(8, 1);
-        table.close(8, NOW);
+        table.close(8, true, NOW);
         journal.commit();
-        table.close(7, NOW + 5);
-        table.close(8, NOW + 9); // a repeated request changes nothing
+        table.close(7, true, NOW + 5);
+        table.close(8, true, NOW + 9); // a repeated request changes nothing
         journal.commit();
 
         assertThat(journal.allForms()).allSatisfy(each -> {
@@ -80,7 +79,7 @@ class DeduplicationTableTest {
     @Test
     void aNewDeliveryReopensAClosedMark() {
         table.mark(7, 1);
-        table.close(7, NOW);
+        table.close(7, true, NOW);
         journal.commit();
 
         table.mark(7, 2);
@@ -89,23 +88,41 @@ class DeduplicationTableTest {
     }
 
     @Test
-    void anExpiryThatIsRolledBackHappensAgain() {
+    void closingsAndExpiriesWaitForTheNextEntryAndSurviveARollback() {
         table.mark(7, 3);
-        table.close(7, NOW);
+        table.mark(8, 4);
+        table.close(7, true, NOW);
         journal.commit();
         table.removeExpired(NOW + RETENTION);
+        table.close(8, true, NOW + RETENTION);
+        assertThat(table.canWait()).isTrue();
 
+        table.mark(9, 1);
         table.rollBack();
+        journal.commit();
 
-        assertThat(table.last(7)).isEqualTo(3);
-        assertThat(table.removeExpired(NOW + RETENTION)).isTrue();
-        assertThat(table.emptyAtMillis()).isZero();
+        assertThat(journal.allForms()).allSatisfy(each -> {
+            assertThat(List.of(each.last(7), each.last(8), each.last(9))).containsExactly(0L, 4L, 0L);
+            assertThat(each.emptyAtMillis()).isEqualTo(NOW + 2 * RETENTION);
+        });
+    }
+
+    @Test
+    void aMarkIsRemovedAtOnceIfNoCopyCanExist() {
+        table.mark(7, 3);
+        journal.commit();
+
+        table.close(7, false, NOW);
+        journal.commit();
+
+        assertThat(journal.allForms())
+                .allSatisfy(each -> assertThat(each.last(7)).isZero());
         assertThat(journal.hasSnapshot()).isFalse();
     }
 
     @Test
     void closingAnUnknownSequenceStoresNothing() {
-        table.close(7, NOW);
+        table.close(7, true, NOW);
 
         assertThat(journal.hasChange()).isFalse();
     }
