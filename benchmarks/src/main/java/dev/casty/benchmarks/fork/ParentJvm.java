@@ -27,7 +27,7 @@ public final class ParentJvm {
         void execute(List<String> words) throws Exception;
     }
 
-    /** Creates a handler and passes it all commands. Halts the JVM on any failure, whatever threads are still running. */
+    /** Creates a handler and passes it all commands. Halts the JVM on any failure, even if other threads are running. */
     public static void serve(Callable<CommandHandler> factory) {
         try {
             var handler = factory.call();

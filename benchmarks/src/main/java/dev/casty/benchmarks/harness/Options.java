@@ -43,7 +43,7 @@ record Options(
         --load LIST       for carts and, except for cold and distant, http: %s
         --classes FOLDER  for carts and warm-up: measure the Casty modules of another compiled checkout
         --aot             for carts and warm-up: train an AOT cache and start from it (JDK 25)
-        --postgres URL    for payments, carts, http, scaling and warm-up: a JDBC URL to use instead of a temporary server
+        --postgres URL    for payments, carts, http, scaling and warm-up: a JDBC URL instead of a temporary server
         --forks N         JVMs per result in the other parts; by default 1 for parts of the page, and otherwise 5
         --disk FOLDER     where file journals are written and then deleted; java.io.tmpdir by default
         --quick           run just long enough to see that the benchmarks work

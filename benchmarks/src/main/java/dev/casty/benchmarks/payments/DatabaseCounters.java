@@ -20,8 +20,10 @@ record DatabaseCounters(long payments, long walBytes, long rows, long expiredIds
         SELECT pg_current_wal_lsn() - '0/0', sum(written) FILTER (WHERE own),
             sum(deleted) FILTER (WHERE own AND relname LIKE '%request'), sum(written) FILTER (WHERE NOT own)
         FROM (
-            SELECT relname, relnamespace = current_schema()::text::regnamespace AS own, pg_stat_get_tuples_deleted(oid) AS deleted,
-                pg_stat_get_tuples_inserted(oid) + pg_stat_get_tuples_updated(oid) + pg_stat_get_tuples_deleted(oid) AS written
+            SELECT relname, relnamespace = current_schema()::text::regnamespace AS own,
+                pg_stat_get_tuples_deleted(oid) AS deleted,
+                pg_stat_get_tuples_inserted(oid) + pg_stat_get_tuples_updated(oid)
+                    + pg_stat_get_tuples_deleted(oid) AS written
             FROM pg_class WHERE relkind = 'r' AND relnamespace <> 'pg_catalog'::regnamespace) tables
         """;
 

@@ -28,7 +28,7 @@ public record PaymentOptions(
 
     /**
      * Returns the minimum time under load before the first round. It exceeds the 20 s for which Casty may defer the
-     * bookkeeping of a payment, so the previous subject has finished its own, and this subject has reached a steady state.
+     * bookkeeping of a payment, so the previous subject has finished its own, and this one is in a steady state.
      */
     Duration leadIn() {
         return Duration.ofSeconds(quick ? 1 : 25);

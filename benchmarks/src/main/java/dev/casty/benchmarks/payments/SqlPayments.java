@@ -52,7 +52,8 @@ final class SqlPayments implements PaymentNode {
             CREATE TABLE account (id bigint PRIMARY KEY, frozen boolean NOT NULL, balance bigint NOT NULL);
             CREATE INDEX ON account (frozen, id);
             CREATE TABLE entry (
-                id bigserial PRIMARY KEY, account bigint, cents bigint, balance bigint, booked_at timestamptz DEFAULT now());
+                id bigserial PRIMARY KEY, account bigint, cents bigint, balance bigint,
+                booked_at timestamptz DEFAULT now());
             CREATE INDEX ON entry (account, id);
             CREATE TABLE request (id text PRIMARY KEY, expires_at timestamptz NOT NULL)
                 WITH (autovacuum_vacuum_scale_factor = 0.05, vacuum_truncate = false);
