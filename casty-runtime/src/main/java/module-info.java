@@ -68,6 +68,7 @@ module dev.casty {
             dev.casty.testkit;
     exports dev.casty.runtime.storage.readmodel to
             dev.casty.cluster,
+            dev.casty.journal.tool,
             dev.casty.postgres,
             dev.casty.testkit;
     exports dev.casty.runtime.storage.request to

@@ -75,6 +75,8 @@ class ArchitectureTest {
             "dev.casty.runtime.durable.tracked.OrderMarks",
             "dev.casty.runtime.durable.tracked.edit.Edit",
             "dev.casty.runtime.durable.inspection.OfflineDeletion",
+            "dev.casty.runtime.durable.inspection.OfflineEvents",
+            "dev.casty.runtime.durable.inspection.OfflineRequests",
             "dev.casty.runtime.durable.inspection.ReservedFields",
             "dev.casty.runtime.durable.inspection.DeadLetterEdit",
             "dev.casty.runtime.durable.inspection.StoredParts",

@@ -9,6 +9,8 @@ import dev.casty.postgres.database.Migrator;
 import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.journal.query.BatchStateRead;
 import dev.casty.postgres.journal.request.RequestPages;
+import dev.casty.postgres.readmodel.EmitterHistory;
+import dev.casty.runtime.storage.readmodel.LogRecord;
 import dev.casty.runtime.storage.request.RequestRow;
 import java.sql.SQLException;
 import java.util.List;
@@ -147,6 +149,14 @@ public final class TableSnapshot implements AutoCloseable {
         if (hasRequestTable()) {
             visit(() -> RequestPages.forEach(connection, key, visitor));
         }
+    }
+
+    /** Returns an actor's logged events with a lower id, newest first, or the newest ones if the id is 0. */
+    public List<LogRecord> eventsBefore(String key, long id, int limit) {
+        var log = connection.tables().name("event");
+        return query(() -> connection.queryLong("SELECT count(to_regclass(?))", log) == 0
+                ? List.of()
+                : EmitterHistory.read(connection, LogRecord.emitterOf(key), id, true, limit));
     }
 
     /** Returns the recently deleted keys with their last sequence numbers. */

@@ -35,16 +35,6 @@ record PostgresEventLog(
         WHERE before < %3$d ORDER BY id %2$s
         """;
 
-    /**
-     * The plan is generic. With {@code emitter = ?}, the primary key would have the right order too, and if a few emitters fill
-     * the log, the planner would walk it for all others as well. Only the emitter's index has the order of these ranges.
-     */
-    private static final String OLDEST_FIRST =
-            READ.formatted("(emitter, id) > (?, ?) AND emitter <= ?", "", MAX_READ_BYTES, "emitter,");
-
-    private static final String NEWEST_FIRST =
-            READ.formatted("(emitter, id) < (?, ?) AND emitter >= ?", "DESC", MAX_READ_BYTES, "emitter DESC,");
-
     private static final String REWRITE = """
         UPDATE {event} e SET signature = g.signature, payload = g.payload
         FROM unnest(?::bigint[], ?::text[], ?::bytea[]) AS g (id, signature, payload) WHERE e.id = g.id
@@ -74,7 +64,11 @@ record PostgresEventLog(
         """;
 
     static String read(String condition, boolean isReversed) {
-        return READ.formatted(condition, isReversed ? "DESC" : "", MAX_READ_BYTES, "");
+        return read(condition, isReversed, "");
+    }
+
+    static String read(String condition, boolean isReversed, String leadingKeys) {
+        return READ.formatted(condition, isReversed ? "DESC" : "", MAX_READ_BYTES, leadingKeys);
     }
 
     static LogRecord record(ResultSet row) throws SQLException {
@@ -91,16 +85,9 @@ record PostgresEventLog(
 
     @Override
     public List<LogRecord> history(String emitter, long afterId, boolean isReversed, int limit) {
-        var sql = isReversed ? NEWEST_FIRST : OLDEST_FIRST;
         return pool.run(
                 "reading the event log",
-                connection -> connection.query(
-                        sql,
-                        PostgresEventLog::record,
-                        emitter,
-                        isReversed && afterId == 0 ? Long.MAX_VALUE : afterId,
-                        emitter,
-                        limit));
+                connection -> EmitterHistory.read(connection, emitter, afterId, isReversed, limit));
     }
 
     @Override

@@ -33,6 +33,7 @@ import dev.casty.runtime.durable.PersistentActor;
 import dev.casty.runtime.durable.effects.ActorEffects;
 import dev.casty.runtime.durable.effects.context.EffectMessage;
 import dev.casty.runtime.durable.effects.stream.EventRequest;
+import dev.casty.runtime.storage.readmodel.StoredCopies;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.GeneratedContext;
 import dev.casty.spi.GeneratedRef;
@@ -573,6 +574,11 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
         return plan().durable()
                 && (recovered instanceof SagaActor<?>
                         || !type().standsFor().codecs().refusals().isEmpty());
+    }
+
+    @Override
+    public @Nullable StoredCopies storedCopies() {
+        return environment().storedCopies();
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.casty.runtime.dispatch.Dispatcher;
 import dev.casty.runtime.durable.fields.StateTracker;
 import dev.casty.runtime.durable.layout.AmbiguousStateException;
 import dev.casty.runtime.storage.readmodel.Attachments;
+import dev.casty.runtime.storage.readmodel.StoredCopies;
 import dev.casty.runtime.storage.request.RequestStore;
 import dev.casty.spi.Restored;
 import dev.casty.spi.StateType;
@@ -472,6 +473,11 @@ public final class Persistence {
     /** Returns the estimated heap of the state, or 0 before {@link #estimateHeap}. */
     public long heapBytes() {
         return snapshots.heapBytes();
+    }
+
+    /** See {@link PersistentActor#storedCopies}. */
+    public @Nullable StoredCopies storedCopies() {
+        return actor.storedCopies();
     }
 
     /** Whether the journal tracks wake times and reports the actors that are due. */

@@ -5,6 +5,7 @@ import dev.casty.codec.Surroundings;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.actor.host.MarkedFeature;
+import dev.casty.runtime.storage.readmodel.StoredCopies;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,11 @@ public interface PersistentActor {
     /** Returns the path in the spelling that is the same with and without a cluster. */
     default String storedPath() {
         return path();
+    }
+
+    /** Returns the actor's data outside its state, such as logged events, or null if the storage has none. */
+    default @Nullable StoredCopies storedCopies() {
+        return null;
     }
 
     /** Returns the context for encoding and decoding refs in the state. */

@@ -10,6 +10,7 @@ import dev.casty.runtime.durable.format.EntryWriter;
 import dev.casty.runtime.durable.inspection.StateDisplay;
 import dev.casty.runtime.durable.inspection.StoredParts;
 import dev.casty.runtime.durable.inspection.StoredState;
+import dev.casty.runtime.durable.parts.LoggedEvents;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -33,6 +34,7 @@ final class StateReport {
 
     private StateReport() {}
 
+    /** May block while it reads the event log. */
     static ActorState of(String path, Stored stored, ActorAccess actors) {
         var entries = stored.entries();
         var stableName = StoredState.typeOf(entries);
@@ -64,7 +66,9 @@ final class StateReport {
                 StateDisplay.fields(state, names, sensitive),
                 history,
                 newest(state.parts().requests()).map(StateReport::describe).toList(),
-                newest(state.parts().events())
+                newest(state.parts()
+                                .events(() -> LoggedEvents.sourceOf(
+                                        path, actors.environment().storedCopies())))
                         .map(each -> new ActorState.Event(each.id(), each.simpleName()))
                         .toList(),
                 type == null

@@ -5,7 +5,9 @@ import dev.casty.journal.JournalException;
 import dev.casty.journal.tool.console.ExitStatus;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.console.UsageException;
+import dev.casty.journal.tool.location.DatabaseStates;
 import dev.casty.journal.tool.location.JournalLocation;
+import dev.casty.journal.tool.location.StatesWithEvents;
 import dev.casty.runtime.storage.journal.StateConverter;
 import dev.casty.runtime.storage.journal.StoredStates;
 import dev.casty.runtime.storage.journal.TargetJournalKind;
@@ -15,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Copies all actors from one journal, or from the journals of all nodes of a cluster, into an empty journal. Either all
@@ -75,14 +78,15 @@ public record CopyCommand(List<JournalLocation> from, JournalLocation to, Set<St
     private int copy(List<StoredStates> sources, PrintStream out) throws IOException {
         var kind = targetKind(sources);
         var requests = new RequestCopier(sources, to, kind);
-        var converter = converter(requests.states(), kind);
+        var states = withLoggedEvents(requests.states(), sources);
+        var converter = converter(states, kind);
         if (options.contains(DRY_RUN)) {
-            var totals = new StateCopier(to).run(requests.states(), converter, state -> {});
+            var totals = new StateCopier(to).run(states, converter, state -> {});
             printSummary("would copy", totals, out);
         } else {
             try (var target = to.target()) {
                 var copier = new StateCopier(to);
-                var totals = copier.run(requests.states(), converter, target::put);
+                var totals = copier.run(states, converter, target::put);
                 requireConfirmed(converter.warnings(), "Specify the journals of all nodes");
                 requireConfirmed(requests.warnings(), "Wait until they have expired, copy into tables of version 4");
                 copier.verify(target);
@@ -101,6 +105,16 @@ public record CopyCommand(List<JournalLocation> from, JournalLocation to, Set<St
         return options.contains(ALONE) || !isClustered && !options.contains(CLUSTER)
                 ? TargetJournalKind.SYSTEM
                 : to.isShared() ? TargetJournalKind.CLUSTER : TargetJournalKind.NODE;
+    }
+
+    /** Only the table version that has a table of requests leaves events to the log. */
+    private List<StoredStates> withLoggedEvents(List<StoredStates> states, List<StoredStates> sources) {
+        return IntStream.range(0, states.size())
+                .mapToObj(index -> sources.get(index) instanceof DatabaseStates tables
+                                && tables.reading().hasRequestTable()
+                        ? new StatesWithEvents(states.get(index), tables, to)
+                        : states.get(index))
+                .toList();
     }
 
     private StateConverter converter(List<StoredStates> sources, TargetJournalKind kind) {

@@ -61,6 +61,7 @@ public record ShowCommand(JournalLocation location, String path, boolean entries
             out.println("entry " + Text.number(key.missing()) + " is missing, so this is not its state, but the rest"
                     + " of it:");
         }
+        state.addLoggedEvents((id, limit) -> view.eventsBefore(key.key(), id, limit));
         printFields(state, out);
         if (!result.isComplete()) {
             out.println("entry " + Text.number(result.failedSequence())

@@ -9,6 +9,7 @@ import dev.casty.postgres.journal.TableSnapshot;
 import dev.casty.runtime.storage.file.offline.JournalReport.EntryReport;
 import dev.casty.runtime.storage.file.offline.JournalReport.KeyReport;
 import dev.casty.runtime.storage.file.offline.JournalReport.RecordLocation;
+import dev.casty.runtime.storage.readmodel.LogRecord;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -140,6 +141,11 @@ public final class DatabaseView implements JournalView {
         var requests = new NewestRequests(limit);
         reading.forEachRequest(key, requests);
         return requests;
+    }
+
+    @Override
+    public List<LogRecord> eventsBefore(String key, long id, int limit) {
+        return reading.eventsBefore(key, id, limit);
     }
 
     @Override

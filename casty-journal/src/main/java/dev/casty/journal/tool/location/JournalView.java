@@ -2,10 +2,12 @@ package dev.casty.journal.tool.location;
 
 import dev.casty.runtime.storage.file.offline.JournalReport.EntryReport;
 import dev.casty.runtime.storage.file.offline.JournalReport.KeyReport;
+import dev.casty.runtime.storage.readmodel.LogRecord;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.Collection;
+import java.util.List;
 
 /** A read-only view of the keys and entries of a journal, whether in a directory or in a database. */
 public interface JournalView extends Closeable {
@@ -21,6 +23,11 @@ public interface JournalView extends Closeable {
     /** Reads an actor's rows in the table of requests, which only a database can have. */
     default NewestRequests requests(String key, int limit) {
         return new NewestRequests(limit);
+    }
+
+    /** Reads a page of an actor's logged events, newest first, which only a database can have. */
+    default List<LogRecord> eventsBefore(String key, long id, int limit) {
+        return List.of();
     }
 
     /** Prints a warning if the journal is damaged, and returns the {@code ExitStatus}. */

@@ -8,18 +8,21 @@ import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.location.NewestRequests;
 import dev.casty.journal.tool.value.MessagePackFormatter;
 import dev.casty.journal.tool.value.PrintLimits;
+import dev.casty.runtime.durable.inspection.OfflineEvents;
 import dev.casty.runtime.durable.inspection.OfflineRequests;
 import dev.casty.runtime.durable.inspection.StoredParts;
 import dev.casty.runtime.durable.inspection.StoredState;
 import dev.casty.runtime.durable.signature.JoinedSignatures;
 import dev.casty.runtime.durable.signature.Signatures;
 import dev.casty.runtime.durable.tracked.RawEdits;
+import dev.casty.runtime.storage.readmodel.LogRecord;
 import io.netty.buffer.Unpooled;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** An actor's fields, reminders and deliveries, reconstructed from its journal entries for printing and export. */
@@ -46,6 +49,14 @@ public final class ActorState {
         if (requests.count() > 0 || replacesTable) {
             state.add(OfflineRequests.change(requests.rows(), replacesTable, WakeTime.NEVER)
                     .payload());
+        }
+    }
+
+    /** Adds the events of which the state has only the positions; see {@link OfflineEvents#change}. */
+    public void addLoggedEvents(BiFunction<Long, Integer, List<LogRecord>> log) {
+        var change = OfflineEvents.change(() -> state, log, WakeTime.NEVER);
+        if (change != null) {
+            state.add(change.payload());
         }
     }
 

@@ -40,15 +40,17 @@ public final class EventEmitter {
         var stored = encode(event);
         log.add(stored, type.keep(), activation::newId);
         if (isLogged()) {
-            log.addRecord(new LogRecord(
-                    0,
-                    activation.type().stableName(),
-                    LogRecord.emitterOf(activation.path),
-                    position().text(),
-                    activation.wallMillis(),
-                    stored.type(),
-                    stored.signature(),
-                    stored.bytes()));
+            log.addRecord(
+                    new LogRecord(
+                            0,
+                            activation.type().stableName(),
+                            LogRecord.emitterOf(activation.path),
+                            position().text(),
+                            activation.wallMillis(),
+                            stored.type(),
+                            stored.signature(),
+                            stored.bytes()),
+                    isLoggedForever() && excludesEarlierReleases());
         }
         activation.count(Count.EMITTED_EVENTS);
         if (activation.system.eventWatches().end(activation.path)) {
@@ -62,6 +64,18 @@ public final class EventEmitter {
     private boolean isLogged() {
         return type.logRetention() != null
                 || (copies != null && copies.isLogged(activation.type().stableName()));
+    }
+
+    /** Readers get the newest events however old they are, so a log with a retention can't serve them. */
+    private boolean isLoggedForever() {
+        var retention = type.logRetention();
+        return retention != null && retention.toMillis() == Long.MAX_VALUE;
+    }
+
+    /** Whether the storage has a format that is refused by the releases that expect all events in the state. */
+    private boolean excludesEarlierReleases() {
+        var requests = activation.host.persistence().lookups();
+        return requests != null && requests.isEnabled();
     }
 
     private void trimBacklog() {

@@ -73,7 +73,7 @@ public final class OfflineRequests {
         return parts;
     }
 
-    private static byte[] encode(Function<StateEncoder, @Nullable PartChanges> parts, long wakeMillis) {
+    static byte[] encode(Function<StateEncoder, @Nullable PartChanges> parts, long wakeMillis) {
         var encoder = new StateEncoder(Surroundings.NONE);
         var values = Objects.requireNonNull(parts.apply(encoder), "requests");
         var payload = encoder.encode(out -> {

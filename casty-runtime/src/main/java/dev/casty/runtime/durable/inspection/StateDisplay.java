@@ -58,7 +58,8 @@ public final class StateDisplay {
         var newest = StoredParts.eventsOf(window, omitted).stream()
                 .map(each -> new Value.Entry(new Value.Literal(each.id()), new Value.Literal(each.simpleName())))
                 .toList();
-        var events = new StateField(EntryWriter.EVENTS, "", new Value.Entries(newest.reversed(), omitted));
+        var events = new StateField(
+                EntryWriter.EVENTS, "", new Value.Entries(newest.reversed(), window.size() - newest.size()));
         return Stream.concat(fields.stream(), Stream.of(events)).toList();
     }
 

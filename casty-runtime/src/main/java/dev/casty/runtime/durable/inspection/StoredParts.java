@@ -8,9 +8,11 @@ import dev.casty.runtime.durable.format.EntryWriter;
 import dev.casty.runtime.durable.format.StateEncoder;
 import dev.casty.runtime.durable.parts.DeliverySequence;
 import dev.casty.runtime.durable.parts.EventWindow;
+import dev.casty.runtime.durable.parts.LoggedEvents;
 import dev.casty.runtime.durable.parts.OutboxEntry;
 import dev.casty.runtime.durable.parts.RequestTable;
 import dev.casty.runtime.durable.parts.StateParts;
+import dev.casty.runtime.durable.parts.StoredEvent;
 import dev.casty.runtime.durable.parts.StoredMessage;
 import dev.casty.runtime.durable.parts.StoredReply;
 import java.time.Duration;
@@ -20,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -184,13 +187,20 @@ public final class StoredParts {
                 .toList();
     }
 
-    /** Returns the events that are kept for readers, oldest first. */
+    /** Like {@link #events()}, with the events that only the event log has. Blocks if there are any. */
+    public List<Message> events(Supplier<LoggedEvents.Source> log) {
+        var window = decode(EntryWriter.EVENTS).events().window();
+        return eventsOf(window.hasPlaceholdersFrom(0) ? LoggedEvents.restore(window, log.get()) : window, 0);
+    }
+
+    /** Returns the events that are kept for readers, oldest first. It omits those whose position is not stored. */
     public List<Message> events() {
         return eventsOf(decode(EntryWriter.EVENTS).events().window(), 0);
     }
 
     static List<Message> eventsOf(EventWindow window, int first) {
         return IntStream.range(first, window.size())
+                .filter(index -> window.get(index).run() != StoredEvent.UNKNOWN_RUN)
                 .mapToObj(index -> Message.of(
                         window.positionAfter(index + 1).toPublic().text(),
                         window.get(index).message()))

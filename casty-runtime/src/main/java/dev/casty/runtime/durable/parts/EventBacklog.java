@@ -45,7 +45,7 @@ public final class EventBacklog {
         return events == null ? 0 : events.size();
     }
 
-    /** Returns the window from which to read after a position: this backlog if only it has the position, or the log. */
+    /** Returns the window from which to read after a position: this backlog if only it has the events, or the log. */
     public EventWindow windowFor(LogPosition after, EventWindow log) {
         if (events == null) {
             return log;
@@ -54,7 +54,7 @@ public final class EventBacklog {
         if (isInBacklog) {
             keepAfter(after);
         }
-        return isInBacklog && log.indexAfter(after) < 0 ? events : log;
+        return isInBacklog && !log.hasEventsAfter(after) ? events : log;
     }
 
     /** Drops the events that no reader has needed since the last call. Returns whether the backlog is still in use. */

@@ -1,7 +1,9 @@
 package dev.casty.runtime.durable.parts;
 
+import dev.casty.codec.CodecException;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
+import dev.casty.codec.ValueType;
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.durable.format.StateEncoder;
 import dev.casty.runtime.storage.readmodel.LogRecord;
@@ -18,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The stored elements are events, and headers that start a new {@link EventWindow}. Replaying them drops the same old
  * events as emitting them did, so no element records that.
  *
+ * <p>Where the event log keeps the events for good, the window has only placeholders for them, and {@link LoggedEvents}
+ * fetches them for a reader that is behind. Both kinds can be mixed, because releases may differ in what they log.
+ *
  * <p>The events of a deleted incarnation stay in its tombstone for a while, because readers have yet to fetch the last
  * ones. They are dropped when that time is over, or when the next incarnation begins.
  */
@@ -27,7 +32,7 @@ public final class EventLog implements StatePart {
     /** The array length of a header. */
     private static final int HEADER = 10;
 
-    /** The array length of the element that changes how many events are kept. */
+    /** The array length of the element that changes how many events are kept, and that may add placeholders. */
     private static final int KEEP = 2;
 
     /** The events that have been handed to the journal. */
@@ -45,6 +50,7 @@ public final class EventLog implements StatePart {
     private final List<StoredEvent> added = new ArrayList<>();
     private @Nullable EventWindow replacement;
     private int newKeep;
+    private boolean addsPlaceholders;
     private final List<LogRecord> addedRecords = new ArrayList<>();
 
     /** The records of completed handlers, which go into the event log with the next entry. */
@@ -91,8 +97,14 @@ public final class EventLog implements StatePart {
         added.add(new StoredEvent(run, event));
     }
 
-    /** Adds the log record of the event that was just added. */
-    public void addRecord(LogRecord record) {
+    /**
+     * Adds the log record of the event that was just added.
+     *
+     * @param replacesEvent whether the state needs only a placeholder. That takes effect if it holds for all of the
+     *     handler's events
+     */
+    public void addRecord(LogRecord record, boolean replacesEvent) {
+        addsPlaceholders = replacesEvent && (addsPlaceholders || addedRecords.isEmpty());
         addedRecords.add(record);
     }
 
@@ -118,6 +130,12 @@ public final class EventLog implements StatePart {
         var records = unlogged;
         unlogged = List.of();
         return records;
+    }
+
+    /** Takes the events of another state, with its placeholders replaced. A snapshot of this part must follow. Blocks. */
+    public void restoreFrom(EventLog other, LoggedEvents.Source source) {
+        window = LoggedEvents.restore(other.window, source);
+        expiryMillis = other.expiryMillis;
     }
 
     private Incarnation successor() {
@@ -182,12 +200,42 @@ public final class EventLog implements StatePart {
         if (length == HEADER) {
             window = new EventWindow(Incarnation.read(in), LogPosition.read(in), in.unpackInt());
             expiryMillis = in.unpackLong();
+        } else if (length == KEEP && in.nextType() == ValueType.ARRAY) {
+            loadPlaceholders(in);
         } else if (length == KEEP) {
             in.skip();
             window.describe(window.incarnation(), in.unpackInt());
         } else {
             window.add(StoredEvent.read(length, window.last(), in));
         }
+    }
+
+    private void loadPlaceholders(Unpacker in) {
+        int length = in.unpackArrayHeader();
+        int count = in.unpackInt();
+        var last = window.last();
+        if (count < 1 || length != 2 && (length != 1 || last == null)) {
+            throw new CodecException(
+                    "expected logged events, but found a count of " + count + " in " + length + " values");
+        }
+        long lastRun = length == 1 && last != null ? last.run() : in.unpackLong();
+        window.describe(window.incarnation(), in.unpackInt());
+        window.addPlaceholders(count, lastRun);
+    }
+
+    /**
+     * Writes {@code [[count, run], keep]}, without a run that the previous event has too. Earlier releases skip the first
+     * value, so they can read a copy in which a later header has replaced it.
+     */
+    private static void writePlaceholders(int count, long lastRun, @Nullable StoredEvent before, int keep, Packer out) {
+        boolean hasRun = before == null || before.run() != lastRun;
+        out.packArrayHeader(KEEP);
+        out.packArrayHeader(hasRun ? 2 : 1);
+        out.packInt(count);
+        if (hasRun) {
+            out.packLong(lastRun);
+        }
+        out.packInt(keep);
     }
 
     @Override
@@ -197,7 +245,7 @@ public final class EventLog implements StatePart {
             return null;
         }
         return encoder.encode(out -> {
-            out.packArrayHeader(added.size() + (next != null || newKeep > 0 ? 1 : 0));
+            out.packArrayHeader((addsPlaceholders ? 1 : added.size()) + (next != null || newKeep > 0 ? 1 : 0));
             if (next != null) {
                 writeHeader(next, WakeTime.NEVER, out);
             } else if (newKeep > 0) {
@@ -205,7 +253,13 @@ public final class EventLog implements StatePart {
                 out.packString("keep");
                 out.packInt(newKeep);
             }
-            StoredEvent.writeAll(added, next == null ? window.last() : null, out);
+            var before = next == null ? window.last() : null;
+            if (addsPlaceholders) {
+                int keep = next != null ? next.keep() : newKeep > 0 ? newKeep : window.keep();
+                writePlaceholders(added.size(), run, before, keep, out);
+            } else {
+                StoredEvent.writeAll(added, before, out);
+            }
         });
     }
 
@@ -226,7 +280,11 @@ public final class EventLog implements StatePart {
         }
         for (var event : added) {
             backlog.add(event, window);
-            window.add(event);
+            if (addsPlaceholders) {
+                window.addPlaceholder(event.run());
+            } else {
+                window.add(event);
+            }
         }
         if (!addedRecords.isEmpty()) {
             unlogged = Stream.concat(unlogged.stream(), addedRecords.stream()).toList();
@@ -248,6 +306,7 @@ public final class EventLog implements StatePart {
         added.clear();
         replacement = null;
         newKeep = 0;
+        addsPlaceholders = false;
     }
 
     @Override
@@ -256,10 +315,37 @@ public final class EventLog implements StatePart {
             return null;
         }
         return encoder.encode(out -> {
-            out.packArrayHeader(1 + window.size());
+            int elements = 1;
+            for (int index = 0; index < window.size(); index++) {
+                elements += endsElement(index) ? 1 : 0;
+            }
+            out.packArrayHeader(elements);
             writeHeader(window, expiryMillis, out);
-            StoredEvent.writeAll(window.slice(0, Integer.MAX_VALUE), null, out);
+            writeEvents(out);
         });
+    }
+
+    /** Consecutive placeholders form one element. */
+    private boolean endsElement(int index) {
+        return index + 1 == window.size()
+                || !window.get(index).isPlaceholder()
+                || !window.get(index + 1).isPlaceholder();
+    }
+
+    private void writeEvents(Packer out) {
+        int written = 0;
+        for (int index = 0; index < window.size(); index++) {
+            if (endsElement(index)) {
+                var event = window.get(index);
+                var before = written == 0 ? null : window.get(written - 1);
+                if (event.isPlaceholder()) {
+                    writePlaceholders(index + 1 - written, event.run(), before, window.keep(), out);
+                } else {
+                    event.write(before, out);
+                }
+                written = index + 1;
+            }
+        }
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.casty.runtime.durable.parts;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EventWindow {
     /** Leaves room for the actor's fields in a snapshot, which replicas limit to 4 MiB by default. */
-    private static final int MAX_BYTES = 1 << 20;
+    static final int MAX_BYTES = 1 << 20;
 
     private final List<@Nullable StoredEvent> events = new ArrayList<>();
 
@@ -113,6 +114,44 @@ public final class EventWindow {
         while (size() > 1 && (size() > keep || bytes > maxBytes)) {
             dropOldest();
         }
+    }
+
+    /** Adds placeholders, of which the last one has the given run. */
+    void addPlaceholders(int count, long run) {
+        var unknown = StoredEvent.placeholder(StoredEvent.UNKNOWN_RUN);
+        int skipped = Math.max(0, count - maxBytes / unknown.size() - 1); // they would be dropped at once
+        if (skipped > 0) {
+            dropUpTo(Long.MAX_VALUE);
+            baseNumber += skipped;
+        }
+        for (int index = skipped + 1; index < count; index++) {
+            add(unknown);
+        }
+        addPlaceholder(run);
+    }
+
+    /** Consecutive placeholders of a run share one object. */
+    void addPlaceholder(long run) {
+        var last = last();
+        add(last != null && last.isPlaceholder() && last.run() == run ? last : StoredEvent.placeholder(run));
+    }
+
+    /** Whether only the event log has some of the events from an index on. */
+    public boolean hasPlaceholdersFrom(int index) {
+        return IntStream.range(index, size()).anyMatch(each -> get(each).isPlaceholder());
+    }
+
+    /** Whether this window has all events that follow a position. */
+    boolean hasEventsAfter(LogPosition position) {
+        int index = indexAfter(position);
+        return index >= 0 && !hasPlaceholdersFrom(index);
+    }
+
+    public EventWindow copy() {
+        var copy = new EventWindow(incarnation, new LogPosition(incarnation.id(), baseRun, baseNumber), keep, maxBytes);
+        copy.events.addAll(events.subList(first, events.size()));
+        copy.bytes = bytes;
+        return copy;
     }
 
     /** Drops the events whose number is at most this one. */

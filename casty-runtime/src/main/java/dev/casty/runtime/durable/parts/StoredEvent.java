@@ -7,7 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An encoded event. Its number follows from its place in an {@link EventWindow}.
+ * An encoded event, or a placeholder for one that only the event log has. Its number follows from its place in an
+ * {@link EventWindow}.
  *
  * @param run see {@link LogPosition#run}
  */
@@ -18,8 +19,25 @@ public record StoredEvent(long run, StoredMessage message) {
     private static final int FULL = 4;
     private static final int OVERHEAD_BYTES = 20;
 
-    /** Returns an upper estimate of the encoded size. */
+    /** Of consecutive placeholders, a state stores only the last one's run. Real runs are odd. */
+    public static final long UNKNOWN_RUN = 0;
+
+    private static final StoredMessage LOGGED = new StoredMessage("(in the event log)", "", new byte[0]);
+
+    static StoredEvent placeholder(long run) {
+        return new StoredEvent(run, LOGGED);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // no decoded message is this instance
+    public boolean isPlaceholder() {
+        return message == LOGGED;
+    }
+
+    /** Returns an upper estimate of the encoded size. A placeholder is smaller than any event. */
     public int size() {
+        if (isPlaceholder()) {
+            return OVERHEAD_BYTES;
+        }
         return message.bytes().length
                 + message.type().length()
                 + message.signature().length()
@@ -30,17 +48,21 @@ public record StoredEvent(long run, StoredMessage message) {
     public static void writeAll(List<StoredEvent> events, @Nullable StoredEvent before, Packer out) {
         var previous = before;
         for (var event : events) {
-            if (previous != null && event.continues(previous)) {
-                out.packArrayHeader(SHORT);
-            } else {
-                out.packArrayHeader(FULL);
-                out.packLong(event.run);
-                out.packString(event.message.type());
-                out.packString(event.message.signature());
-            }
-            out.packBinary(event.message.bytes());
+            event.write(previous, out);
             previous = event;
         }
+    }
+
+    void write(@Nullable StoredEvent previous, Packer out) {
+        if (previous != null && continues(previous)) {
+            out.packArrayHeader(SHORT);
+        } else {
+            out.packArrayHeader(FULL);
+            out.packLong(run);
+            out.packString(message.type());
+            out.packString(message.signature());
+        }
+        out.packBinary(message.bytes());
     }
 
     private boolean continues(StoredEvent previous) {
@@ -53,7 +75,7 @@ public record StoredEvent(long run, StoredMessage message) {
     public static StoredEvent read(int length, @Nullable StoredEvent previous, Unpacker in) {
         if (length == FULL) {
             return new StoredEvent(in.unpackLong(), StoredMessage.read(in));
-        } else if (length != SHORT || previous == null) {
+        } else if (length != SHORT || previous == null || previous.isPlaceholder()) {
             throw new CodecException("expected an event, but found an array of " + length + " values");
         }
         var like = previous.message;

@@ -1,10 +1,12 @@
 package dev.casty.runtime.durable.effects.stream;
 
 import dev.casty.runtime.durable.parts.EventLog;
+import dev.casty.runtime.durable.parts.EventWindow;
 import dev.casty.runtime.durable.parts.Incarnation;
 import dev.casty.runtime.durable.parts.LogPosition;
 import dev.casty.runtime.durable.parts.StoredEvent;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The reply to a read: some consecutive events, and the extent of all that the actor has.
@@ -27,13 +29,26 @@ record EventPage(
         boolean isLocal) {
     private static final int MAX_BYTES = 32 << 10;
 
-    static EventPage of(EventLog log, LogPosition after, EventRequest.Wait renewal) {
+    /** Returns null if the page has to be read from the event log. */
+    static @Nullable EventPage of(EventLog log, LogPosition after, EventRequest.Wait renewal) {
         var stored = log.window();
         var source = log.backlog().windowFor(after, stored);
+        return source.hasPlaceholdersFrom(Math.max(0, source.indexAfter(after)))
+                ? null
+                : of(stored, source, after, keepOf(log), renewal);
+    }
+
+    static int keepOf(EventLog log) {
+        return Math.max(log.window().keep(), log.backlog().size());
+    }
+
+    /** Returns the page from {@code source}, which is either the stored window or the backlog. */
+    static EventPage of(
+            EventWindow stored, EventWindow source, LogPosition after, int keep, EventRequest.Wait renewal) {
         int index = Math.max(0, source.indexAfter(after));
         return new EventPage(
                 stored.incarnation(),
-                Math.max(stored.keep(), log.backlog().size()),
+                keep,
                 source.positionAfter(index),
                 source.slice(index, MAX_BYTES),
                 stored.base(),

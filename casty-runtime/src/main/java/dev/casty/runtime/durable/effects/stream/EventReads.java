@@ -33,7 +33,21 @@ public final class EventReads {
         } else {
             var parts = persistence.state().partsIfAny();
             var log = (parts != null && parts.hasEvents() ? parts : new StateParts()).events();
-            persistence.effects().whenDurable(ask.replyEffect(EventPage.of(log, read.after(), watches.open(path))));
+            var renewal = watches.open(path);
+            var page = EventPage.of(log, read.after(), renewal);
+            persistence
+                    .effects()
+                    .whenDurable(
+                            page != null
+                                    ? ask.replyEffect(page)
+                                    : new LogRead(
+                                            ask,
+                                            read.after(),
+                                            log.window().copy(),
+                                            EventPage.keepOf(log),
+                                            renewal,
+                                            persistence.storedCopies(),
+                                            watches.callbacks()));
         }
     }
 }

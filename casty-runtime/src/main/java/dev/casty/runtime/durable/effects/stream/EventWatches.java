@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +65,11 @@ public final class EventWatches implements ActorEndpoint {
             scheduleSweep();
         }
         return watch.request;
+    }
+
+    /** Returns the executor for answers that may block. */
+    Executor callbacks() {
+        return platform.callbacks();
     }
 
     private @Nullable Object ownership(String path) {

@@ -1,0 +1,67 @@
+package dev.casty.journal.tool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.casty.ActorSystem;
+import dev.casty.annotation.Actor;
+import dev.casty.annotation.Durable;
+import dev.casty.annotation.Emits;
+import dev.casty.annotation.EventLog;
+import dev.casty.annotation.On;
+import dev.casty.annotation.Prefix;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands find the events of which a state has only the positions. */
+class LoggedEventsTest {
+    @Actor
+    @Durable
+    @Emits(value = Diary.Note.class, keep = 2)
+    @EventLog
+    @Prefix("Diary")
+    static final class Diary {
+        record Note(String text) {}
+
+        int notes;
+
+        @On
+        int write(Note note, DiaryContext ctx) {
+            ctx.emit(note);
+            return ++notes;
+        }
+    }
+
+    @TempDir
+    Path directory;
+
+    private String run(String... args) {
+        var run = Run.of(directory, args);
+        assertThat(run.status()).as(run.err()).isZero();
+        return run.out();
+    }
+
+    private String eventsIn(String journal) {
+        var shown = run("show", journal, "/diary");
+        return shown.substring(shown.indexOf("events:"));
+    }
+
+    @Test
+    void aCopyHasTheEventsThatAreKeptForReaders() {
+        var url = TestServer.url();
+        var builder = ActorSystem.builder().askTimeout(Duration.ofSeconds(30));
+        try (var system = builder.journal(TestServer.journal(url)).build()) {
+            var diary = system.actor("diary", DiaryRef.spec());
+            diary.ask(new Diary.Note("Monday"));
+            diary.ask(new Diary.Note("Tuesday"));
+            diary.ask(new Diary.Note("Wednesday"));
+        }
+        var files = directory.resolve("files").toString();
+
+        run("copy", url, files);
+
+        assertThat(eventsIn(url)).contains("Tuesday", "Wednesday").doesNotContain("Monday");
+        assertThat(eventsIn(files)).isEqualTo(eventsIn(url));
+    }
+}
