@@ -19,8 +19,8 @@ final class Residency extends Resident {
     private static final long DEFAULT_IDLE_NANOS = TimeUnit.MINUTES.toNanos(10);
 
     // The measured sizes of the runtime's objects for one actor; see docs/decisions/memory-budget.md.
-    private static final int ACTOR_BYTES = 1_700;
-    private static final int EFFECTS_BYTES = 1_800;
+    private static final int ACTOR_BYTES = 1_800;
+    private static final int EFFECTS_BYTES = 2_200;
 
     /** The size is reported again when it has changed by this fraction. */
     private static final int TOLERANCE = 8;

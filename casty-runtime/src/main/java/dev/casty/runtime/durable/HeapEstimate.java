@@ -21,8 +21,10 @@ final class HeapEstimate {
     /** A map of up to this many entries is taken for a record, whose keys are not objects. */
     private static final int MAX_COMPONENTS = 15;
 
-    /** The density that is assumed until a snapshot has been seen. */
+    /** The density that is assumed until a snapshot of a useful size has been seen. */
     private static final int TYPICAL_EXPANSION = 4;
+
+    private static final int MIN_SAMPLE_BYTES = 128;
 
     private long snapshotBytes;
     private double expansion = TYPICAL_EXPANSION;
@@ -42,7 +44,7 @@ final class HeapEstimate {
         for (var in = new Unpacker(Unpooled.wrappedBuffer(payload)); in.hasRemaining(); ) {
             snapshotBytes += weigh(in, true);
         }
-        expansion = (double) snapshotBytes / Math.max(1, payload.length);
+        expansion = payload.length < MIN_SAMPLE_BYTES ? TYPICAL_EXPANSION : (double) snapshotBytes / payload.length;
         changeBytes = 0;
     }
 

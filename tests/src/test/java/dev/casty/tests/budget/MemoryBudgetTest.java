@@ -258,6 +258,24 @@ class MemoryBudgetTest {
         });
     }
 
+    /** The snapshot is encoded in the background, and is still unfinished when the actor is evicted. */
+    @Test
+    void anEvictedActorIsNotReactivatedByItsOwnWrites() {
+        for (int seed = 0; seed < 5; seed++) {
+            Simulation.run(seed, new MemoryJournal(), simulation -> {
+                var system = simulation.memoryBudget(1).system();
+                var residents = residentsOf(system);
+
+                for (int round = 1; round <= 5; round++) {
+                    DocumentRef.of(system, 0).send(new Document.Count(round * 4_000));
+                    simulation.runUntilIdle();
+                }
+
+                assertThat(residents.started).hasSize(5);
+            });
+        }
+    }
+
     @Test
     void healthNamesTheClassesThatFillTheBudgetUntilTheyCanLeave() {
         simulate(simulation -> {
