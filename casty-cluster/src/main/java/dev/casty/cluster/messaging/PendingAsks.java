@@ -90,11 +90,17 @@ public final class PendingAsks {
         return lastNumber.get();
     }
 
-    /** Returns whether all asks up to and including this id have completed, except those of event readers. */
+    /** Returns whether all asks up to and including this id have completed, except those that are held on purpose. */
     public boolean isAnswered(long last) {
         var waits = new boolean[1];
-        newest.forEach(each -> waits[0] |= each.number <= last && !(each.ask.message() instanceof EventRequest));
+        newest.forEach(each -> waits[0] |= each.number <= last && !isHeld(each.ask));
         return !waits[0];
+    }
+
+    /** An event reader waits for the next event, and a closing for the receiver's next entry. Both are repeated if lost. */
+    private static boolean isHeld(PendingAsk ask) {
+        var delivery = ask.delivery();
+        return ask.message() instanceof EventRequest || delivery != null && delivery.mayWait();
     }
 
     /** Adds an ask and returns its id. */

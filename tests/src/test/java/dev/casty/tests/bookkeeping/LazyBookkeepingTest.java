@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.journal.Entry;
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.durable.parts.StateParts;
+import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.Simulation;
 import java.util.HashMap;
 import java.util.SplittableRandom;
@@ -175,6 +176,23 @@ class LazyBookkeepingTest {
             assertThat(journal.reads).doesNotHaveDuplicates();
             payer.ask(new Wallet.Pay(1));
             assertThat(journal.reads).as("it was passivated").last().isEqualTo("/payer");
+        });
+    }
+
+    @Test
+    void aLeavingNodeDoesNotWaitForClosingsThatReceiversHoldBack() {
+        ClusterSimulation.runWithSharedJournal(1, 2, cluster -> {
+            cluster.advance(ofSeconds(10));
+            for (int payer = 0; payer < 20; payer++) {
+                WalletRef.of(cluster.node(0), payer).ask(new Wallet.Pay(100 + payer));
+                cluster.advance(ofMillis(30));
+                WalletRef.of(cluster.node(0), payer).ask(new Wallet.Change(1));
+            }
+            var before = cluster.now();
+
+            cluster.leave(1);
+
+            assertThat(cluster.now().minus(before)).isLessThan(ofSeconds(4));
         });
     }
 

@@ -50,9 +50,9 @@ public record DeliveryPosition(
                 sequence, 0, (mayWait ? MAY_WAIT : 0) | (mayHaveCopies ? 0 : NO_COPIES), generation);
     }
 
-    /** Whether a request to close the sequence may wait for the receiver's next journal entry. */
+    /** Whether this is a request to close the sequence that may wait for the receiver's next journal entry. */
     public boolean mayWait() {
-        return (previous & MAY_WAIT) != 0;
+        return number == 0 && (previous & MAY_WAIT) != 0;
     }
 
     /**
