@@ -37,6 +37,12 @@ final class MemoryRequests {
                 .computeIfPresent(id, (any, row) -> row.expiresMillis() <= expiredUpToMillis ? null : row));
     }
 
+    private synchronized List<RequestRow> unexpired(String actor, long expiredUpToMillis) {
+        return rowsOf(actor).values().stream()
+                .filter(each -> each.expiresMillis() > expiredUpToMillis)
+                .toList();
+    }
+
     private synchronized void erase(String actor) {
         rowsOf(actor).replaceAll((id, row) -> row.erased());
     }
@@ -55,6 +61,11 @@ final class MemoryRequests {
             public CompletableFuture<Optional<RequestRow>> find(String actor, String id) {
                 return CompletableFuture.completedFuture(
                         MemoryRequests.this.find(actor, id, expiredUpToMillis.getAsLong()));
+            }
+
+            @Override
+            public List<RequestRow> sample(String actor) {
+                return unexpired(actor, expiredUpToMillis.getAsLong());
             }
 
             @Override

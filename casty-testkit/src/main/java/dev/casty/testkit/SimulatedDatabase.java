@@ -278,6 +278,12 @@ final class SimulatedDatabase {
                 }
 
                 @Override
+                public List<RequestRow> sample(String actor) {
+                    requireReachable();
+                    return store.sample(actor);
+                }
+
+                @Override
                 public void erase(String actor) {
                     requireReachable();
                     store.erase(actor);

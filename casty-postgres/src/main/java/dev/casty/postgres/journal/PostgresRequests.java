@@ -12,6 +12,7 @@ import dev.casty.postgres.journal.request.RequestPages.Range;
 import dev.casty.runtime.storage.request.RequestRow;
 import dev.casty.runtime.storage.request.RequestStore;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -43,18 +44,31 @@ final class PostgresRequests implements RequestStore {
         return query.result();
     }
 
+    @Override
+    public List<RequestRow> sample(String actor) {
+        return await(new Query<>(context) {
+            @Override
+            public List<RequestRow> execute(DatabaseConnection connection) throws SQLException {
+                return TableFormat.hasRequestTable(connection) ? RequestPages.firstPage(connection, actor) : List.of();
+            }
+        });
+    }
+
     /** Also erases the rows of all entries that were appended before this call. */
     @Override
     public void erase(String actor) {
         var rest = Optional.of(Range.of(actor));
         while (rest.isPresent()) {
-            var page = new ErasePage(actor, rest.orElseThrow(), context);
-            writer.read(page);
-            try {
-                rest = page.result().join();
-            } catch (CompletionException e) {
-                throw e.getCause() instanceof JournalException known ? known : e;
-            }
+            rest = await(new ErasePage(actor, rest.orElseThrow(), context));
+        }
+    }
+
+    private <T> T await(Query<T> query) {
+        writer.read(query);
+        try {
+            return query.result().join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof JournalException known ? known : e;
         }
     }
 

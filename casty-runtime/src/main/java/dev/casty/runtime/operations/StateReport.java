@@ -34,7 +34,7 @@ final class StateReport {
 
     private StateReport() {}
 
-    /** May block while it reads the event log. */
+    /** May block while it reads the event log and the table of requests. */
     static ActorState of(String path, Stored stored, ActorAccess actors) {
         var entries = stored.entries();
         var stableName = StoredState.typeOf(entries);
@@ -65,7 +65,9 @@ final class StateReport {
                 state.isTombstone(),
                 StateDisplay.fields(state, names, sensitive),
                 history,
-                newest(state.parts().requests()).map(StateReport::describe).toList(),
+                newest(requestsOf(path, state, actors))
+                        .map(StateReport::describe)
+                        .toList(),
                 newest(state.parts()
                                 .events(() -> LoggedEvents.sourceOf(
                                         path, actors.environment().storedCopies())))
@@ -74,6 +76,17 @@ final class StateReport {
                 type == null
                         ? actors.classes().problem(stableName)
                         : actors.changes().whyStranded(path));
+    }
+
+    private static List<StoredParts.Request> requestsOf(String path, StoredState state, ActorAccess actors) {
+        var environment = actors.environment();
+        var store = environment.requestStore();
+        return state
+                .parts()
+                .requests(() -> store == null ? List.of() : store.sample(environment.storedPath(path)))
+                .stream()
+                .filter(each -> !each.isSkipped())
+                .toList();
     }
 
     private static boolean isField(String name, StoredState state) {

@@ -4,6 +4,7 @@ import dev.casty.journal.WakeTime;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.runtime.storage.request.RequestRow;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -130,6 +131,14 @@ public final class RequestPages {
     public static Optional<String> anyActor(DatabaseConnection connection) throws SQLException {
         return connection.query("SELECT actor FROM {request} ORDER BY hash LIMIT 1", row -> row.getString(1)).stream()
                 .findFirst();
+    }
+
+    /** Returns the first page of an actor's rows. */
+    public static List<RequestRow> firstPage(DatabaseConnection connection, String storedPath) throws SQLException {
+        var range = Range.of(storedPath);
+        return connection.query(READ, RequestColumns::read, range.after(), range.last()).stream()
+                .filter(each -> each.actor().equals(RequestKey.actorOf(storedPath)))
+                .toList();
     }
 
     /** Visits the rows of all actors. Those of one actor are adjacent, unless the hashes of two actors collide. */

@@ -10,14 +10,17 @@ import dev.casty.runtime.durable.parts.DeliverySequence;
 import dev.casty.runtime.durable.parts.EventWindow;
 import dev.casty.runtime.durable.parts.LoggedEvents;
 import dev.casty.runtime.durable.parts.OutboxEntry;
+import dev.casty.runtime.durable.parts.RequestRows;
 import dev.casty.runtime.durable.parts.RequestTable;
 import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.durable.parts.StoredEvent;
 import dev.casty.runtime.durable.parts.StoredMessage;
 import dev.casty.runtime.durable.parts.StoredReply;
+import dev.casty.runtime.storage.request.RequestRow;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -219,7 +222,17 @@ public final class StoredParts {
 
     /** Returns the requests that the actor remembers, oldest first. */
     public List<Request> requests() {
-        return decode(EntryWriter.REQUESTS).requests().all().stream()
+        return requests(List::of);
+    }
+
+    /** Returns the requests in the state, followed by the rows from the table of requests if the state has any there. */
+    public List<Request> requests(Supplier<List<RequestRow>> rows) {
+        var table = decode(EntryWriter.REQUESTS).requests();
+        var fromRows = (table.hasRows() ? rows.get() : List.<RequestRow>of())
+                .stream()
+                        .sorted(Comparator.comparingLong(RequestRow::expiresMillis))
+                        .map(RequestRows::toRequest);
+        return Stream.concat(table.all().stream(), fromRows)
                 .map(each -> new Request(
                         each.key(),
                         each.prefix().replace(":", ""),

@@ -1,5 +1,6 @@
 package dev.casty.runtime.storage.request;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
@@ -25,6 +26,9 @@ public interface RequestStore {
      * JournalException} if the journal can't be read.
      */
     CompletableFuture<Optional<RequestRow>> find(String actor, String id);
+
+    /** Returns an actor's rows for display, in any order. Of a large number, it returns a sample. Blocks. */
+    List<RequestRow> sample(String actor);
 
     /** Replaces all rows of an actor by their {@linkplain RequestRow#erased erased} form. Blocks. */
     void erase(String actor);
