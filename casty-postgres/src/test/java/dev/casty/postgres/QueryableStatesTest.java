@@ -308,6 +308,6 @@ class QueryableStatesTest {
             Ledger.append(open, "/a", 1, Kind.CHANGE, "one").join();
         }
         assertThat(query("SELECT key FROM $")).isEmpty();
-        assertThatThrownBy(() -> journal.script(99)).hasMessage("version must be from 0 to 3, but was 99");
+        assertThatThrownBy(() -> journal.script(99)).hasMessage("version must be from 0 to 4, but was 99");
     }
 }
