@@ -26,6 +26,9 @@ final class HeapEstimate {
 
     private static final int MIN_SAMPLE_BYTES = 128;
 
+    private static final int MAX_UNWEIGHED_BYTES = 1_700;
+
+    private boolean isWeighed;
     private long snapshotBytes;
     private double expansion = TYPICAL_EXPANSION;
     private long changeBytes;
@@ -40,12 +43,18 @@ final class HeapEstimate {
     }
 
     void onSnapshot(byte[] payload) {
+        changeBytes = 0;
+        // A small state may be written as a snapshot with each change, and hardly affects the actor's size.
+        if (payload.length < MAX_UNWEIGHED_BYTES && isWeighed) {
+            snapshotBytes = (long) (payload.length * expansion);
+            return;
+        }
+        isWeighed = payload.length >= MIN_SAMPLE_BYTES;
         snapshotBytes = payload.length; // the encoded copy that detects changes
         for (var in = new Unpacker(Unpooled.wrappedBuffer(payload)); in.hasRemaining(); ) {
             snapshotBytes += weigh(in, true);
         }
         expansion = payload.length < MIN_SAMPLE_BYTES ? TYPICAL_EXPANSION : (double) snapshotBytes / payload.length;
-        changeBytes = 0;
     }
 
     void onChange(int bytes) {

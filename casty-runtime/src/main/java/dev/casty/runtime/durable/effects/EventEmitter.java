@@ -45,7 +45,7 @@ public final class EventEmitter {
                             0,
                             activation.type().stableName(),
                             LogRecord.emitterOf(activation.path),
-                            position().text(),
+                            log.position().text(),
                             activation.wallMillis(),
                             stored.type(),
                             stored.signature(),

@@ -70,8 +70,12 @@ final class StateSnapshots<A> {
 
     /** Whether the class was compiled by a version of Casty that generates signatures. */
     private boolean hasSignatures() {
-        return !type.behaviorSignature().equals(Signatures.UNKNOWN)
-                || state.fields.stream().anyMatch(each -> !each.signature().equals(Signatures.UNKNOWN));
+        for (var each : state.fields) {
+            if (!each.signature().equals(Signatures.UNKNOWN)) {
+                return true;
+            }
+        }
+        return !type.behaviorSignature().equals(Signatures.UNKNOWN);
     }
 
     private byte[] encode(@Nullable Copy[] copies, byte[] stack, @Nullable PartChanges partValues) {

@@ -261,10 +261,9 @@ public final class DeduplicationTable implements StatePart {
     /** In the order of closing, which is the order in which the marks expire after recovery. */
     @Override
     public byte @Nullable [] snapshot(StateEncoder encoder) {
-        var kept = marks.values().stream()
-                .filter(each -> each.last > 0)
-                .sorted(Comparator.comparingLong(each -> each.closedMillis))
-                .toList();
+        var kept = new ArrayList<>(marks.values());
+        kept.removeIf(each -> each.last <= 0);
+        kept.sort(Comparator.comparingLong(each -> each.closedMillis));
         return encode(kept, encoder);
     }
 

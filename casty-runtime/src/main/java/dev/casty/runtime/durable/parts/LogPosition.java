@@ -34,9 +34,14 @@ public record LogPosition(long incarnation, long run, long number) {
     }
 
     public EventPosition toPublic() {
+        return new EventPosition(text());
+    }
+
+    /** Returns {@link EventPosition#text}, without the cost of validating it. */
+    public String text() {
         return equals(START)
-                ? EventPosition.START
-                : new EventPosition(HEX.toHexDigits(incarnation) + "-" + HEX.toHexDigits(run) + "-" + number);
+                ? EventPosition.START.text()
+                : HEX.toHexDigits(incarnation) + "-" + HEX.toHexDigits(run) + "-" + number;
     }
 
     /** Writes three values. */

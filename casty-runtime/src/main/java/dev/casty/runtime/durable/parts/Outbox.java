@@ -454,9 +454,11 @@ public final class Outbox implements StatePart {
     @Override
     public byte @Nullable [] snapshot(StateEncoder encoder) {
         needsNewestMarker = needsNewestMarker && sequences.values().stream().anyMatch(DeliverySequence::needsTerms);
-        return encoder.encodeAll(sequences.values().stream()
-                .flatMap(each -> OutboxFormat.elementsOf(each).stream())
-                .toList());
+        var elements = new ArrayList<Consumer<Packer>>();
+        for (var each : sequences.values()) {
+            OutboxFormat.addElements(each, elements);
+        }
+        return encoder.encodeAll(elements);
     }
 
     @Override

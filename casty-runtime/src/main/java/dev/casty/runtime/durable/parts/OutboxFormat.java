@@ -3,7 +3,6 @@ package dev.casty.runtime.durable.parts;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.runtime.actor.delivery.QueueTicket;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -94,9 +93,8 @@ public final class OutboxFormat {
         out.packLong(sequence.id());
     }
 
-    /** Returns the elements from which a sequence can be rebuilt. */
-    static List<Consumer<Packer>> elementsOf(DeliverySequence sequence) {
-        var elements = new ArrayList<Consumer<Packer>>();
+    /** Adds the elements from which a sequence can be rebuilt. */
+    static void addElements(DeliverySequence sequence, List<Consumer<Packer>> elements) {
         elements.add(out -> writeOpened(sequence, out));
         for (var each : sequence.deadLetters) {
             elements.add(each.entry()::write);
@@ -122,6 +120,5 @@ public final class OutboxFormat {
             elements.add(out -> writeDeadLetter(dropped, "", out));
             elements.add(out -> writeDrop(dropped, out));
         }
-        return elements;
     }
 }

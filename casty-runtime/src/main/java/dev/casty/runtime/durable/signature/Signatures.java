@@ -3,6 +3,8 @@ package dev.casty.runtime.durable.signature;
 import dev.casty.codec.CodecException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Parses and compares type signatures, the short strings that record which type a value was written as. */
 public final class Signatures {
@@ -12,6 +14,12 @@ public final class Signatures {
     /** Separates a type from its {@linkplain Mark marks}. */
     static final char MARKS = '|';
 
+    /** Each snapshot and each recovery needs the ends of its class's signatures. */
+    private static final Map<String, Integer> TYPE_ENDS = new ConcurrentHashMap<>();
+
+    private static final int MAX_CACHED = 1_000;
+    private static final int MAX_CACHED_LENGTH = 2_000;
+
     private Signatures() {}
 
     /** Returns the index at which a signature's marks start, or its length if it has none. */
@@ -20,7 +28,15 @@ public final class Signatures {
         if (first < 0) {
             return signature.length();
         }
-        return first == signature.length() - 1 ? first : end(signature, 0); // a name may contain the separator
+        if (first == signature.length() - 1) {
+            return first;
+        }
+        var known = TYPE_ENDS.get(signature);
+        int end = known == null ? end(signature, 0) : known; // a name may contain the separator
+        if (known == null && signature.length() <= MAX_CACHED_LENGTH && TYPE_ENDS.size() < MAX_CACHED) {
+            TYPE_ENDS.put(signature, end);
+        }
+        return end;
     }
 
     /** Returns whether a signature records its marks, even if there are none. */

@@ -16,7 +16,12 @@ import java.util.stream.IntStream;
  */
 record SagaPlan(String saga, List<SagaStep> steps) {
     Optional<SagaStep> find(String name) {
-        return steps.stream().filter(each -> each.name().equals(name)).findFirst();
+        for (var each : steps) {
+            if (each.name().equals(name)) {
+                return Optional.of(each);
+            }
+        }
+        return Optional.empty();
     }
 
     SagaStep step(String name) {
@@ -28,11 +33,12 @@ record SagaPlan(String saga, List<SagaStep> steps) {
      * retried until a release that has the step runs it.
      */
     int indexOf(String name) {
-        return IntStream.rangeClosed(0, steps.size())
-                .filter(at -> nameAt(at).equals(name))
-                .findFirst()
-                .orElseThrow(() ->
-                        new IllegalStateException(saga + " can't continue, because this release has no step " + name));
+        for (int at = 0; at <= steps.size(); at++) {
+            if (nameAt(at).equals(name)) {
+                return at;
+            }
+        }
+        throw new IllegalStateException(saga + " can't continue, because this release has no step " + name);
     }
 
     String nameAt(int index) {
