@@ -1,6 +1,7 @@
 package dev.casty.postgres.database;
 
 import java.sql.SQLException;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -52,7 +53,8 @@ public enum TableFormat {
 
     /** Computes a statement once for each format. */
     public static Function<TableFormat, String> cache(Function<TableFormat, String> statement) {
-        return Stream.of(values()).collect(Collectors.toUnmodifiableMap(each -> each, statement))::get;
+        var statements = Stream.of(values()).collect(Collectors.toUnmodifiableMap(each -> each, statement));
+        return format -> Objects.requireNonNull(statements.get(format), "statement");
     }
 
     /** Returns the first table version with this format. */

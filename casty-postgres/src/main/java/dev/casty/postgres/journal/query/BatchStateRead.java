@@ -33,6 +33,7 @@ public final class BatchStateRead implements Piggyback {
      * The result ends with the first row that exceeds the limit, which has no payload. The offsets make the planner
      * look up each actor and its entries, even if the tables were small when it made the plan.
      */
+    @SuppressWarnings("InlineFormatString") // too long to inline
     private static final String READ = """
         SELECT place, last, sequence, pieces, snapshot, entries, CASE WHEN total <= ? THEN payload END, total > ?
         FROM (

@@ -7,6 +7,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.postgresql.util.PSQLException;
 
 /** Converts between rows of the table of requests and {@link RequestRow}. */
@@ -46,8 +47,8 @@ public final class RequestColumns {
         var actors = new String[size];
         var ids = new String[size];
         var messages = new String[size];
-        var fingerprints = new byte[size][];
-        var replies = new byte[size][];
+        var fingerprints = new byte[size] @Nullable [];
+        var replies = new byte[size] @Nullable [];
         for (int i = 0; i < size; i++) {
             var row = rows.get(i);
             var key = RequestKey.of(row.actor(), row.id());
