@@ -28,7 +28,8 @@ BEGIN
 
     IF EXISTS (SELECT FROM pg_class r, pg_class e WHERE r.oid = to_regclass(''casty_request'')
             AND e.oid = CAST(''casty_entry'' AS regclass) AND r.relnamespace = e.relnamespace) THEN
-        RAISE EXCEPTION ''the table casty_request exists already. If the restore of an older dump has left it behind, drop it'';
+        RAISE EXCEPTION ''the table % exists already. If the restore of an older dump has left it behind, drop it'',
+            ''casty_request'';
     END IF;
 
     -- One row per answered once(id) request, written in the same transaction as the change of its handler.
@@ -54,10 +55,10 @@ BEGIN
         FROM pg_class, aclexplode(coalesce(relacl, acldefault(''r'', relowner)))
         WHERE oid = CAST(''casty_entry'' AS regclass)
     LOOP
-        EXECUTE format(''GRANT %s ON casty_request TO %s'', item.privilege_type, item.name);
+        EXECUTE format(''GRANT %s ON %s TO %s'', item.privilege_type, ''casty_request'', item.name);
     END LOOP;
     BEGIN
-        EXECUTE format(''ALTER TABLE casty_request OWNER TO %s'',
+        EXECUTE format(''ALTER TABLE %s OWNER TO %s'', ''casty_request'',
             (SELECT CAST(relowner AS regrole) FROM pg_class WHERE oid = CAST(''casty_entry'' AS regclass)));
     EXCEPTION WHEN insufficient_privilege THEN
         NULL; -- That role may not create tables here. It has the grants anyway.

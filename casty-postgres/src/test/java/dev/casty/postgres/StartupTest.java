@@ -123,10 +123,10 @@ class StartupTest {
     @Test
     @Slow
     void aSchemaOfTheSearchPathMayHaveAnyName() {
-        sql.run("CREATE SCHEMA \"$-it's\"");
-        write(withSearchPath("%22$-it's%22"));
+        sql.run("CREATE SCHEMA \"$-it's%\"");
+        write(withSearchPath("%22$-it's%25%22"));
 
-        assertThat(sql.run("SELECT key FROM \"$-it's\".casty_actor")).containsExactly("/a");
+        assertThat(sql.run("SELECT key FROM \"$-it's%\".casty_actor")).containsExactly("/a");
     }
 
     @Test

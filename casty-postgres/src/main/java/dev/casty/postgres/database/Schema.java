@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -49,6 +50,9 @@ public final class Schema {
 
     /** In yet another folder, because applications may apply all files in that of {@link #TO_TAILS}. */
     private static final String TO_REQUESTS = "db/casty-version-4/casty_version_4.sql";
+
+    /** Matches a {@link #block} at the end of a file. Its comments must not contain apostrophes. */
+    private static final Pattern BLOCK = Pattern.compile("(?sm)^DO '\\n(.*)^';\\n\\z");
 
     private final Tables tables;
 
@@ -116,9 +120,27 @@ public final class Schema {
                 throw new IllegalStateException("the jar of casty-postgres lacks " + file);
             }
             var sql = new String(script.readAllBytes(), StandardCharsets.UTF_8);
-            return tables.expand(sql.replaceAll("\\bcasty_(\\w+)", "{$1}"));
+            var block = BLOCK.matcher(sql);
+            return block.find()
+                    ? withNames(sql.substring(0, block.start()))
+                            + block(withNamesInCode(block.group(1).replace("''", "'")))
+                    : withNames(sql);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private String withNames(String sql) {
+        return tables.expand(sql.replaceAll("\\bcasty_(\\w+)", "{$1}"));
+    }
+
+    /** A schema from the search path may contain an apostrophe, which must not end a string literal. */
+    private String withNamesInCode(String code) {
+        var parts = code.split("'", -1);
+        for (int at = 0; at < parts.length; at++) {
+            parts[at] =
+                    at % 2 == 0 ? withNames(parts[at]) : withNames(parts[at]).replace("'", "''");
+        }
+        return String.join("'", parts);
     }
 }
