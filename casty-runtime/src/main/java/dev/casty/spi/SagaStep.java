@@ -23,6 +23,7 @@ public final class SagaStep {
     private boolean isPointOfNoReturn;
     private boolean isRetired;
     private boolean hasRequest;
+    private boolean isTransactional;
     private String replacement = "";
     private Reach reach = Reach.EXTERNAL;
     private Reach undoReach = Reach.ACTORS;
@@ -120,6 +121,16 @@ public final class SagaStep {
     public SagaStep undoReach(Reach ways) {
         undoReach = ways;
         return this;
+    }
+
+    /** Marks a step of which the compiler has proved that it has no effect without its own commit. */
+    public SagaStep transactional() {
+        isTransactional = true;
+        return this;
+    }
+
+    public boolean isTransactional() {
+        return isTransactional;
     }
 
     /** Marks a step whose use of a service is a request with an effect, rather than a lookup. */

@@ -326,6 +326,9 @@ public final class SagaWriter {
         if (step.kind() == SagaModel.Kind.STEP) {
             all.add(".reach($T.$L)", REACH, step.effects().reach());
         }
+        if (step.effects().has(Trait.IS_TRANSPARENT)) {
+            all.add(".transactional()");
+        }
         var receivers = step.effects().receivers();
         boolean isMixed = step.effects().reach() == SagaModel.Reach.BOTH;
         // Unreadable code is usually a pure helper, and a request to a service has an idempotency key.

@@ -38,6 +38,8 @@ public record StepEffects(
         /** An attempt can end with a refusal. */
         REFUSES,
         INVOKES_ITS_UNDO,
+        /** Every method that it calls is known, so that no effect can be hidden in one. */
+        IS_TRANSPARENT,
         /** An {@code @OnResult} method of its saga changes a field. */
         RESULTS_ARE_RECORDED
     }

@@ -39,6 +39,19 @@ class SagaEntriesTest {
     }
 
     @Test
+    void aStepThatCallsAMethodOfAPersistedValueWaitsForItsStartToBeDurable() {
+        Simulation.run(1, journal, simulation -> {
+            simulation.slowDisk(ofSeconds(1), ofSeconds(1));
+            CardPaymentRef.of(simulation.system(), 1).send(new CardPayment.Card(1));
+
+            simulation.advance(ofMillis(900));
+            assertThat(CardPayment.Card.CHARGES).hasValue(0);
+            simulation.advance(ofMillis(200));
+            assertThat(CardPayment.Card.CHARGES).hasValue(1);
+        });
+    }
+
+    @Test
     void anEndedSagaClosesAllChannelsWithOneEntryAndIsNotWoken() {
         Simulation.run(1, journal, simulation -> {
             var transfer = start(simulation);

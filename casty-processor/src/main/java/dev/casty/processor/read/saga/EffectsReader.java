@@ -12,6 +12,7 @@ import dev.casty.processor.read.saga.MethodEffects.Send;
 import dev.casty.processor.read.saga.Occurrences.Count;
 import dev.casty.processor.read.source.SourceMember;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
+import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.ElementFilter;
 
 /**
@@ -38,6 +40,9 @@ public final class EffectsReader {
     private final List<VariableElement> injected;
     private final List<MethodEffects> resultHandlers;
 
+    /** The components of the records that the saga's fields hold. */
+    private final Set<String> accessors = new HashSet<>();
+
     public EffectsReader(Compilation compilation, SagaSource source, TypeElement saga) {
         this.compilation = compilation;
         this.source = source;
@@ -50,6 +55,17 @@ public final class EffectsReader {
                 .filter(each -> each.hasAnnotation("OnResult"))
                 .toList();
         resultHandlers = effects(source.calledFrom(onResult), List.of());
+        var seen = new HashSet<TypeElement>();
+        ElementFilter.fieldsIn(saga.getEnclosedElements()).forEach(each -> addAccessors(each.asType(), seen));
+    }
+
+    private void addAccessors(TypeMirror type, Set<TypeElement> seen) {
+        for (var record : compilation.classOf(type).filter(seen::add).stream().toList()) {
+            for (var each : record.getRecordComponents()) {
+                accessors.add(each.getSimpleName().toString());
+                addAccessors(each.asType(), seen);
+            }
+        }
     }
 
     /** {@code undo} is the name of the step's undo method, or an empty string. */
@@ -69,6 +85,12 @@ public final class EffectsReader {
                 traits,
                 Trait.INVOKES_ITS_UNDO,
                 code.stream().anyMatch(each -> each.name().equals(undo)));
+        // The reach takes a method of a persisted value for a pure one, which it may not be.
+        add(
+                traits,
+                Trait.IS_TRANSPARENT,
+                reach == Reach.ACTORS
+                        && !any(methods, each -> each.passesContext() || !each.callsOnlyKnownMethods(accessors)));
         // The calls that an @OnResult method makes belong to the step too.
         boolean isComplete = !any(methods, each -> each.emits() || each.passesContext())
                 && !(traits.contains(Trait.CALLS) && any(resultHandlers, MethodEffects::usesActors));

@@ -129,6 +129,23 @@ final class MethodEffects {
                         isContext(at) ? body.is(at + 1, ".", "::") && body.is(at + 2, IMMEDIATE) : leavesSaga(at));
     }
 
+    /** Returns whether it calls only its own class's methods, those that address and message actors, and accessors. */
+    boolean callsOnlyKnownMethods(Set<String> accessors) {
+        return words().filter(at -> body.is(at + 1, "(") || body.is(at - 1, "::"))
+                .allMatch(at -> {
+                    if (SourceVersion.isKeyword(body.at(at))
+                            || Character.isUpperCase(body.at(at).charAt(0))) {
+                        return true; // a statement or a constructor
+                    } else if (SagaSource.isOwnCall(body, at)) {
+                        return source.hasMethod(body.at(at));
+                    }
+                    return isContext(at - 2)
+                            || body.is(at, "of") && body.at(at - 2).endsWith("Ref")
+                            || body.is(at, "send") && isDelivery(at - 2)
+                            || accessors.contains(body.at(at)) && body.is(at + 2, ")");
+                });
+    }
+
     boolean isService(int at) {
         return startsName(at) && services.contains(body.at(at))
                 || field(at)

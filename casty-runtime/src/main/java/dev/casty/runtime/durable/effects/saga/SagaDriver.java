@@ -228,7 +228,7 @@ final class SagaDriver<R extends @Nullable Object> {
         if (trigger != null) {
             boolean isImmediate = session.activation.type().limit(trigger) == null;
             session.unattempted = isImmediate && state().work().effect() == Effect.NONE ? step.name() : "";
-            if (isImmediate && !step.reach().isExternal()) {
+            if (isImmediate && step.isTransactional()) {
                 // The step has no effect without its own commit, so it needn't wait for this one.
                 session.sender
                         .get()
