@@ -128,7 +128,9 @@ final class Residency extends Resident {
     /** A dormant cell stops by itself. An actor that is still due would be woken again at once, and so on forever. */
     private boolean mayLeave() {
         var passivation = cell.cold().passivation;
+        var effects = cell.cold().effects;
         return passivation != null
+                && (effects == null || !effects.owesReplyFromMemory())
                 && (wasDue ? !isDue(cell, persistence) : passivation.idleNanos() <= DEFAULT_IDLE_NANOS)
                 && cell.instanceIfAny() != null;
     }

@@ -1,5 +1,6 @@
 package dev.casty.tests.budget;
 
+import dev.casty.ReplyTo;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.Keyed;
@@ -31,6 +32,11 @@ final class Document {
     record Unlock() {}
 
     record AwaitReview() {}
+
+    record Sign() {}
+
+    /** Completes when a signature has been approved outside the actor system. */
+    static final CompletableFuture<Boolean> APPROVAL = new CompletableFuture<>();
 
     record ReadAtStart(int number) {}
 
@@ -85,6 +91,11 @@ final class Document {
     @On
     CompletionStage<Boolean> awaitReview(AwaitReview query) {
         return new CompletableFuture<>();
+    }
+
+    @On
+    void sign(Sign order, ReplyTo<Boolean> replyTo) {
+        var unused = APPROVAL.thenAccept(replyTo::send);
     }
 
     @On

@@ -328,4 +328,21 @@ class MemoryBudgetTest {
                 .isThrownBy(() -> ActorSystem.builder().memoryBudget(0))
                 .withMessage("memoryBudget must be positive, but was 0");
     }
+
+    @Test
+    void anActorWhoseCallbackOwesAReplyStaysUntilItHasReplied() {
+        simulate(simulation -> {
+            var system = simulation.system();
+            var residents = residentsOf(system);
+            var document = DocumentRef.of(system, 1_000);
+            var timedOut = document.once("a").askAsync(new Document.Sign(), Duration.ofSeconds(1));
+            simulation.advance(Duration.ofSeconds(20));
+            write(system, 0, 3 * FITTING);
+            Document.APPROVAL.complete(true);
+
+            assertThat(timedOut).isCompletedExceptionally();
+            assertThat(document.once("a").ask(new Document.Sign())).isTrue();
+            assertThat(residents.started).containsOnlyOnce(document.path());
+        });
+    }
 }

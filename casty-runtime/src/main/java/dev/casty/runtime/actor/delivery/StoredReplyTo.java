@@ -19,6 +19,8 @@ public final class StoredReplyTo implements ReplyTo<Object> {
     private final long stamp;
     private final @Nullable Owner origin;
 
+    private volatile boolean wasWritten;
+
     /** Stores the replies of an actor. */
     public interface Owner {
         /** Answers a pending request, with the failure unless that is null. */
@@ -52,6 +54,12 @@ public final class StoredReplyTo implements ReplyTo<Object> {
         out.packMapHeader(1);
         out.packString(key);
         out.packLong(stamp);
+        wasWritten = true;
+    }
+
+    /** Whether this handle has been serialized, so that the reply presumably doesn't depend on this activation. */
+    public boolean wasWritten() {
+        return wasWritten;
     }
 
     public String key() {

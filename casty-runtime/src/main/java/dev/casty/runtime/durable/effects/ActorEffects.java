@@ -92,6 +92,11 @@ public final class ActorEffects {
         }
     }
 
+    /** Whether a reply depends on this activation. That prevents an eviction, but doesn't extend the idle time. */
+    public boolean owesReplyFromMemory() {
+        return requests != null && requests.owesReplyFromMemory();
+    }
+
     /** Whether no call needs this activation, as its caller or as its receiver. */
     public boolean hasIdleCalls() {
         return (sender == null || sender.hasIdleCalls()) && !activation.parts.hasUnannouncedReplies();

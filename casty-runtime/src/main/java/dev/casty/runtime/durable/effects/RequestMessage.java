@@ -149,7 +149,9 @@ public final class RequestMessage extends EffectMessage {
                                 + activation.host.persistence().lastChange())
                         << 2
                 | flag;
-        return new StoredReplyTo(key, stamp, receiver::answerFromAnyThread);
+        var handle = new StoredReplyTo(key, stamp, receiver::answerFromAnyThread);
+        receiver.handedOut(handle);
+        return handle;
     }
 
     /** Replies when a stage completes. Its failure refuses a call only if the handler's policy excludes a retry. */

@@ -22,6 +22,8 @@ import dev.casty.runtime.durable.parts.Fingerprint;
 import dev.casty.runtime.durable.parts.RequestTable;
 import dev.casty.runtime.durable.parts.RequestTable.Request;
 import dev.casty.runtime.durable.parts.StoredReply;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
@@ -57,6 +59,9 @@ final class RequestReceiver {
     /** The stamps of the requests whose handlers have returned a stage that is still running. */
     private final Set<Long> runningStages = new HashSet<>();
 
+    /** The handles of this activation that may exist only in memory. */
+    private final Deque<StoredReplyTo> handles = new ArrayDeque<>(0);
+
     private @Nullable RequestMessage current;
 
     RequestReceiver(EffectContext activation, StashedEffects stashedDeliveries) {
@@ -73,6 +78,29 @@ final class RequestReceiver {
     /** Whether the actor may be passivated. */
     boolean isIdle() {
         return waiting.isEmpty() && runningStages.isEmpty() && !table.calls().hasUnannounced();
+    }
+
+    /** Whether a pending reply would be lost with this activation, because a callback has its only handle. */
+    boolean owesReplyFromMemory() {
+        while (!handles.isEmpty() && !isNeeded(handles.getFirst())) {
+            handles.removeFirst();
+        }
+        return !handles.isEmpty();
+    }
+
+    private boolean isNeeded(StoredReplyTo handle) {
+        return !handle.wasWritten() && table.pending(handle) != null;
+    }
+
+    /** Each new handle pays for checking two older ones, so that the finished ones don't pile up. */
+    void handedOut(StoredReplyTo handle) {
+        for (int checked = 0; checked < 2 && !handles.isEmpty(); checked++) {
+            var oldest = handles.removeFirst();
+            if (isNeeded(oldest) || current != null && oldest.key().equals(current.key)) {
+                handles.addLast(oldest);
+            }
+        }
+        handles.addLast(handle);
     }
 
     // ---- arrival
