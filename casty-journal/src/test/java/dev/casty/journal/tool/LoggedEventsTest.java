@@ -59,7 +59,7 @@ class LoggedEventsTest {
         }
         var files = directory.resolve("files").toString();
 
-        run("copy", url, files);
+        assertThat(run("copy", url, files)).contains("Warning: a copy has no event log");
 
         assertThat(eventsIn(url)).contains("Tuesday", "Wednesday").doesNotContain("Monday");
         assertThat(eventsIn(files)).isEqualTo(eventsIn(url));

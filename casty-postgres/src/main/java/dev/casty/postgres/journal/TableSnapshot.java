@@ -151,12 +151,22 @@ public final class TableSnapshot implements AutoCloseable {
         }
     }
 
+    public boolean hasLoggedEvents() {
+        return query(() ->
+                hasEventTable() && connection.queryLong("SELECT count(*) FROM (SELECT FROM {event} LIMIT 1) e") > 0);
+    }
+
+    private boolean hasEventTable() throws SQLException {
+        return connection.queryLong(
+                        "SELECT count(to_regclass(?))", connection.tables().name("event"))
+                > 0;
+    }
+
     /** Returns an actor's logged events with a lower id, newest first, or the newest ones if the id is 0. */
     public List<LogRecord> eventsBefore(String key, long id, int limit) {
-        var log = connection.tables().name("event");
-        return query(() -> connection.queryLong("SELECT count(to_regclass(?))", log) == 0
-                ? List.of()
-                : EmitterHistory.read(connection, LogRecord.emitterOf(key), id, true, limit));
+        return query(() -> hasEventTable()
+                ? EmitterHistory.read(connection, LogRecord.emitterOf(key), id, true, limit)
+                : List.of());
     }
 
     /** Returns the recently deleted keys with their last sequence numbers. */

@@ -97,6 +97,13 @@ public record CopyCommand(List<JournalLocation> from, JournalLocation to, Set<St
         }
         converter.warnings().forEach(each -> out.println(text(each)));
         requests.warnings().forEach(each -> out.println(text(each)));
+        if (sources.stream()
+                .anyMatch(each -> each instanceof DatabaseStates tables
+                        && tables.reading().hasLoggedEvents())) {
+            out.println(
+                    "Warning: a copy has no event log, so histories and rebuilt projections lack all earlier events."
+                            + " To move a database with its log, use pg_dump");
+        }
         return ExitStatus.OK;
     }
 
