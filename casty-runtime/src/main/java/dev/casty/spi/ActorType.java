@@ -28,6 +28,9 @@ public abstract class ActorType<A, R extends ActorRef> {
 
     private volatile boolean lacksStartHook;
 
+    /** Initialized lazily, with a benign race. */
+    private @Nullable Boolean hasStopHook;
+
     /** Constructor for generated subclasses. */
     protected ActorType() {}
 
@@ -225,6 +228,30 @@ public abstract class ActorType<A, R extends ActorRef> {
 
     /** Calls the {@code @OnStop} hook. */
     public void stop(A actor, GeneratedContext<?> context) throws Throwable {}
+
+    /** Returns whether the class has a stop hook. */
+    public final boolean hasStopHook() {
+        var known = hasStopHook;
+        if (known == null) {
+            known = stopNeedsInstance();
+            hasStopHook = known;
+        }
+        return known;
+    }
+
+    /**
+     * Generated code of every release overrides {@link #stop} only to call an instance method. Without an instance, that
+     * call fails before any code of the application runs.
+     */
+    @SuppressWarnings("NullAway")
+    private boolean stopNeedsInstance() {
+        try {
+            stop(null, null);
+            return false;
+        } catch (Throwable e) {
+            return true;
+        }
+    }
 
     /** Calls the {@code @PreRestart} hook, or the {@code @OnStop} hook if there is none. */
     public void preRestart(A actor, Throwable cause, @Nullable Object message, GeneratedContext<?> context)

@@ -12,8 +12,7 @@ import java.util.concurrent.TimeUnit;
  * on request once it has no work.
  *
  * <p>The budget covers durable keyed actors, and any other actor with an idle time that was activated only because its
- * reminders or deliveries were due. An idle time above the default is a request to stay in memory, which is honored
- * unless the actor was activated in that way.
+ * reminders or deliveries were due. An actor that may rely on its idle time is evicted only as a last resort.
  */
 final class Residency extends Resident {
     private static final long DEFAULT_IDLE_NANOS = TimeUnit.MINUTES.toNanos(10);
@@ -38,6 +37,7 @@ final class Residency extends Resident {
     private long reportedBytes;
     private volatile boolean wasDue;
     private Stage stage = Stage.RESIDENT;
+    private boolean isLastResort;
 
     private enum Stage {
         RESIDENT,
@@ -115,6 +115,9 @@ final class Residency extends Resident {
     private void tryToLeave() {
         if (cell.cold().passivation == null && !cell.isKeyed()) {
             end(cell); // a clustered actor turns out to have no idle time
+        } else if (!isLastResort && reliesOnIdleTime()) {
+            stage = Stage.RESIDENT;
+            budget().spare(this);
         } else if (!mayLeave() || Passivation.isHeld(cell)) {
             stage = Stage.PINNED;
             budget().pin(this);
@@ -125,13 +128,23 @@ final class Residency extends Resident {
         }
     }
 
+    /**
+     * A stop hook may treat the passivation as a timeout. An idle time above the default is a request to stay in memory,
+     * unless the actor was activated only because it was due.
+     */
+    private boolean reliesOnIdleTime() {
+        var passivation = cell.cold().passivation;
+        return cell.type().hasStopHook()
+                || !wasDue && passivation != null && passivation.idleNanos() > DEFAULT_IDLE_NANOS;
+    }
+
     /** A dormant cell stops by itself. An actor that is still due would be woken again at once, and so on forever. */
     private boolean mayLeave() {
         var passivation = cell.cold().passivation;
         var effects = cell.cold().effects;
         return passivation != null
                 && (effects == null || !effects.owesReplyFromMemory())
-                && (wasDue ? !isDue(cell, persistence) : passivation.idleNanos() <= DEFAULT_IDLE_NANOS)
+                && !(wasDue && isDue(cell, persistence))
                 && cell.instanceIfAny() != null;
     }
 
@@ -193,18 +206,21 @@ final class Residency extends Resident {
     }
 
     @Override
-    protected void evict() {
+    protected void evict(boolean isLastResort) {
         if (wasDue) {
-            cell.environment().scheduler().schedule(DUE_GRACE_NANOS, this::requestPassivation);
+            cell.environment().scheduler().schedule(DUE_GRACE_NANOS, () -> requestPassivation(isLastResort));
         } else {
-            requestPassivation();
+            requestPassivation(isLastResort);
         }
     }
 
     /** The actor passivates only after it has taken this request, which would otherwise reactivate it. */
-    private void requestPassivation() {
+    private void requestPassivation(boolean isLastResort) {
         if (!isEnding()) {
-            cell.runInTurn(() -> stage = Stage.CHOSEN);
+            cell.runInTurn(() -> {
+                stage = Stage.CHOSEN;
+                this.isLastResort = isLastResort;
+            });
         }
     }
 }

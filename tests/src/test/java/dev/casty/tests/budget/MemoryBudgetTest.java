@@ -300,17 +300,58 @@ class MemoryBudgetTest {
     }
 
     @Test
-    void anActorWithoutDurableStateOrWithALongIdleTimeIsNeverEvicted() {
+    void anActorWithoutDurableStateIsNeverEvicted() {
         simulate(simulation -> {
             var system = simulation.memoryBudget(1).system();
             SessionRef.of(system, 0).ask(new Session.Visit());
-            CatalogRef.of(system, 0).ask(new Catalog.Visit());
 
             write(system, 0, 5);
             simulation.advance(ofMinutes(5));
 
             assertThat(SessionRef.of(system, 0).ask(new Session.Visit())).isEqualTo(2);
+        });
+    }
+
+    @Test
+    void aScanDoesNotEvictActorsWithAStopHookOrALongIdleTime() {
+        Consumer<ActorSystem> test = system -> {
+            BasketRef.of(system, 0).ask(new Basket.Hold(2));
+            CatalogRef.of(system, 0).ask(new Catalog.Visit());
+
+            write(system, 0, 100);
+
+            assertThat(BasketRef.of(system, 0).ask(new Basket.Hold(0))).isEqualTo(2);
             assertThat(CatalogRef.of(system, 0).ask(new Catalog.Visit())).isEqualTo(2);
+            assertThat(system.health().reasons()).isEmpty();
+        };
+
+        simulate(simulation -> test.accept(simulation.system()));
+        ClusterSimulation.runWithSharedJournal(1, 3, cluster -> {
+            cluster.memoryBudget(BUDGET / 4);
+            test.accept(cluster.node(0));
+        });
+    }
+
+    @Test
+    void actorsWithAStopHookOrALongIdleTimeAreEvictedAsALastResortWithAWarning() {
+        simulate(simulation -> {
+            int fitting = 50;
+            var system = simulation.memoryBudget(fitting * 2_000).system();
+            var residents = residentsOf(system);
+
+            for (int each = 0; each < 4 * fitting; each++) {
+                BasketRef.of(system, each).ask(new Basket.Hold(1));
+                CatalogRef.of(system, each).ask(new Catalog.Visit());
+            }
+
+            assertThat(residents.peak).isBetween(fitting * 3 / 2, fitting * 2);
+            assertThat(system.health().reasons())
+                    .singleElement()
+                    .satisfies(each -> assertThat(each.text()).contains("as a last resort: Basket, Catalog"));
+
+            simulation.advance(ofMinutes(61));
+
+            assertThat(system.health().reasons()).isEmpty();
         });
     }
 

@@ -7,6 +7,7 @@ import dev.casty.telemetry.Measure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Bounds the estimated memory of a system's durable keyed actors. It evicts the least useful ones, and delays
@@ -21,7 +22,8 @@ import java.util.concurrent.TimeUnit;
  * }</pre>
  *
  * <p>Evictions begin at seven eighths of the limit and activations wait only at the limit, so a steady load doesn't
- * wait. Pinned actors reduce the room of the others, but to no less than a quarter of the limit.
+ * wait. A chosen actor may also ask to be {@linkplain SparedActors spared}, and is then chosen again only as a last
+ * resort. Pinned and spared actors reduce the room of the others, but to no less than a quarter of the limit.
  *
  * <p>An actor that is leaving may need one that is waiting, for example to close a delivery sequence. The queue
  * therefore never stops: without room, states are loaded one at a time, or at worst one per tick. An {@linkplain
@@ -55,6 +57,7 @@ public final class MemoryBudget {
     private final SegmentedLru lru = new SegmentedLru();
     private final Segment leaving = new Segment();
     private final PinnedActors pinned = new PinnedActors();
+    private final SparedActors spared = new SparedActors();
 
     private volatile HeapShare share;
     private volatile long usedBytes;
@@ -117,6 +120,11 @@ public final class MemoryBudget {
         change(() -> pinned.add(resident, now()));
     }
 
+    /** Notes that an actor must be evicted only as a last resort. */
+    public void spare(Resident resident) {
+        change(() -> spared.add(resident, now()));
+    }
+
     /** Makes a pinned actor a candidate again, and returns whether it was pinned. */
     public boolean unpin(Resident resident) {
         synchronized (this) {
@@ -154,10 +162,11 @@ public final class MemoryBudget {
         synchronized (this) {
             change.run();
             long limit = limitBytes();
-            long room = Math.max(limit - pinned.bytes(), limit / 4);
+            long room = Math.max(limit - pinned.bytes() - spared.bytes(), limit / 4);
             admitWhatFits(room, calls);
             boolean isDone = evictExcess(room, calls);
-            usedBytes = unpinnedBytes() + pinned.bytes();
+            isDone &= evictSpared(limit, calls);
+            usedBytes = unpinnedBytes() + pinned.bytes() + spared.bytes();
             pinned.fillBudget(pinned.bytes() > limit - limit / 4, platform.clock());
             if (!isDone || activations.first() != null) {
                 balanceSoon();
@@ -198,10 +207,25 @@ public final class MemoryBudget {
             var victim = lru.step(maxProtected, now);
             if (victim != null) {
                 leaving.addLast(victim, now);
-                calls.add(victim::evict);
+                calls.add(() -> victim.evict(false));
             }
         }
         return false;
+    }
+
+    /** Returns false if there is more to do. */
+    private boolean evictSpared(long limit, List<Runnable> calls) {
+        spared.checkShortage(limit);
+        for (int steps = 0; steps < MAX_STEPS && spared.exceed(limit); steps++) {
+            long now = now();
+            var victim = spared.step(limit, now);
+            if (victim != null) {
+                leaving.addLast(victim, now);
+                spared.evicting(victim, limit, platform.clock(), calls);
+                calls.add(() -> victim.evict(true));
+            }
+        }
+        return !spared.exceed(limit);
     }
 
     /** Schedules a tick. Takes no lock, and a race only causes a second tick. */
@@ -270,6 +294,8 @@ public final class MemoryBudget {
     }
 
     public synchronized List<Health.Reason> health() {
-        return pinned.health(limitBytes()).stream().toList();
+        long limit = limitBytes();
+        return Stream.concat(pinned.health(limit).stream(), spared.health(limit).stream())
+                .toList();
     }
 }

@@ -47,7 +47,7 @@ final class PinnedActors {
                 .map(since -> Health.Reason.warning(
                         "actors that can't be passivated fill the memory budget of " + sizeText(limitBytes) + ": "
                                 + largestClasses() + ". They have children, timers, watches, stashed messages or"
-                                + " unfinished work, or an idle time of more than 10 minutes. Change that, or raise the"
+                                + " unfinished work. Change that, or raise the"
                                 + " heap or memoryBudget before the heap runs out",
                         since));
     }
@@ -64,7 +64,7 @@ final class PinnedActors {
                 .collect(Collectors.joining(", "));
     }
 
-    private static String sizeText(long bytes) {
+    static String sizeText(long bytes) {
         return bytes < 10 << 20 ? Math.ceilDiv(bytes, 1 << 10) + " KiB" : (bytes >> 20) + " MiB";
     }
 }

@@ -38,6 +38,10 @@ public abstract class Resident {
     /** Starts loading the state. Called at most once, without the budget's lock. */
     protected abstract void load();
 
-    /** Asks the actor to passivate, which it may refuse. Called without the budget's lock. */
-    protected abstract void evict();
+    /**
+     * Asks the actor to passivate, which it may refuse. Called without the budget's lock.
+     *
+     * @param isLastResort whether the actor has been {@linkplain MemoryBudget#spare spared}, and no longer can be
+     */
+    protected abstract void evict(boolean isLastResort);
 }

@@ -96,7 +96,7 @@ class HeapShareTest {
         }
 
         @Override
-        protected void evict() {
+        protected void evict(boolean isLastResort) {
             budget.remove(this, true);
         }
     }
