@@ -1,5 +1,6 @@
 package dev.casty.runtime.cell;
 
+import dev.casty.runtime.actor.ask.OwedReplies;
 import dev.casty.runtime.actor.ask.TransientReceiver;
 import dev.casty.runtime.actor.behavior.Stash;
 import dev.casty.runtime.actor.host.ForwardingAddress;

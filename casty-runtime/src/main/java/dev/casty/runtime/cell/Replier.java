@@ -8,6 +8,7 @@ import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.DeferredReply;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
 import dev.casty.runtime.actor.ask.FailureReply;
+import dev.casty.runtime.actor.ask.OwedReplies;
 import dev.casty.runtime.actor.ask.ReceivedAsk;
 import dev.casty.runtime.actor.ask.RefusalReply;
 import dev.casty.runtime.actor.ask.SuccessReply;

@@ -48,6 +48,7 @@ final class Samples {
         var spec = PuppetRef.spec(new Script());
         add(String.class, "sample");
         add(int.class, 1);
+        add(long.class, 1L);
         add(boolean.class, false);
         add(double.class, 1.0);
         add(Duration.class, Duration.ofSeconds(1));

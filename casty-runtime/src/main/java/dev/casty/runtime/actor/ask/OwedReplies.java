@@ -1,18 +1,16 @@
-package dev.casty.runtime.cell;
+package dev.casty.runtime.actor.ask;
 
-import dev.casty.runtime.actor.ask.Ask;
-import dev.casty.runtime.actor.ask.ReceivedAsk;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Tracks the asks that an actor will answer after their handlers have returned. Thread-safe. */
-final class OwedReplies {
+public final class OwedReplies {
     private static final int MIN_PURGE_THRESHOLD = 16;
 
     private final List<Ask> unanswered = new ArrayList<>();
     private int purgeThreshold = MIN_PURGE_THRESHOLD;
 
-    synchronized void add(Ask ask) {
+    public synchronized void add(Ask ask) {
         if (unanswered.size() >= purgeThreshold) {
             purge();
             purgeThreshold = Math.max(MIN_PURGE_THRESHOLD, 2 * unanswered.size());
@@ -21,13 +19,13 @@ final class OwedReplies {
     }
 
     /** Whether every ask has been answered or has timed out. */
-    synchronized boolean isEmpty() {
+    public synchronized boolean isEmpty() {
         purge();
         return unanswered.isEmpty();
     }
 
     /** Whether a caller on another node is still waiting. */
-    synchronized boolean hasRemoteCaller() {
+    public synchronized boolean hasRemoteCaller() {
         purge();
         return unanswered.stream().anyMatch(ReceivedAsk.class::isInstance);
     }
