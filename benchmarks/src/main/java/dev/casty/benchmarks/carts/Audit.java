@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * can neither flush late writes nor answer from memory. A new JVM then reads the carts.
  */
 public record Audit(Deployment deployment, List<String> jvmOptions, List<Expectation> expectations) {
-    /** What the page says about a successful audit. */
+    /** The description of a successful audit in the results. */
     public static final String VERIFIED = "the stored totals of the audited carts equaled their acknowledged changes";
 
     /**

@@ -25,7 +25,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the journal has of one actor, or is about to get. {@link StateLoader} fills it, {@link ChangeDetector} advances
+ * One actor's state as of its last appended entry. {@link StateLoader} fills it, {@link ChangeDetector} advances
  * it after each handler, and {@link StateSnapshots} encodes all of it. Confined to the actor's thread, except for its
  * schema and {@link #encode}.
  *
