@@ -29,6 +29,10 @@ public final class LoadedState {
         this.type = type;
     }
 
+    StateType<Object> type() {
+        return type;
+    }
+
     /** Whether the actor has durable state at all. */
     boolean hasDurableState() {
         return !(type instanceof EmptyStateType);

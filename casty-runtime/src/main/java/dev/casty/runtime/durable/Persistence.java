@@ -142,6 +142,9 @@ public final class Persistence {
         if (actor.rollsBackInPlace(instance)) {
             current.keepBaselines(instance);
         }
+        if (!exists()) {
+            snapshots.countInitialValues(() -> current.encodeAll(instance, List.of()));
+        }
         return behaviors;
     }
 
@@ -467,7 +470,7 @@ public final class Persistence {
 
     /** Starts estimating the state's heap, which only the memory budget needs. */
     public void estimateHeap() {
-        snapshots.estimateHeap();
+        snapshots.estimateHeap(state.type());
     }
 
     /** Returns the estimated heap of the state, or 0 before {@link #estimateHeap}. */

@@ -7,6 +7,7 @@ import dev.casty.runtime.dispatch.Dispatcher;
 import dev.casty.runtime.dispatch.Task;
 import dev.casty.runtime.durable.format.FormatGuard;
 import dev.casty.runtime.storage.readmodel.Attachments;
+import dev.casty.spi.StateType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -131,8 +132,16 @@ final class SnapshotWriter {
         return bytes + changeBytes;
     }
 
-    void estimateHeap() {
-        heap = new HeapEstimate(storedBytes());
+    void estimateHeap(StateType<?> type) {
+        heap = new HeapEstimate(type, storedBytes());
+    }
+
+    /** Adds the fields of an instance that has none stored to the estimate, if there is one. */
+    void countInitialValues(Supplier<byte @Nullable []> entry) {
+        var encoded = heap == null ? null : entry.get();
+        if (heap != null && encoded != null) {
+            heap.onInitialValues(encoded);
+        }
     }
 
     long heapBytes() {

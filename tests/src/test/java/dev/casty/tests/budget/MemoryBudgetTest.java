@@ -168,6 +168,26 @@ class MemoryBudgetTest {
     }
 
     @Test
+    void theEstimateTellsSmallMapsFromRecords() {
+        simulate(simulation -> {
+            TurnoverRef.of(simulation.system(), 0).ask(new Turnover.Fill(100, 8));
+            simulation.runUntilIdle();
+
+            // An entry takes 32 bytes, its key 48, and its value 16 to 24.
+            assertThat(figure(simulation.system(), "casty.memory.used")).isBetween(800 * 100.0, 800 * 170.0);
+        });
+    }
+
+    @Test
+    void theEstimateIncludesInitialValuesThatAreNotStored() {
+        simulate(simulation -> {
+            MeterRef.of(simulation.system(), 0).ask(new Meter.Usage(0));
+
+            assertThat(figure(simulation.system(), "casty.memory.used")).isGreaterThan(Meter.MINUTES * Long.BYTES);
+        });
+    }
+
+    @Test
     void actorsThatGrowEvictOthersWithoutAnyActivation() {
         simulate(simulation -> {
             var residents = residentsOf(simulation.system());
