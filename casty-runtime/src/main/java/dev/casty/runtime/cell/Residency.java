@@ -32,6 +32,11 @@ final class Residency extends Resident {
     /** Lets a woken actor's expired timers fire, such as a call's deadline, for which it would be woken again. */
     private static final long DUE_GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
+    // The failure histories of evicted actors may take this fraction of the budget, in addition to it.
+    private static final int HISTORIES_PER_BUDGET = 8;
+    private static final long MIN_HISTORY_BYTES = 1 << 20;
+    private static final long MAX_HISTORY_BYTES = 32 << 20;
+
     private final Cell cell;
     private final Persistence persistence;
     private long reportedBytes;
@@ -96,11 +101,26 @@ final class Residency extends Resident {
         reportSize();
         if (stage == Stage.RESIDENT || !cell.isRunning() || cell.hasSystemMail()) {
             return; // another turn takes the system messages, which would reactivate a passivated cell
-        } else if (stage == Stage.CHOSEN) {
+        }
+        parkRetries();
+        if (stage == Stage.CHOSEN) {
             tryToLeave();
         } else if (mayLeave() && Passivation.isIdle(cell)) {
             stage = Stage.RESIDENT;
             budget().unpin(this);
+        }
+    }
+
+    /** An outage of a receiver would otherwise keep all of its senders in memory. */
+    private void parkRetries() {
+        var effects = cell.cold().effects;
+        if (effects != null
+                && cell.is(CellState.RUNNING)
+                && !cell.hasMessages()
+                && !Passivation.isHeld(cell)
+                && (isLastResort || !reliesOnIdleTime())) {
+            long share = budget().limitBytes() / HISTORIES_PER_BUDGET;
+            effects.parkRetries(Math.clamp(share, MIN_HISTORY_BYTES, MAX_HISTORY_BYTES));
         }
     }
 

@@ -95,6 +95,7 @@ record ActorAccess(
         return new EffectListing(path, node, classes, includesScheduled)
                 .ofStored(
                         entries,
+                        environment.effects().failuresOfEvicted(path),
                         changes().whyStranded(path),
                         environment.clock().wallMillis());
     }

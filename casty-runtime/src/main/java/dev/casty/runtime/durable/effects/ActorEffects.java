@@ -49,6 +49,7 @@ public final class ActorEffects {
     private @Nullable RunningRepairs repairs;
     private final @Nullable SagaSession saga;
     private boolean isClosed;
+    private long maxHistoryBytes;
 
     /** Whether this child has reminders, as last reported to its top-level ancestor; null if never reported. */
     private @Nullable Boolean reportedReminders;
@@ -74,7 +75,24 @@ public final class ActorEffects {
         return (sender == null || sender.isIdle())
                 && (reminders == null || reminders.isIdle())
                 && (requests == null || requests.isIdle())
-                && !activation.failures.hasFailing();
+                && activation.failures.failingCount() <= parkedRetries();
+    }
+
+    private int parkedRetries() {
+        return sender == null ? 0 : sender.parkedRetries();
+    }
+
+    /**
+     * Makes an actor {@linkplain #isIdle idle} whose failing deliveries only wait for their next attempt, by setting a
+     * wake time for it.
+     *
+     * @param maxHistoryBytes the heap that the failure histories of all evicted actors may take
+     */
+    public void parkRetries(long maxHistoryBytes) {
+        if (sender != null && isCurrent() && !activation.failures.isEmpty()) {
+            this.maxHistoryBytes = maxHistoryBytes;
+            sender.parkRetries(activation.failures.outlastsEviction(maxHistoryBytes));
+        }
     }
 
     /**
@@ -376,6 +394,13 @@ public final class ActorEffects {
         if (isCurrent() && activation.parts.hasOpenCalls()) {
             sender().calls().beforePassivation();
         }
+        if (parkedRetries() > 0) {
+            activation.system.wakeControl().observeClock();
+            activation
+                    .system
+                    .clockWatch()
+                    .add(activation.path, activation.wallMillis(), activation.host.reactivation());
+        }
     }
 
     /** Ends all retries. The outcomes so far go into the next journal entry. */
@@ -396,7 +421,11 @@ public final class ActorEffects {
             if (requests != null) {
                 requests.releaseAll();
             }
-            activation.failures.close(isMoving);
+            if (parkedRetries() > 0) {
+                activation.failures.closeUntilRetry(maxHistoryBytes);
+            } else {
+                activation.failures.close(isMoving);
+            }
             activation.bookkeeping.close();
             activation.close();
         }

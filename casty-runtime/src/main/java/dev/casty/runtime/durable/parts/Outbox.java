@@ -275,7 +275,7 @@ public final class Outbox implements StatePart {
     }
 
     /** Ensures that there is something to write, so that the next entry stores the wake time. */
-    private void restateProgress(DeliverySequence sequence) {
+    public void restateProgress(DeliverySequence sequence) {
         recordProgress(sequence, sequence.settledUpTo());
     }
 

@@ -7,6 +7,7 @@ import dev.casty.runtime.time.Clock;
 import dev.casty.runtime.time.Scheduler;
 import dev.casty.telemetry.StuckEffect;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -34,6 +35,7 @@ final class FailureRegistry {
     private final EventBus events;
     private final HandoverCache<Map<String, Failing>> histories;
     private final Set<FailureTracker> actors = new LinkedHashSet<>();
+    private final EvictedFailures evicted = new EvictedFailures();
     /** Changed only by {@link #report}, while {@link #check} is set. */
     private final StuckEffectLog log;
 
@@ -62,6 +64,16 @@ final class FailureRegistry {
         histories.put(path, history);
     }
 
+    EvictedFailures evicted() {
+        return evicted;
+    }
+
+    /** See {@link EvictedFailures}. */
+    void keepEvicted(FailureTracker failures, long bytes, long dueNanos) {
+        evicted.add(failures, bytes, dueNanos);
+        scheduleCheck();
+    }
+
     Map<String, Failing> takeHistory(String path) {
         var history = histories.take(path);
         return history == null ? new HashMap<>() : history;
@@ -79,17 +91,20 @@ final class FailureRegistry {
     }
 
     private synchronized List<FailureTracker> snapshot() {
-        return List.copyOf(actors);
+        var all = new ArrayList<>(actors);
+        all.addAll(evicted.all());
+        return all;
     }
 
     private synchronized void scheduleCheck() {
-        if (check == null && (!actors.isEmpty() || log.isOpen()) && !isClosed) {
+        if (check == null && (!actors.isEmpty() || !evicted.isEmpty() || log.isOpen()) && !isClosed) {
             check = scheduler.schedule(CHECK_NANOS, () -> callbacks.execute(this::report));
         }
     }
 
     private void report() {
         long now = clock.nanoTime();
+        evicted.removeExpired(now);
         for (var actor : snapshot()) {
             for (var each : actor.all()) {
                 var effect = describe(actor, each, now);

@@ -3,6 +3,7 @@ package dev.casty.runtime.durable.effects.context;
 import dev.casty.runtime.actor.retry.AttemptHistory;
 import dev.casty.runtime.actor.retry.RetryPolicy;
 import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.durable.effects.repair.EffectListing;
 import dev.casty.runtime.durable.parts.OutboxEntry;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -19,12 +20,17 @@ public final class FailureTracker {
     /** An exception's message may contain a whole response. */
     private static final int MAX_CAUSE_LENGTH = 2_000;
 
+    /** The heap that a tracker takes for each effect, in addition to the cause. */
+    private static final int EFFECT_BYTES = 900;
+
     private final String path;
     private final Class<?> actorClass;
     private final SystemEffects system;
     private final Map<String, Failing> failing = new LinkedHashMap<>();
     /** The previous activation's failures. Each counts only once it is looked up, because its effect may be gone. */
     private final Map<String, Failing> inherited;
+
+    private final boolean wasEvicted;
 
     private volatile boolean isEmpty;
     private boolean isClosed;
@@ -50,6 +56,11 @@ public final class FailureTracker {
         this.actorClass = actorClass;
         this.system = system;
         inherited = system.registry().takeHistory(path);
+        var evicted = system.registry().evicted().take(path);
+        wasEvicted = evicted != null;
+        if (evicted != null) {
+            evicted.all().forEach(each -> inherited.put(each.subject().key(), each));
+        }
         isEmpty = inherited.isEmpty();
     }
 
@@ -72,6 +83,10 @@ public final class FailureTracker {
 
     public synchronized boolean hasFailing() {
         return !failing.isEmpty();
+    }
+
+    public synchronized int failingCount() {
+        return failing.size();
     }
 
     /** Records a failure of the handler. */
@@ -172,6 +187,19 @@ public final class FailureTracker {
         return List.copyOf(failing.values());
     }
 
+    /** Returns the failures for an operator's listing, by key. */
+    public Map<String, EffectListing.Failure> listed() {
+        var now = system.clock().instant();
+        var failures = new HashMap<String, EffectListing.Failure>();
+        for (var each : all()) {
+            var since = now.minusNanos(now() - each.attempts().sinceNanos());
+            failures.put(
+                    each.subject().key(),
+                    new EffectListing.Failure(since, each.attempts().total(), each.lastCause()));
+        }
+        return failures;
+    }
+
     /** Notes that an effect was reported as stuck. */
     synchronized void reported(String key) {
         failing.computeIfPresent(
@@ -188,6 +216,26 @@ public final class FailureTracker {
                 history.putAll(failing);
                 system.registry().saveHistory(path, history);
             }
+        }
+    }
+
+    /** Whether the history would outlast an eviction, if those of all evicted actors may take this many bytes. */
+    public boolean outlastsEviction(long maxBytes) {
+        return wasEvicted || system.registry().evicted().bytes() < maxBytes;
+    }
+
+    /** Ends an activation that is evicted until its next retry. Its effects stay among the stuck ones if they fit. */
+    public synchronized void closeUntilRetry(long maxBytes) {
+        isClosed = true;
+        system.registry().remove(this);
+        if (!failing.isEmpty() && outlastsEviction(maxBytes)) {
+            long bytes = 0;
+            long waitNanos = 0;
+            for (var each : failing.values()) {
+                bytes += EFFECT_BYTES + each.lastCause().length();
+                waitNanos = Math.max(waitNanos, each.attempts().waitNanos(now()));
+            }
+            system.registry().keepEvicted(this, bytes, now() + waitNanos);
         }
     }
 

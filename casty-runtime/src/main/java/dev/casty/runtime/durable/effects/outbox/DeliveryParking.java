@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Passivates a keyed sender whose deliveries all wait for the time on a {@link QueueTicket}. It doesn't wait for the
- * idle time, because a burst of such senders would fill the heap before then. Confined to the actor's thread.
+ * idle time, because a burst of such senders would fill the heap before then. If the memory budget wants to evict the
+ * sender, its deliveries may also wait for their next retry. Confined to the actor's thread.
  */
 final class DeliveryParking {
     /** Each activation repeats the head of every channel, so a sender with many receivers stays in memory. */
@@ -19,6 +20,12 @@ final class DeliveryParking {
 
     /** Keeps a sender whose clock is ahead of the receiver's from repeating its delivery in a loop. */
     private static final long MIN_WAIT_MILLIS = 1_000;
+
+    /** Limits how often an evicted sender is activated for a retry. */
+    private static final long MIN_RETRY_MILLIS = 5_000;
+
+    /** A sender that loses its history starts with the shortest backoff again, so it waits about the longest one. */
+    private static final long FORGOTTEN_RETRY_MILLIS = 25_000;
 
     // Other bookkeeping may keep the actor in memory for a moment, so its passivation is retried.
     private static final long FIRST_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -31,6 +38,9 @@ final class DeliveryParking {
     private long checkNanos;
     private boolean isComplete;
 
+    /** The number of failing deliveries that the wake time covers. */
+    private int retries;
+
     /** {@code destinations} is a view of the sender's destinations. */
     DeliveryParking(EffectContext activation, OutboxSender sender, Collection<Destination> destinations) {
         this.activation = activation;
@@ -42,13 +52,60 @@ final class DeliveryParking {
     /** Returns null unless the sender could be passivated while the delivery waits. */
     @Nullable
     ParkingOffer offerFor(PendingDelivery delivery) {
-        var persistence = activation.host.persistence();
-        return activation.type().key() != null
-                        && persistence.wakesActors()
-                        && !activation.parts.isDeleted()
-                        && destinations.size() <= MAX_DESTINATIONS
-                ? new ParkingOffer(persistence.storedBytes(), delivery.entry.ticket())
+        return isPossible()
+                ? new ParkingOffer(activation.host.persistence().storedBytes(), delivery.entry.ticket())
                 : null;
+    }
+
+    private boolean isPossible() {
+        return activation.type().key() != null
+                && activation.host.persistence().wakesActors()
+                && !activation.parts.isDeleted()
+                && destinations.size() <= MAX_DESTINATIONS;
+    }
+
+    /**
+     * Lets the sender be passivated if each of its channels is empty, parked or backing off after a failure. Their timers
+     * keep running, so nothing changes for a sender that stays in memory after all.
+     */
+    void parkRetries(boolean keepsHistory) {
+        if (retries > 0 || !isPossible()) {
+            return;
+        }
+        long waitNanos = Long.MAX_VALUE;
+        int failing = 0;
+        for (var destination : destinations) {
+            var head = destination.channel.head();
+            if (head != null && !destination.isParked()) {
+                if (!onlyAwaitsRetry(destination, head)) {
+                    return;
+                }
+                waitNanos = Math.min(waitNanos, activation.failures.waitNanos(head.entry.id()));
+                failing++;
+            }
+        }
+        if (failing > 0 && failing == activation.failures.failingCount()) {
+            retries = failing;
+            long minMillis = keepsHistory ? MIN_RETRY_MILLIS : FORGOTTEN_RETRY_MILLIS;
+            complete(activation.wallMillis() + Math.max(TimeUnit.NANOSECONDS.toMillis(waitNanos) + 1, minMillis));
+        }
+    }
+
+    /** An outcome that exists only in memory rules that out. */
+    private boolean onlyAwaitsRetry(Destination destination, PendingDelivery head) {
+        return destination.channel.isBackingOff()
+                && destination.retry != null
+                && destination.retry.isSet()
+                && head.lastAttempt == null
+                && head.reply == null
+                && head.givingUpFor == null
+                && head.finalFailure == null
+                && activation.failures.isFailing(head.entry.id());
+    }
+
+    /** Returns the number of failing deliveries that the wake time covers. */
+    int retries() {
+        return retries;
     }
 
     /** Stores the ticket of a channel's head, and returns the nanoseconds for which the channel has to back off. */
@@ -70,6 +127,7 @@ final class DeliveryParking {
     void interrupt() {
         if (isComplete) {
             isComplete = false;
+            retries = 0;
             activation.parts.outbox().wakeAt(activation.wallMillis());
             setParkedCalls(0);
         }
@@ -80,15 +138,15 @@ final class DeliveryParking {
             return;
         }
         if (destinations.stream().allMatch(each -> each.isParked() || each.channel.head() == null)) {
-            complete();
+            complete(WakeTime.NEVER);
             activation.host.passivateIfIdle();
         }
         check.setWithin(checkNanos);
         checkNanos = Math.min(2 * checkNanos, MAX_CHECK_NANOS);
     }
 
-    private void complete() {
-        long wakeMillis = WakeTime.NEVER;
+    private void complete(long retryMillis) {
+        long wakeMillis = retryMillis;
         int calls = 0;
         for (var destination : destinations) {
             wakeMillis = destination.isParked() ? Math.min(wakeMillis, destination.parkedUntilMillis) : wakeMillis;

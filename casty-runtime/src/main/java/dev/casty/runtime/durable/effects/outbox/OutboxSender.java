@@ -496,6 +496,18 @@ public final class OutboxSender {
         return parking != null && parking.isComplete();
     }
 
+    /** See {@link DeliveryParking#parkRetries}. */
+    public void parkRetries(boolean keepsHistory) {
+        if (recovered.isEmpty()) {
+            parking().parkRetries(keepsHistory);
+        }
+    }
+
+    /** Returns the number of failing deliveries whose next attempt needs no running actor. */
+    public int parkedRetries() {
+        return parking == null ? 0 : parking.retries();
+    }
+
     void interruptParking() {
         if (parking != null) {
             parking.interrupt();
@@ -647,10 +659,16 @@ public final class OutboxSender {
     /** Stops sending. An attempt in flight is handed to the next activation, unless that is on another node. */
     public void close(boolean isMoving) {
         closer.forgetLast();
+        if (isMoving && parkedRetries() > 0) {
+            interruptParking();
+        }
         for (var destination : destinations.values()) {
             var head = destination.channel.head();
             if (head != null) {
                 handOver(head, isMoving);
+            }
+            if (head != null && parkedRetries() > 0) {
+                outbox.restateProgress(head.entry.sequence());
             }
             if (head != null
                     && !isParked()

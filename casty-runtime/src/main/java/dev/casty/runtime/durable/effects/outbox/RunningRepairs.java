@@ -10,7 +10,6 @@ import dev.casty.runtime.durable.effects.repair.EffectListing;
 import dev.casty.runtime.durable.effects.repair.PartRepairs;
 import dev.casty.runtime.durable.parts.OutboxEntry;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -28,15 +27,7 @@ public final class RunningRepairs implements PartRepairs.Listener {
     }
 
     public List<EffectReport> list(EffectListing listing) {
-        var now = activation.system.clock().instant();
-        var failures = new HashMap<String, EffectListing.Failure>();
-        for (var each : activation.failures.all()) {
-            var since = now.minusNanos(activation.nanoTime() - each.attempts().sinceNanos());
-            failures.put(
-                    each.subject().key(),
-                    new EffectListing.Failure(since, each.attempts().total(), each.lastCause()));
-        }
-        return listing.ofRunning(activation.type(), activation.parts, failures, firstListed);
+        return listing.ofRunning(activation.type(), activation.parts, activation.failures.listed(), firstListed);
     }
 
     /** Applies a repair, and reports its outcome when that is durable. */

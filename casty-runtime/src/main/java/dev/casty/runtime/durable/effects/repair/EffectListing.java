@@ -65,7 +65,8 @@ public final class EffectListing {
     }
 
     /** Lists the effects in a stored state. {@code whyStranded} is empty unless the actor's reactivation has failed. */
-    public List<EffectReport> ofStored(List<Entry> entries, String whyStranded, long nowMillis) {
+    public List<EffectReport> ofStored(
+            List<Entry> entries, Map<String, Failure> byKey, String whyStranded, long nowMillis) {
         var state = StoredState.of(entries);
         var parts = state.parts().decodeAll();
         if (!parts.hasEffects()) {
@@ -74,6 +75,7 @@ public final class EffectListing {
         var stableName = state.type();
         var last = entries.getLast().payload();
         var stamp = EntryStamp.of(last);
+        failures = byKey;
         type = classes.find(stableName);
         typeName = classes.displayName(stableName);
         knownSince = stamp == null ? null : Instant.ofEpochMilli(stamp.millis());

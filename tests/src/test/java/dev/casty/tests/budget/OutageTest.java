@@ -1,0 +1,150 @@
+package dev.casty.tests.budget;
+
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.casty.ActorSystem;
+import dev.casty.inspect.EffectFilter;
+import dev.casty.inspect.EffectReport;
+import dev.casty.inspect.RepairAction;
+import dev.casty.journal.MemoryJournal;
+import dev.casty.telemetry.Figure;
+import dev.casty.testkit.ClusterSimulation;
+import dev.casty.testkit.Simulation;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Rules 18 and 22: actors that wait for a retry stay within the memory budget. */
+class OutageTest {
+    private static final int BUDGET = 50_000;
+    private static final int COUNT = 50;
+    private static final List<Integer> ALL = IntStream.range(0, COUNT).boxed().toList();
+
+    private final Service service = new Service();
+
+    private void simulate(Consumer<Simulation> test) {
+        Simulation.run(
+                1,
+                new MemoryJournal(),
+                simulation ->
+                        test.accept(simulation.provide(Service.class, service).memoryBudget(BUDGET)));
+    }
+
+    private static double usedBytes(ActorSystem system) {
+        return system.figures().stream()
+                .filter(each -> each.measure().name().equals("casty.memory.used"))
+                .mapToDouble(Figure::value)
+                .sum();
+    }
+
+    private void assertSurvivesOutage(Simulation simulation) {
+        simulation.advance(ofSeconds(90));
+
+        assertThat(usedBytes(simulation.system())).isLessThanOrEqualTo(BUDGET);
+        assertThat(simulation.system().inspector().stuckEffects())
+                .hasSize(COUNT)
+                .allMatch(each -> each.attempts() > 5);
+
+        simulation.restart();
+        simulation.advance(ofSeconds(30));
+        assertThat(usedBytes(simulation.system())).isLessThanOrEqualTo(BUDGET);
+
+        service.isDown = false;
+        simulation.advance(ofSeconds(30));
+
+        assertThat(service.served).containsExactlyInAnyOrderElementsOf(ALL);
+        assertThat(simulation.system().health().reasons()).isEmpty();
+    }
+
+    @Test
+    void sendersOfFailingDeliveriesAreEvictedBetweenAttempts() {
+        simulate(simulation -> {
+            ALL.forEach(each -> InvoiceRef.of(simulation.system(), each).ask(new Invoice.Issue()));
+
+            assertSurvivesOutage(simulation);
+        });
+    }
+
+    @Test
+    void sagasWithAFailingStepAreEvictedBetweenAttempts() {
+        simulate(simulation -> {
+            ALL.forEach(each -> ChargeRef.of(simulation.system(), each).ask(new Charge.Begin()));
+
+            assertSurvivesOutage(simulation);
+        });
+    }
+
+    @Test
+    void aClusterWakesEvictedSendersForTheirRetries() {
+        ClusterSimulation.runWithSharedJournal(1, 1, cluster -> {
+            cluster.provide(0, Service.class, service).memoryBudget(BUDGET);
+            ALL.forEach(each -> InvoiceRef.of(cluster.node(0), each).ask(new Invoice.Issue()));
+            cluster.advance(ofSeconds(3));
+            assertThat(usedBytes(cluster.node(0))).isLessThanOrEqualTo(BUDGET);
+
+            service.isDown = false;
+            cluster.advance(ofSeconds(20));
+
+            assertThat(service.served).containsExactlyInAnyOrderElementsOf(ALL);
+        });
+    }
+
+    @Test
+    void anEvictedSenderKeepsItsBackoffAndItsAttemptCount() {
+        simulate(simulation -> {
+            InvoiceRef.of(simulation.memoryBudget(1).system(), 0).ask(new Invoice.Remind());
+
+            simulation.advance(ofMinutes(3));
+            assertThat(service.attempted).hasSize(2);
+
+            simulation.advance(ofMinutes(20));
+            assertThat(service.attempted).hasSize(Mailer.MAX_REMINDERS);
+        });
+    }
+
+    @Test
+    void anOperatorCanListAndRetryTheDeliveryOfAnEvictedSender() {
+        simulate(simulation -> {
+            var operations = simulation.memoryBudget(1).system().inspector().operations();
+            InvoiceRef.of(simulation.system(), 0).ask(new Invoice.Remind());
+            simulation.advance(ofSeconds(10));
+
+            assertThat(simulation
+                            .await(operations.effects(EffectFilter.all(), "", 10))
+                            .effects())
+                    .singleElement()
+                    .matches(each -> each.status() == EffectReport.Status.FAILING && each.attempts() == 1);
+
+            service.isDown = false;
+            simulation.await(operations.repair(RepairAction.RETRY, EffectFilter.all()));
+            simulation.advance(ofSeconds(10));
+
+            assertThat(service.served).containsExactly(0);
+        });
+    }
+
+    /** The histories may take 1 MiB, and each has a cause of about 2 KB. */
+    @Test
+    void theHistoriesOfEvictedSendersAreBoundedAndTheOldestRemain() {
+        simulate(simulation -> {
+            int count = 450;
+            service.problem = "x".repeat(2_000);
+            IntStream.range(0, count)
+                    .forEach(each -> InvoiceRef.of(simulation.system(), each).ask(new Invoice.Remind()));
+
+            simulation.advance(ofSeconds(65));
+
+            assertThat(simulation.system().inspector().stuckEffects()).hasSizeBetween(300, 400);
+            assertThat(Collections.frequency(service.attempted, 0)).isOne();
+
+            service.isDown = false;
+            simulation.advance(ofMinutes(2));
+
+            assertThat(service.served).hasSize(count);
+        });
+    }
+}
