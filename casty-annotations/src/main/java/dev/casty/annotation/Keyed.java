@@ -44,7 +44,7 @@ public @interface Keyed {
      * How long an actor stays in memory after its last message, such as {@code "30s"} or {@code "1h"}; must be
      * positive. A durable actor is then passivated. Any other actor stops, and starts empty with its next message.
      *
-     * <p>A durable actor may be passivated sooner if the system's memory budget is full. If the class has an
+     * <p>A durable actor, or one without any state, may leave sooner if the memory budget is full. If the class has an
      * {@link OnStop} hook or this time is longer than the default, that happens only as a last resort, when such actors
      * take about half of the heap.
      */

@@ -204,6 +204,14 @@ public abstract class ActorType<A, R extends ActorRef> {
         return null;
     }
 
+    /**
+     * Returns whether a keyed class that is not durable is known to have no state, hooks or deferred replies, so that
+     * the memory budget may stop its idle actors.
+     */
+    public boolean isStateless() {
+        return false;
+    }
+
     /** Returns whether the class is {@code @Durable}. */
     public final boolean durable() {
         return state() != null;

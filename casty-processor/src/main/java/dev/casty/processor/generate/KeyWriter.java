@@ -50,6 +50,8 @@ final class KeyWriter {
     //         new KeyType<>(this, "cart", 1, Duration.ofMillis(600000L), key -> CartRef.spec(new Id(key.text())));
     //
     // public KeyType<CartRef> key() { return keyType; }
+    //
+    // public boolean isStateless() { return true; }
     static void addDescriptor(ActorModel actor, TypeSpec.Builder dispatch) {
         if (!(actor.key() instanceof KeyModel.Keyed keyed && keyed.idle().value() instanceof Parsed idle)
                 || !isParsable(actor)) {
@@ -70,6 +72,11 @@ final class KeyWriter {
         dispatch.addMethod(SourceFile.overriding("key", type)
                 .addStatement("return keyType")
                 .build());
+        if (actor.isStateless()) {
+            dispatch.addMethod(SourceFile.overriding("isStateless", TypeName.BOOLEAN)
+                    .addStatement("return true")
+                    .build());
+        }
     }
 
     private static boolean isParsable(ActorModel actor) {

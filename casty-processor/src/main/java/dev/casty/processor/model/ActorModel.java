@@ -4,6 +4,7 @@ import dev.casty.processor.model.declaration.AmbiguousName;
 import dev.casty.processor.model.declaration.Constructor;
 import dev.casty.processor.model.declaration.Declaration;
 import dev.casty.processor.model.declaration.GeneratedName;
+import dev.casty.processor.model.declaration.Parameter;
 import dev.casty.processor.model.declaration.ProvidedParameter;
 import dev.casty.processor.model.declaration.TypeFormatter;
 import dev.casty.processor.model.declaration.Visibility;
@@ -114,6 +115,21 @@ public record ActorModel(
     /** Returns whether the class's own annotations show that journals store its messages and replies. */
     public boolean expectsStoredMessages() {
         return key instanceof KeyModel.Keyed || calls.retention() != null;
+    }
+
+    /**
+     * Returns whether the class is keyed and not durable, and a new instance can replace an idle one unnoticed. A
+     * handler with a {@code ReplyTo} may owe a reply, which would be lost with the instance.
+     */
+    public boolean isStateless() {
+        return key instanceof KeyModel.Keyed keyed
+                && !keyed.isDurable()
+                && keyed.hasOnlyArguments()
+                && behaviors.isEmpty()
+                && hooks.isEmpty()
+                && allHandlers()
+                        .flatMap(each -> each.method().parameters().stream())
+                        .noneMatch(each -> each.role() == Parameter.Role.REPLY_TO);
     }
 
     /** Returns whether a durable actor may hold state that restoring its persisted fields would leave stale. */

@@ -9,8 +9,13 @@ import dev.casty.processor.read.element.DurationParser;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.type.TypeReader;
 import java.util.Optional;
+import java.util.UUID;
 import javax.lang.model.element.AnnotationMirror;
+import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.element.VariableElement;
+import javax.lang.model.type.TypeKind;
+import javax.lang.model.util.ElementFilter;
 
 /** Reads the name prefix and the idle timeout from an actor's {@code @Keyed} annotation. */
 final class KeyReader {
@@ -37,7 +42,30 @@ final class KeyReader {
         return new KeyModel.Keyed(
                 prefix.orElse(new Value<>("", origin)),
                 new Value<>(DurationParser.parse(time.value()), time.origin()),
-                Annotations.has(actor, KnownTypes.DURABLE));
+                Annotations.has(actor, KnownTypes.DURABLE),
+                hasOnlyArguments(actor));
+    }
+
+    private static boolean hasOnlyArguments(TypeElement actor) {
+        var members = actor.getEnclosedElements();
+        var parameters = ElementFilter.constructorsIn(members).stream()
+                .flatMap(each -> each.getParameters().stream())
+                .toList();
+        return actor.getSuperclass().toString().equals(Object.class.getName())
+                && ElementFilter.fieldsIn(members).stream()
+                        .filter(field -> !field.getModifiers().contains(Modifier.STATIC))
+                        .allMatch(field -> parameters.stream().anyMatch(each -> keeps(field, each)));
+    }
+
+    /** An array or a collection may be a copy of the argument, which the actor then changes. */
+    private static boolean keeps(VariableElement field, VariableElement parameter) {
+        var type = field.asType().toString();
+        boolean mayBeCopy = field.asType().getKind() == TypeKind.ARRAY
+                || type.contains("java.util.") && !type.equals(UUID.class.getName());
+        return field.getModifiers().contains(Modifier.FINAL)
+                && field.getSimpleName().contentEquals(parameter.getSimpleName())
+                && type.equals(parameter.asType().toString())
+                && !mayBeCopy;
     }
 
     private static Optional<Value<String>> text(TypeElement actor, AnnotationMirror annotation, String member) {

@@ -96,6 +96,7 @@ final class Lifecycle {
             Supervisor.clearFailure(cell);
             CellEffects.start(cell);
         }
+        Residency.started(cell);
         if (restart != null && restart.isReported()) {
             var cause = restart.failure().cause();
             JfrEvents.restarted(cell.path(), cause);

@@ -5,14 +5,17 @@ import dev.casty.runtime.cell.budget.MemoryBudget;
 import dev.casty.runtime.cell.budget.Resident;
 import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.time.Expiring;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Connects one activation of a cell to the {@link MemoryBudget}: it reports the actor's size, and passivates the actor
  * on request once it has no work.
  *
- * <p>The budget covers durable keyed actors, and any other actor with an idle time that was activated only because its
- * reminders or deliveries were due. An actor that may rely on its idle time is evicted only as a last resort.
+ * <p>The budget covers keyed actors, and any other actor with an idle time that was activated only because its
+ * reminders or deliveries were due. An actor that may rely on its idle time is evicted only as a last
+ * resort, and one whose state is not durable is never evicted.
  */
 final class Residency extends Resident {
     private static final long DEFAULT_IDLE_NANOS = TimeUnit.MINUTES.toNanos(10);
@@ -38,7 +41,10 @@ final class Residency extends Resident {
     private static final long MAX_HISTORY_BYTES = 32 << 20;
 
     private final Cell cell;
-    private final Persistence persistence;
+
+    /** Null for a keyed actor that is not durable. */
+    private final @Nullable Persistence persistence;
+
     private long reportedBytes;
     private volatile boolean wasDue;
     private Stage stage = Stage.RESIDENT;
@@ -51,7 +57,7 @@ final class Residency extends Resident {
         PINNED
     }
 
-    private Residency(Cell cell, Persistence persistence) {
+    private Residency(Cell cell, @Nullable Persistence persistence) {
         this.cell = cell;
         this.persistence = persistence;
     }
@@ -91,6 +97,15 @@ final class Residency extends Resident {
         }
     }
 
+    /** Adds a keyed actor that is not durable. It has no state to load, so it doesn't wait for room. */
+    static void started(Cell cell) {
+        if (cell.isKeyed() && !cell.plan().durable() && cell.cold().residency == null) {
+            var residency = new Residency(cell, null);
+            cell.cold().residency = residency;
+            residency.reportSize();
+        }
+    }
+
     private static boolean isDue(Cell cell, Persistence persistence) {
         var parts = persistence.state().partsIfAny();
         return parts != null && parts.wakeMillis() <= cell.wallMillis();
@@ -125,7 +140,9 @@ final class Residency extends Resident {
     }
 
     private void reportSize() {
-        long bytes = ACTOR_BYTES + (cell.cold().effects == null ? 0 : EFFECTS_BYTES) + persistence.heapBytes();
+        long bytes = ACTOR_BYTES
+                + (cell.cold().effects == null ? 0 : EFFECTS_BYTES)
+                + (persistence == null ? 0 : persistence.heapBytes());
         if (Math.abs(bytes - reportedBytes) > reportedBytes / TOLERANCE) {
             reportedBytes = bytes;
             budget().resize(this, bytes);
@@ -135,7 +152,7 @@ final class Residency extends Resident {
     private void tryToLeave() {
         if (cell.cold().passivation == null && !cell.isKeyed()) {
             end(cell); // a clustered actor turns out to have no idle time
-        } else if (!isLastResort && reliesOnIdleTime()) {
+        } else if (!isLastResort && reliesOnIdleTime() && !wouldLoseState()) {
             stage = Stage.RESIDENT;
             budget().spare(this);
         } else if (!mayLeave() || Passivation.isHeld(cell)) {
@@ -164,8 +181,13 @@ final class Residency extends Resident {
         var effects = cell.cold().effects;
         return passivation != null
                 && (effects == null || !effects.owesReplyFromMemory())
-                && !(wasDue && isDue(cell, persistence))
+                && !wouldLoseState()
+                && !(wasDue && persistence != null && isDue(cell, persistence))
                 && cell.instanceIfAny() != null;
+    }
+
+    private boolean wouldLoseState() {
+        return persistence == null && !cell.type().isStateless();
     }
 
     private void passivate() {
@@ -222,7 +244,7 @@ final class Residency extends Resident {
 
     @Override
     protected void load() {
-        cell.prefetch(persistence);
+        cell.prefetch(Objects.requireNonNull(persistence, "persistence"));
     }
 
     @Override

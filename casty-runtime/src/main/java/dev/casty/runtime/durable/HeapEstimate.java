@@ -95,7 +95,9 @@ final class HeapEstimate {
         return field < 0 ? TypeShape.UNKNOWN : Signatures.parse(state.signature(field));
     }
 
-    /** Reads a value, and returns the size of its objects. The shape is only a hint, since the type may have changed. */
+    /**
+     * Reads a value, and returns the size of its objects. The shape is only a hint, since the type may have changed.
+     */
     private static long weigh(Unpacker in, TypeShape shape, boolean isBoxed) {
         var type = in.nextType();
         if (type == ValueType.ARRAY) {

@@ -324,12 +324,60 @@ class MemoryBudgetTest {
         simulate(simulation -> {
             var system = simulation.memoryBudget(1).system();
             SessionRef.of(system, 0).ask(new Session.Visit());
+            CollectorRef.of(system, 0).ask(new Collector.Add("first"));
 
             write(system, 0, 5);
             simulation.advance(ofMinutes(5));
 
             assertThat(SessionRef.of(system, 0).ask(new Session.Visit())).isEqualTo(2);
+            assertThat(CollectorRef.of(system, 0).ask(new Collector.Add("second")))
+                    .isEqualTo(2);
         });
+    }
+
+    @Test
+    void healthNamesAClassThatIsNotDurableAndFillsTheBudget() {
+        simulate(simulation -> {
+            var system = simulation.memoryBudget(BUDGET / 10).system();
+
+            IntStream.range(0, 100).forEach(each -> SessionRef.of(system, each).ask(new Session.Visit()));
+            simulation.runUntilIdle();
+
+            assertThat(system.health().reasons())
+                    .singleElement()
+                    .satisfies(each -> assertThat(each.text())
+                            .containsPattern("can't be passivated fill the memory budget.*: \\d+ of Session"));
+
+            simulation.advance(ofMinutes(11));
+
+            assertThat(system.health().reasons()).isEmpty();
+            assertThat(figure(system, "casty.memory.used")).isZero();
+        });
+    }
+
+    @Test
+    void keyedActorsWithoutAnyStateAreEvicted() {
+        var service = new Service();
+        service.isDown = false;
+        Consumer<ActorSystem> test = system -> {
+            var residents = residentsOf(system);
+
+            for (int each = 0; each < 200; each++) {
+                MailerRef.of(system, each % 100).ask(new Mailer.Bill());
+            }
+
+            assertThat(residents.peak).isLessThan(40);
+        };
+
+        simulate(simulation -> test.accept(simulation
+                .provide(Service.class, service)
+                .memoryBudget(BUDGET / 20)
+                .system()));
+        ClusterSimulation.runWithSharedJournal(1, 1, cluster -> {
+            cluster.provide(0, Service.class, service).memoryBudget(BUDGET / 20);
+            test.accept(cluster.node(0));
+        });
+        assertThat(service.served).hasSize(400);
     }
 
     @Test

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Bounds the estimated memory of a system's durable keyed actors. It evicts the least useful ones, and delays
+ * Bounds the estimated memory of a system's keyed actors. It evicts the least useful ones, and delays
  * activations while the evictions catch up.
  *
  * <pre>{@code

@@ -46,8 +46,8 @@ final class PinnedActors {
         return Optional.ofNullable(fullSince)
                 .map(since -> Health.Reason.warning(
                         "actors that can't be passivated fill the memory budget of " + sizeText(limitBytes) + ": "
-                                + largestClasses() + ". They have children, timers, watches, stashed messages or"
-                                + " unfinished work. Change that, or raise the"
+                                + largestClasses() + ". They are not durable, or have children, timers, watches,"
+                                + " stashed messages or unfinished work. Change that, or raise the"
                                 + " heap or memoryBudget before the heap runs out",
                         since));
     }

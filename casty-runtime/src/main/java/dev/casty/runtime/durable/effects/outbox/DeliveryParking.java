@@ -65,8 +65,8 @@ final class DeliveryParking {
     }
 
     /**
-     * Lets the sender be passivated if each of its channels is empty, parked or backing off after a failure. Their timers
-     * keep running, so nothing changes for a sender that stays in memory after all.
+     * Lets the sender be passivated if each of its channels is empty, parked or backing off after a failure. Their
+     * timers keep running, so nothing changes for a sender that stays in memory after all.
      */
     void parkRetries(boolean keepsHistory) {
         if (retries > 0 || !isPossible()) {
