@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
  * A worker's local task queue: a bounded ring buffer that only its owner fills, and from which both the owner and
  * thieves take. It is FIFO, like the run queue of Go's scheduler, so that no actor on a busy worker starves.
  *
- * <p>A slot keeps its reference until it is reused. A consumer can't clear it, because the owner may already have
- * refilled it.
+ * <p>A slot keeps its reference until it is reused or the owner clears it. A consumer can't do that, because the owner
+ * may already have refilled it.
  */
 final class RunQueue {
     static final int CAPACITY = 256;
@@ -34,6 +34,9 @@ final class RunQueue {
 
     private volatile int head;
     private volatile int tail;
+
+    /** The tail when the slots were last cleared. Confined to the owner. */
+    private int cleared;
 
     /** Appends a task, or returns false if the ring is full. Only the owner may call this. */
     boolean offer(Task task) {
@@ -60,6 +63,21 @@ final class RunQueue {
             if (HEAD.compareAndSet(this, start, start + 1)) {
                 return (Task) task;
             }
+        }
+    }
+
+    /**
+     * Releases the tasks that have been taken, if none is left. Only the owner may call this. A thief that reads a cleared
+     * slot has a stale head, so it tries again.
+     */
+    void clearIfEmpty() {
+        int end = tail;
+        if (isEmpty()) {
+            int used = end - cleared;
+            for (int left = used < 0 ? CAPACITY : Math.min(used, CAPACITY); left > 0; left--) {
+                SLOT.setOpaque(slots, (end - left) & MASK, (Object) null);
+            }
+            cleared = end;
         }
     }
 

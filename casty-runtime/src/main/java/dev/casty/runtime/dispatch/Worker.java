@@ -116,6 +116,7 @@ final class Worker extends Runner implements Runnable, IdleWorkers.Parkable {
                 if (state == DETACHED) {
                     restoreThreadName();
                     shareAll();
+                    queue.clearIfEmpty(); // there may be many spares, each with a ring of passivated actors
                     if (pool.isClosed() || !pool.threads().parkAsSpare(this)) {
                         return;
                     }

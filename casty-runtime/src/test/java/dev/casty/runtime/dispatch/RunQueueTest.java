@@ -1,8 +1,11 @@
 package dev.casty.runtime.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.casty.depth.Depth;
+import java.lang.ref.WeakReference;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import org.junit.jupiter.api.Test;
@@ -33,6 +36,21 @@ class RunQueueTest {
         }
         assertThat(queue.isEmpty()).isTrue();
         assertThat(queue.poll()).isNull();
+    }
+
+    @Test
+    void clearingReleasesTheTakenTasksButNeverAWaitingOne() {
+        assertThat(queue.offer(new Numbered(1))).isTrue();
+        queue.clearIfEmpty();
+        var taken = new WeakReference<>(queue.poll());
+
+        assertThat(taken.get()).isEqualTo(new Numbered(1));
+        queue.clearIfEmpty();
+
+        await().atMost(Duration.ofMinutes(1)).until(() -> {
+            System.gc();
+            return taken.get() == null;
+        });
     }
 
     @Test
