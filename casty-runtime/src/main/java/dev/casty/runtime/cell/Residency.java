@@ -23,6 +23,7 @@ final class Residency extends Resident {
     // The measured sizes of the runtime's objects for one actor; see docs/decisions/memory-budget.md.
     private static final int ACTOR_BYTES = 1_800;
     private static final int EFFECTS_BYTES = 2_200;
+    private static final int FAILURE_BYTES = 4_500;
 
     /** The size is reported again when it has changed by this fraction. */
     private static final int TOLERANCE = 8;
@@ -140,9 +141,9 @@ final class Residency extends Resident {
     }
 
     private void reportSize() {
-        long bytes = ACTOR_BYTES
-                + (cell.cold().effects == null ? 0 : EFFECTS_BYTES)
-                + (persistence == null ? 0 : persistence.heapBytes());
+        var effects = cell.cold().effects;
+        long effectBytes = effects == null ? 0 : EFFECTS_BYTES + (effects.hasFailures() ? FAILURE_BYTES : 0);
+        long bytes = ACTOR_BYTES + effectBytes + (persistence == null ? 0 : persistence.heapBytes());
         if (Math.abs(bytes - reportedBytes) > reportedBytes / TOLERANCE) {
             reportedBytes = bytes;
             budget().resize(this, bytes);

@@ -2,7 +2,9 @@ package dev.casty.runtime.actor.ask;
 
 import dev.casty.runtime.actor.delivery.RequestStatus;
 import dev.casty.runtime.actor.delivery.RequestTag;
+import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
+import java.util.Queue;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +26,9 @@ public final class TransientReceiver {
 
     private final SequencedMap<Long, Position> positions = new LinkedHashMap<>(4, 0.75f, true);
 
+    /** The positions that may hold a delivery, which retains its outcome and a sender in this process. */
+    private final Queue<Position> unsettled = new ArrayDeque<>(2);
+
     private static final class Position {
         long highest;
         int rejections;
@@ -32,6 +37,14 @@ public final class TransientReceiver {
         DeliveredMessage latest;
 
         boolean owesReply;
+        boolean isUnsettled;
+
+        /** The number of the latest delivery if that has succeeded and was released, and otherwise 0. */
+        long succeeded;
+
+        boolean hasSucceeded(long number) {
+            return latest == null ? succeeded == number : latest.number() == number && latest.hasSucceeded();
+        }
     }
 
     /** Whether the delivery should be handled. If not, it has been answered. */
@@ -43,26 +56,30 @@ public final class TransientReceiver {
         }
         var position = positions.computeIfAbsent(delivered.sequence(), any -> new Position());
         if (positions.size() > MAX_SEQUENCES) {
-            positions.pollFirstEntry();
+            positions.pollFirstEntry().getValue().latest = null;
         }
-        var latest = position.latest;
         if (delivered.isDone()) {
             return false; // withdrawn
         } else if (delivered.isClosing()) {
             position.highest = Long.MAX_VALUE;
             position.latest = null;
+            position.succeeded = 0;
             delivered.answer(null);
             return false;
         } else if (delivered.number() < position.highest && position.rejections++ < MAX_REJECTIONS) {
             delivered.rejectAsLate();
             return false;
-        } else if (delivered.previous() > 0
-                && (latest == null || latest.number() != delivered.previous() || !latest.hasSucceeded())) {
+        } else if (delivered.previous() > 0 && !position.hasSucceeded(delivered.previous())) {
             delivered.rejectAsEarly(); // the sender pipelines, because the class is durable and only this spec is not
             return false;
         }
         position.highest = delivered.number();
         position.rejections = 0;
+        releaseAnswered();
+        if (!position.isUnsettled) {
+            position.isUnsettled = true;
+            unsettled.add(position);
+        }
         position.latest = delivered;
         position.owesReply = false;
         if (RequestTag.WITHDRAWAL.equals(delivered.tag())) {
@@ -70,6 +87,21 @@ public final class TransientReceiver {
             return false;
         }
         return true;
+    }
+
+    /** Checks two positions for each one that is added, so that the queue shrinks when deliveries are answered. */
+    private void releaseAnswered() {
+        for (int left = Math.min(2, unsettled.size()); left > 0; left--) {
+            var position = unsettled.remove();
+            var latest = position.latest;
+            if (latest != null && !latest.isDone()) {
+                unsettled.add(position);
+            } else {
+                position.succeeded = latest != null && latest.hasSucceeded() ? latest.number() : 0;
+                position.latest = null;
+                position.isUnsettled = false;
+            }
+        }
     }
 
     /** Notes that the handler has taken a {@code ReplyTo} for a delivery. */

@@ -78,6 +78,11 @@ public final class ActorEffects {
                 && activation.failures.failingCount() <= parkedRetries();
     }
 
+    /** Whether an effect has failed and has no outcome yet. */
+    public boolean hasFailures() {
+        return !activation.failures.isEmpty();
+    }
+
     private int parkedRetries() {
         return sender == null ? 0 : sender.parkedRetries();
     }
@@ -89,7 +94,7 @@ public final class ActorEffects {
      * @param maxHistoryBytes the heap that the failure histories of all evicted actors may take
      */
     public void parkRetries(long maxHistoryBytes) {
-        if (sender != null && isCurrent() && !activation.failures.isEmpty()) {
+        if (sender != null && isCurrent() && hasFailures()) {
             this.maxHistoryBytes = maxHistoryBytes;
             sender.parkRetries(activation.failures.outlastsEviction(maxHistoryBytes));
         }

@@ -1,10 +1,13 @@
 package dev.casty.runtime.actor.ask;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.casty.runtime.actor.delivery.DeliveryPosition;
 import dev.casty.runtime.actor.event.EventBus;
 import dev.casty.runtime.actor.host.ActorEndpoint;
+import java.lang.ref.WeakReference;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -36,6 +39,26 @@ class TransientReceiverTest {
                 events,
                 (message, reply, failure) ->
                         outcomes.add(failure == null ? "confirmed" : String.valueOf(failure.getMessage())));
+    }
+
+    @Test
+    void anAnsweredDeliveryIsNotKeptAliveButItsSuccessIsRemembered() {
+        var answered = new WeakReference<>(handled(delivery(7, 1, 0)));
+
+        handled(delivery(8, 1, 0));
+
+        await().atMost(Duration.ofMinutes(1)).until(() -> {
+            System.gc();
+            return answered.get() == null;
+        });
+        assertThat(receiver.accepts(delivery(7, 3, 2))).isFalse();
+        assertThat(receiver.accepts(delivery(7, 2, 1))).isTrue();
+    }
+
+    private DeliveredMessage handled(DeliveredMessage delivery) {
+        assertThat(receiver.accepts(delivery)).isTrue();
+        delivery.answer(null);
+        return delivery;
     }
 
     @Test
