@@ -97,6 +97,16 @@ class GuaranteesTest {
     }
 
     @Test
+    void givingUpADeliveryDoesNotFenceOffAnEarlierEvent() {
+        var features = EnumSet.range(Feature.CHANGE, Feature.EVICTION);
+        features.remove(Feature.DEPLOY);
+        var selection =
+                new Selection(features, Selection.ALL.faults(), Selection.ALL.kinds(), Set.of(Feature.EVICTION));
+
+        check(new Checker(selection), Storage.SHARED, 600);
+    }
+
+    @Test
     void aKeyedActorWhoseReminderDeletesItOnAFullDiskDoesNotRestartForever() {
         check(withFeaturesUpTo(Feature.ONCE, Set.of()), Storage.FILE, 3852);
     }

@@ -83,6 +83,8 @@ final class DeliveryChannel {
         var next = unsent.peekFirst();
         if (next == null || !next.isCommitted || next.finalFailure != null || !hasCapacityFor(next)) {
             return null;
+        } else if (next.givingUpFor != null && next != head()) {
+            return null; // the receiver would fence off the earlier deliveries too
         }
         inFlight += next.places();
         return unsent.removeFirst();
