@@ -67,8 +67,8 @@ final class RunQueue {
     }
 
     /**
-     * Releases the tasks that have been taken, if none is left. Only the owner may call this. A thief that reads a cleared
-     * slot has a stale head, so it tries again.
+     * Releases the tasks that have been taken, if none is left. Only the owner may call this. A thief that reads a
+     * cleared slot has a stale head, so it tries again.
      */
     void clearIfEmpty() {
         int end = tail;

@@ -150,7 +150,7 @@ final class StateWriter {
             writeParts(state);
         } else {
             state.parts().accept();
-            state.parts().delete(false, null);
+            state.parts().beginAsTombstone();
             writeTombstone(state, false);
         }
     }

@@ -96,14 +96,18 @@ class GuaranteesTest {
                 EnumSet.range(Feature.CHANGE, last), Selection.ALL.faults(), Selection.ALL.kinds(), required));
     }
 
-    @Test
-    void givingUpADeliveryDoesNotFenceOffAnEarlierEvent() {
+    @ParameterizedTest(name = "{2}")
+    @CsvSource({
+        "SHARED, 600, a delivery is given up behind an event that is still failing",
+        "FILE, 1325, an actor without a state records a given-up delivery and then sets a reminder"
+    })
+    void rareEvictionsThatOnceFailedKeepTheGuarantees(Storage storage, long seed, String scenario) {
         var features = EnumSet.range(Feature.CHANGE, Feature.EVICTION);
         features.remove(Feature.DEPLOY);
         var selection =
                 new Selection(features, Selection.ALL.faults(), Selection.ALL.kinds(), Set.of(Feature.EVICTION));
 
-        check(new Checker(selection), Storage.SHARED, 600);
+        check(new Checker(selection), storage, seed);
     }
 
     @Test

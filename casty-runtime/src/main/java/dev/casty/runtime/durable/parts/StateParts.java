@@ -201,6 +201,18 @@ public final class StateParts {
         return all[TOMBSTONE] instanceof Tombstone tombstone && tombstone.isOrphan(sequence);
     }
 
+    /**
+     * Makes a tombstone for an actor that has never had a state. Its activation continues, and may refer to empty parts
+     * that a failed handler has created, so those must not be replaced.
+     */
+    public void beginAsTombstone() {
+        var reminders = hasPendingReminder() ? null : all[REMINDERS];
+        var stash = hasStash() && stash().items().isEmpty() ? all[STASH] : null;
+        delete(false, null);
+        all[REMINDERS] = reminders;
+        all[STASH] = stash;
+    }
+
     /** Drops the parts that end with an incarnation, and turns the rest into a tombstone. */
     public void delete(boolean permanently, byte @Nullable [] storedSpec) {
         all[ACTIVATION_RECORD] = null;
