@@ -2,15 +2,13 @@ package dev.casty.journal.tool.location;
 
 import static dev.casty.journal.tool.location.DatabaseStates.CLUSTER_SCOPE;
 
+import dev.casty.journal.Entry;
 import dev.casty.journal.Stored;
-import dev.casty.journal.WakeTime;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.runtime.durable.inspection.OfflineRequests;
 import dev.casty.runtime.durable.inspection.StoredState;
 import dev.casty.runtime.storage.journal.StateConverter.Warning;
-import dev.casty.runtime.storage.journal.StoredStates;
 import dev.casty.runtime.storage.request.RequestRow;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -19,29 +17,29 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The states of a journal in PostgreSQL, each with its actor's rows from the table of requests, as the source of a copy
  * into storage without that table. An actor that has rows and no state gets a tombstone.
  */
-public final class StatesWithRequests implements StoredStates {
+public final class StatesWithRequests extends AmendedStates {
     private static final int MAX_EXAMPLES = 5;
 
     private final DatabaseStates states;
-    private final JournalLocation location;
     private final boolean hasRows;
     private final SequencedSet<String> overfull = new LinkedHashSet<>();
 
-    public StatesWithRequests(DatabaseStates states, JournalLocation location) {
+    public StatesWithRequests(DatabaseStates states, JournalLocation target) {
+        super(states, target);
         this.states = states;
-        this.location = location;
         hasRows = states.reading().findActorWithRequests() != null;
     }
 
     @Override
     public void forEach(BiConsumer<String, Stored> visitor) {
-        states.forEach((key, stored) -> visitor.accept(key, withRequests(key, stored)));
+        super.forEach(visitor);
         boolean isShared = states.anyKeyMatches(key -> key.startsWith(CLUSTER_SCOPE));
         for (var actor : actorsWithoutState()) {
             var tombstone = OfflineRequests.tombstone(rowsOf(actor), isShared);
@@ -49,20 +47,13 @@ public final class StatesWithRequests implements StoredStates {
         }
     }
 
-    private Stored withRequests(String key, Stored stored) {
-        if (!location.isActorKey(key) || stored.entries().isEmpty()) {
-            return stored;
-        }
-        var form = location.formOf(key);
+    @Override
+    @Nullable
+    Entry amendment(String key, Supplier<StoredState> state, long wakeMillis) {
         var rows = hasRows ? rowsOf(key) : List.<RequestRow>of();
-        if (rows.isEmpty() && !OfflineRequests.needsTable(() -> StoredState.of(form.read(key, stored.entries())))) {
-            return stored;
-        }
-        var entries = new ArrayList<>(stored.entries());
-        var change =
-                OfflineRequests.change(rows, true, WakeTime.of(entries.getLast().payload()));
-        entries.add(form.next(key, stored.entries(), change));
-        return new Stored(stored.sequence() + 1, entries);
+        return rows.isEmpty() && !OfflineRequests.needsTable(state)
+                ? null
+                : OfflineRequests.change(rows, true, wakeMillis);
     }
 
     private List<RequestRow> rowsOf(String key) {
@@ -91,25 +82,5 @@ public final class StatesWithRequests implements StoredStates {
                 + " because the target has no table for them, so older requests could run twice";
         var examples = overfull.stream().limit(MAX_EXAMPLES).toList();
         return overfull.isEmpty() ? Optional.empty() : Optional.of(new Warning(text, overfull.size(), examples));
-    }
-
-    @Override
-    public boolean anyKeyMatches(Predicate<String> key) {
-        return states.anyKeyMatches(key);
-    }
-
-    @Override
-    public Stored read(String key) {
-        return withRequests(key, states.read(key));
-    }
-
-    @Override
-    public String describe() {
-        return states.describe();
-    }
-
-    @Override
-    public void close() {
-        states.close();
     }
 }
