@@ -30,7 +30,7 @@ final class DurableReceiver {
         this.activation = activation;
         this.stashed = stashed;
         marks = activation.parts.marks();
-        expiry = new ActivationTimer(activation, this::removeExpiredMarks);
+        expiry = ActivationTimer.approximate(activation, this::removeExpiredMarks);
     }
 
     /** Returns the message to handle, or null if the delivery has been answered without a handler. */

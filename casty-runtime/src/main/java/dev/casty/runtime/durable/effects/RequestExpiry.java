@@ -39,7 +39,7 @@ final class RequestExpiry {
         this.ids = ids;
         table = activation.parts.requests();
         clock = activation.system.retentionClock();
-        timer = new ActivationTimer(activation, this::removeExpired);
+        timer = ActivationTimer.approximate(activation, this::removeExpired);
         if (activation.type().key() != null) { // any other actor may have no spec from which to reactivate it
             table.removeWithin(graceMillis());
         }

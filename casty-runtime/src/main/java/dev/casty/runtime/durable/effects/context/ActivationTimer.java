@@ -7,13 +7,24 @@ import org.jspecify.annotations.Nullable;
 public final class ActivationTimer {
     private final EffectContext activation;
     private final Runnable task;
+    private final boolean isExact;
     private @Nullable Cancellable scheduled;
     private long dueNanos;
     private int generation;
 
     public ActivationTimer(EffectContext activation, Runnable task) {
+        this(activation, task, true);
+    }
+
+    private ActivationTimer(EffectContext activation, Runnable task, boolean isExact) {
         this.activation = activation;
         this.task = task;
+        this.isExact = isExact;
+    }
+
+    /** Returns a cheaper timer for housekeeping, which may run a few milliseconds late. */
+    public static ActivationTimer approximate(EffectContext activation, Runnable task) {
+        return new ActivationTimer(activation, task, false);
     }
 
     /** Sets the timer, unless it is already set for an earlier time. */
@@ -26,7 +37,9 @@ public final class ActivationTimer {
         int current = generation;
         dueNanos = due;
         activation.timers().add(this);
-        scheduled = activation.system.scheduler().schedule(nanos, () -> activation.runInTurn(() -> fire(current)));
+        Runnable onDue = () -> activation.runInTurn(() -> fire(current));
+        var scheduler = activation.system.scheduler();
+        scheduled = isExact ? scheduler.schedule(nanos, onDue) : scheduler.scheduleApproximately(nanos, onDue);
     }
 
     public boolean isSet() {

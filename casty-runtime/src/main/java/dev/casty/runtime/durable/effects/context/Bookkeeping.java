@@ -29,7 +29,7 @@ public final class Bookkeeping {
 
     Bookkeeping(EffectContext activation) {
         this.activation = activation;
-        timer = new ActivationTimer(activation, this::flushIfQuiet);
+        timer = ActivationTimer.approximate(activation, this::flushIfQuiet);
         quietFromNanos = activation.nanoTime();
     }
 

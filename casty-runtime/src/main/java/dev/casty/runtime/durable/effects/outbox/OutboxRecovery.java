@@ -12,7 +12,6 @@ import dev.casty.spi.GeneratedRef;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Rebuilds a sender's delivery channels from the outbox that an earlier activation has written. */
@@ -20,17 +19,14 @@ public final class OutboxRecovery {
     private OutboxRecovery() {}
 
     /** Adds a destination for each receiver, and returns them. Their channels wait to be resumed. */
-    static List<Destination> run(EffectContext activation, Map<Object, Destination> destinations) {
+    static List<Destination> run(EffectContext activation, Destinations destinations) {
         var resent = new ArrayList<Runnable>();
         for (var sequence : List.copyOf(activation.parts.outbox().sequences())) {
             var ref = receiverOf(sequence, activation);
             if (ref == null) {
                 continue;
             }
-            var receivers = activation.host.receivers();
-            var destination =
-                    destinations.computeIfAbsent(Destination.keyOf(ref), key -> new Destination(ref, receivers));
-            destination.use(ref, receivers);
+            var destination = destinations.use(ref);
             destination.sequences.add(sequence);
             destination.unconfirmedAttempts++;
             destination.channel.backOff();
@@ -52,7 +48,7 @@ public final class OutboxRecovery {
             }
         }
         resent.forEach(Runnable::run);
-        return List.copyOf(destinations.values());
+        return List.copyOf(destinations.all());
     }
 
     /** Returns null if this program can't resolve the address, for example because the class was removed. */

@@ -9,7 +9,6 @@ import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
-import dev.casty.runtime.durable.effects.context.ActivationTimer;
 import dev.casty.runtime.durable.effects.context.AttemptResult;
 import dev.casty.runtime.durable.effects.context.EffectContext;
 import dev.casty.runtime.durable.effects.context.ReceiverLocator;
@@ -18,12 +17,8 @@ import dev.casty.runtime.durable.parts.DeliverySequence;
 import dev.casty.runtime.durable.parts.Outbox;
 import dev.casty.runtime.durable.parts.StoredMessage;
 import dev.casty.spi.GeneratedRef;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,32 +31,21 @@ import org.jspecify.annotations.Nullable;
  * an old delivery again after a newer one.
  */
 public final class OutboxSender {
-    /** How often idle sequences are closed, and the lease is renewed. */
-    private static final long SWEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(Outbox.LEASE_MILLIS);
-
     private static final long MAX_DECODED_BYTES = 1 << 20;
-
-    /** Idle sequences are closed before the next sweep once their last deliveries add up to this size. */
-    private static final long MAX_RETAINED_BYTES = 8 << 20;
 
     private final EffectContext activation;
     private final StashedEffects stashed;
     private final Outbox outbox;
     private final ReceiverLocator receivers;
-    private final Map<Object, Destination> destinations = new LinkedHashMap<>();
+    private final Destinations destinations;
     private final SenderTerms terms;
     private final DeliveryRetries retries;
     private final DeliveryReplies replies;
     private final SequenceCloser closer;
     private final MailboxThrottle throttle;
-    private final ActivationTimer sweep;
+    private final SequenceSweeper sweeper;
     private final Runnable endActivation;
 
-    private @Nullable Destination recent;
-    /** The key of the actor itself as a destination; null until first used. */
-    private @Nullable Object ownKey;
-
-    private long retainedBytes;
     private @Nullable BacklogLedger backlog;
 
     private @Nullable DeliveryParking parking;
@@ -76,12 +60,13 @@ public final class OutboxSender {
         this.endActivation = endActivation;
         outbox = activation.parts.outbox();
         receivers = activation.host.receivers();
+        destinations = new Destinations(activation);
         terms = new SenderTerms(activation);
         retries = new DeliveryRetries(activation, this);
         replies = new DeliveryReplies(activation, this, stashed);
         closer = new SequenceCloser(activation);
         throttle = new MailboxThrottle(activation, replies::areQueued);
-        sweep = new ActivationTimer(activation, this::sweep);
+        sweeper = new SequenceSweeper(activation, destinations, closer, retries);
         recovered = OutboxRecovery.run(activation, destinations);
         activation.bookkeeping.whenQuiet(this::becameQuiet);
     }
@@ -111,7 +96,7 @@ public final class OutboxSender {
         var waiting = recovered;
         if (!waiting.isEmpty() && activation.system.wakeControl().isOpen()) {
             recovered = List.of();
-            destinations.values().forEach(retries::checkUnanswered);
+            destinations.all().forEach(retries::checkUnanswered);
             closeNow();
             activation.commitThen(() -> waiting.forEach(retries::resume)); // a merge may not be durable yet
         }
@@ -140,7 +125,7 @@ public final class OutboxSender {
     /** Like {@link #deliver}, for a message to the actor itself that can be an {@link EarlyDelivery}. */
     public void deliverEarly(GeneratedRef self, Object message, DeliveryTerms.Kind kind) {
         var stored = encode(self, message);
-        var destination = destinationOf(self);
+        var destination = destinations.use(self);
         var delivery = add(destination, self, stored.withTerms(terms.ofDelivery(destination, message, kind)));
         delivery.content = receivers.observe(destination.receiver, message);
         destination.channel.add(delivery);
@@ -161,7 +146,7 @@ public final class OutboxSender {
     /** Adds a delivery whose message is already encoded. */
     public void deliver(
             GeneratedRef to, Object message, StoredMessage stored, DeliveryTerms.Kind kind, long timeoutMillis) {
-        var destination = destinationOf(to);
+        var destination = destinations.use(to);
         var promised = timeoutMillis == 0
                 ? stored.withTerms(terms.ofDelivery(destination, message, kind))
                 : stored.withTerms(terms.decide(destination, message, kind)).asCall();
@@ -191,20 +176,8 @@ public final class OutboxSender {
         closer.deliveryAdded(destination.lastUsedNanos);
         delivery.entry.addedAt(activation.wallMillis());
         outbox.renewLease(delivery.entry.addedMillis());
-        if (!sweep.isSet()) {
-            sweep.setWithin(SWEEP_NANOS);
-        }
+        sweeper.schedule();
         return delivery;
-    }
-
-    private Destination destinationOf(GeneratedRef to) {
-        var destination = recent;
-        if (destination == null || destination.target != to.target()) {
-            destination = destinations.computeIfAbsent(Destination.keyOf(to), key -> new Destination(to, receivers));
-            destination.use(to, receivers);
-            recent = destination;
-        }
-        return destination;
     }
 
     private DeliverySequence sequenceOf(Destination destination, GeneratedRef to) {
@@ -393,7 +366,7 @@ public final class OutboxSender {
         activation.failures.clear(head.entry);
         throttle.progressed();
         if (channel.head() == null) {
-            retain(destination, head.entry.size());
+            sweeper.retain(destination, head.entry.size());
         }
         var sequence = head.entry.sequence();
         boolean closes = sequence != destination.current && sequence.isDone();
@@ -408,49 +381,9 @@ public final class OutboxSender {
                 sendNext(destination);
             });
         } else if (channel.head() == null && sequence.isDone() && destination.unconfirmedAttempts == 0) {
-            drained(destination, sequence);
+            sweeper.drained(destination, sequence);
         }
         activation.bookkeeping.writeLater();
-    }
-
-    /**
-     * Closes a sequence as early as that is free, unless more deliveries are likely to follow. No attempt is in transit,
-     * so none can arrive after a delivery of the next sequence.
-     */
-    private void drained(Destination destination, DeliverySequence sequence) {
-        if (destination.key.equals(ownKey()) && !destination.mayHaveCopies(activation)) {
-            detach(destination, sequence);
-            closer.closeOwn(sequence);
-        } else if (!activation.isRelay() && (!destination.isSteady() || activation.isSaga())) {
-            long uses = destination.uses;
-            activation.bookkeeping.runWhenDurable(() -> {
-                if (destination.uses == uses && destination.current == sequence && sequence.isDone()) {
-                    detach(destination, sequence);
-                    closer.prepare(sequence, destination, false).run();
-                }
-            });
-        }
-    }
-
-    private static void detach(Destination destination, DeliverySequence sequence) {
-        destination.current = null;
-        destination.sequences.remove(sequence);
-    }
-
-    private Object ownKey() {
-        if (ownKey == null) {
-            ownKey = Destination.keyOf(activation.host.self());
-        }
-        return ownKey;
-    }
-
-    private void retain(Destination idle, int bytes) {
-        retainedBytes += bytes - idle.retainedBytes;
-        idle.retainedBytes = bytes;
-        if (retainedBytes > MAX_RETAINED_BYTES) {
-            retainedBytes = 0;
-            activation.runInTurn(this::closeNow);
-        }
     }
 
     /** Re-evaluates backpressure after a reply has been handled. */
@@ -463,7 +396,7 @@ public final class OutboxSender {
      * are backing off, parked or waiting for a permit.
      */
     public void retryOwnDeliveries() {
-        var own = destinations.get(ownKey());
+        var own = destinations.own();
         var head = own == null ? null : own.channel.head();
         if (own != null && head != null && head.isCommitted) {
             interruptParking();
@@ -487,7 +420,7 @@ public final class OutboxSender {
 
     DeliveryParking parking() {
         if (parking == null) {
-            parking = new DeliveryParking(activation, this, destinations.values());
+            parking = new DeliveryParking(activation, this, destinations.all());
         }
         return parking;
     }
@@ -535,7 +468,7 @@ public final class OutboxSender {
 
     /** Sends the withdrawal of a call at once, if the call's attempt or backoff is holding up a channel. */
     private void withdraw(String id) {
-        for (var destination : destinations.values()) {
+        for (var destination : destinations.all()) {
             var head = destination.channel.head();
             if (head != null
                     && head.entry.message().isCall()
@@ -563,13 +496,12 @@ public final class OutboxSender {
         if (receiver == null) {
             return null;
         }
-        var destination =
-                destinations.computeIfAbsent(Destination.keyOf(receiver), key -> new Destination(receiver, receivers));
+        var destination = destinations.of(receiver);
         if (!destination.sequences.contains(sequence)) {
             destination.sequences.add(sequence);
         }
         destination.unconfirmedAttempts++;
-        sweep.setWithin(SWEEP_NANOS);
+        sweeper.schedule();
         return destination;
     }
 
@@ -588,25 +520,17 @@ public final class OutboxSender {
 
     // ---- housekeeping
 
-    /** Closes idle sequences, and notices unanswered attempts. */
-    private void sweep() {
-        destinations.values().forEach(retries::checkUnanswered);
-        closer.forgetLastUnlessBusy();
-        closeIdle(SWEEP_NANOS, activation.isRelay());
-    }
-
     /** The actor is about to write its bookkeeping anyway, and has added no delivery for a while. */
     private void becameQuiet() {
         closer.forgetLast();
-        if (recovered.isEmpty() && destinations.values().stream().anyMatch(Destination::canClose)) {
-            closeIdle(0, false);
+        if (recovered.isEmpty() && sweeper.canClose()) {
+            sweeper.closeLazily();
         }
     }
 
     /** See {@link dev.casty.runtime.durable.effects.ActorEffects#closesChannelsFirst}. */
     public boolean closeBeforePassivation() {
-        if (!recovered.isEmpty()
-                || closer.isEmpty() && destinations.values().stream().noneMatch(Destination::canClose)) {
+        if (!recovered.isEmpty() || closer.isEmpty() && !sweeper.canClose()) {
             return false;
         }
         closer.passivateWhenDone();
@@ -614,46 +538,9 @@ public final class OutboxSender {
         return true;
     }
 
-    /** Closes all sequences without pending deliveries, without waiting for the next entry of either side. */
+    /** See {@link SequenceSweeper#closeNow}. */
     void closeNow() {
-        closer.forgetLast();
-        closeIdle(0, true);
-        closer.hurry();
-    }
-
-    private void closeIdle(long idleNanos, boolean isUrgent) {
-        retainedBytes = 0;
-        long now = activation.nanoTime();
-        var closings = new ArrayList<Runnable>();
-        for (var destination : destinations.values()) {
-            if (destination.isIdle(now, idleNanos)) {
-                destination.current = null;
-            }
-            destination.sequences.removeIf(each -> {
-                boolean isFinished = !each.isOpen()
-                        || each != destination.current && each.pending().isEmpty();
-                if (isFinished && each.isOpen() && each.isDone()) {
-                    closings.add(closer.prepare(each, destination, isUrgent));
-                }
-                return isFinished;
-            });
-        }
-        destinations.values().removeIf(each -> each.sequences.isEmpty() && each.isIdle(now, idleNanos));
-        recent = null;
-        if (outbox.pending() == 0) {
-            outbox.renewLease(activation.wallMillis());
-        }
-        if (!closings.isEmpty()) {
-            activation.bookkeeping.runWhenDurable(() -> closings.forEach(Runnable::run));
-        }
-        if (isUrgent) {
-            activation.bookkeeping.flush();
-        } else if (outbox.hasUnwritten()) {
-            activation.bookkeeping.writeLater();
-        }
-        if (!destinations.isEmpty()) {
-            sweep.setWithin(SWEEP_NANOS);
-        }
+        sweeper.closeNow();
     }
 
     /** Stops sending. An attempt in flight is handed to the next activation, unless that is on another node. */
@@ -662,7 +549,7 @@ public final class OutboxSender {
         if (isMoving && parkedRetries() > 0) {
             interruptParking();
         }
-        for (var destination : destinations.values()) {
+        for (var destination : destinations.all()) {
             var head = destination.channel.head();
             if (head != null) {
                 handOver(head, isMoving);

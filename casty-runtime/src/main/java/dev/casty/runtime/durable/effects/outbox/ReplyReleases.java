@@ -48,7 +48,7 @@ public final class ReplyReleases {
 
     ReplyReleases(EffectContext activation) {
         this.activation = activation;
-        timer = new ActivationTimer(activation, this::commit);
+        timer = ActivationTimer.approximate(activation, this::commit);
     }
 
     boolean isIdle() {
