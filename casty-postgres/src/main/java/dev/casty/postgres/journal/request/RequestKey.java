@@ -26,6 +26,9 @@ public record RequestKey(String actor, String id, UUID hash) {
     private static final int ESCAPE_LENGTH = 6;
     private static final HexFormat HEX = HexFormat.of();
 
+    /** Copying a digest is cheaper than looking one up. */
+    private static final MessageDigest PROTOTYPE = lookUpSha256();
+
     /** Returns the key of a request to the actor with this stored path. */
     public static RequestKey of(String storedPath, String id) {
         var actor = actorOf(storedPath);
@@ -56,6 +59,14 @@ public record RequestKey(String actor, String id, UUID hash) {
     }
 
     private static MessageDigest sha256() {
+        try {
+            return (MessageDigest) PROTOTYPE.clone();
+        } catch (CloneNotSupportedException e) {
+            return lookUpSha256();
+        }
+    }
+
+    private static MessageDigest lookUpSha256() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {

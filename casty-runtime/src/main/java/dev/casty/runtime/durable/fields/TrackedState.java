@@ -38,6 +38,7 @@ final class TrackedState<A> implements StateSchema {
     final StateEncoder encoder;
     final EditRecorder recorder = new EditRecorder();
     final List<FieldTracker<A>> fields;
+    private final boolean isCustom;
 
     /** Present only if the class has a view. */
     final @Nullable ViewRowTracker<A> row;
@@ -77,6 +78,7 @@ final class TrackedState<A> implements StateSchema {
     TrackedState(StateType<A> type, Surroundings surroundings) {
         this.type = type;
         encoder = new StateEncoder(surroundings);
+        isCustom = type.numberOf(StateType.CUSTOM) >= 0;
         fields = new ArrayList<>(type.size());
         for (int field = 0; field < type.size(); field++) {
             fields.add(FieldTracker.of(type, field, encoder, recorder));
@@ -183,6 +185,6 @@ final class TrackedState<A> implements StateSchema {
 
     @Override
     public boolean isCustom() {
-        return type.numberOf(StateType.CUSTOM) >= 0;
+        return isCustom;
     }
 }

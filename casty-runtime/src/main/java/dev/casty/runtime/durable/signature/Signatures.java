@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /** Parses and compares type signatures, the short strings that record which type a value was written as. */
 public final class Signatures {
@@ -16,6 +17,9 @@ public final class Signatures {
 
     /** Each snapshot and each recovery needs the ends of its class's signatures. */
     private static final Map<String, Integer> TYPE_ENDS = new ConcurrentHashMap<>();
+
+    /** The memory budget needs the shapes of a class's fields for each of its actors. */
+    private static final Map<String, TypeShape> SHAPES = new ConcurrentHashMap<>();
 
     private static final int MAX_CACHED = 1_000;
     private static final int MAX_CACHED_LENGTH = 2_000;
@@ -31,12 +35,18 @@ public final class Signatures {
         if (first == signature.length() - 1) {
             return first;
         }
-        var known = TYPE_ENDS.get(signature);
-        int end = known == null ? end(signature, 0) : known; // a name may contain the separator
-        if (known == null && signature.length() <= MAX_CACHED_LENGTH && TYPE_ENDS.size() < MAX_CACHED) {
-            TYPE_ENDS.put(signature, end);
+        return cached(TYPE_ENDS, signature, each -> end(each, 0)); // a name may contain the separator
+    }
+
+    private static <T> T cached(Map<String, T> cache, String signature, Function<String, T> compute) {
+        var value = cache.get(signature);
+        if (value == null) {
+            value = compute.apply(signature);
+            if (signature.length() <= MAX_CACHED_LENGTH && cache.size() < MAX_CACHED) {
+                cache.put(signature, value);
+            }
         }
-        return end;
+        return value;
     }
 
     /** Returns whether a signature records its marks, even if there are none. */
@@ -112,7 +122,7 @@ public final class Signatures {
      * @throws CodecException if it is malformed
      */
     public static TypeShape parse(String signature) {
-        return new SignatureReader(signature, 0).read();
+        return cached(SHAPES, signature, each -> new SignatureReader(each, 0).read());
     }
 
     /** Returns a readable name of the type, without record components, such as {@code "Map<String, record>"}. */
