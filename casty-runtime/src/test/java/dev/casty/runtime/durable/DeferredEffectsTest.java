@@ -2,21 +2,13 @@ package dev.casty.runtime.durable;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.casty.Behavior;
-import dev.casty.codec.Surroundings;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
-import dev.casty.journal.OpenJournal;
-import dev.casty.journal.Receipt;
-import dev.casty.journal.Stored;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.manual.ManualDispatcher;
 import dev.casty.runtime.storage.readmodel.Attachments;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Checks when deferred effects are released, using a journal whose receipts the test sends. */
@@ -165,72 +157,5 @@ class DeferredEffectsTest {
         public void refuse(String reason, Throwable cause) {
             world.add(name + " refused: " + reason);
         }
-    }
-
-    /** An actor that ignores notifications, because the test settles explicitly. */
-    private static final class StubActor implements PersistentActor {
-        @Override
-        public String messageName() {
-            return "";
-        }
-
-        @Override
-        public long wallMillis() {
-            return 0;
-        }
-
-        @Override
-        public void settleSoon() {}
-
-        @Override
-        public String path() {
-            return "/cart";
-        }
-
-        @Override
-        public Surroundings surroundings() {
-            throw new UnsupportedOperationException("no state is written here");
-        }
-
-        @Override
-        public Object instance() {
-            return this;
-        }
-
-        @Override
-        public List<Behavior> behaviors() {
-            return List.of();
-        }
-
-        @Override
-        public void requestStop() {}
-
-        @Override
-        public void wakeAt(long wakeMillis, OpenJournal journal) {}
-
-        @Override
-        public void writeRejected(@Nullable JournalException cause) {}
-    }
-
-    private static final class SlowJournal implements OpenJournal {
-        private final List<Receipt> receipts = new ArrayList<>();
-
-        @Override
-        public void append(String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
-            receipts.add(receipt);
-        }
-
-        @Override
-        public CompletableFuture<Stored> readAsync(String key) {
-            return CompletableFuture.completedFuture(new Stored(0, List.of()));
-        }
-
-        @Override
-        public Set<String> keys() {
-            return Set.of();
-        }
-
-        @Override
-        public void close() {}
     }
 }

@@ -4,11 +4,11 @@ import dev.casty.runtime.actor.host.ActorEndpoint;
 import org.jspecify.annotations.Nullable;
 
 /** A receiver of asks that can itself be blocked on an ask. */
-final class FakeActor implements ActorEndpoint {
+public final class FakeActor implements ActorEndpoint {
     private final String path;
     private @Nullable AskWait wait;
 
-    FakeActor(String path) {
+    public FakeActor(String path) {
         this.path = path;
     }
 
