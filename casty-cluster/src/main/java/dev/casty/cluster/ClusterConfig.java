@@ -293,7 +293,7 @@ public record ClusterConfig(
     }
 
     /**
-     * Returns the estimated heap, in bytes, that this node's durable keyed actors may take. It is empty by default, which
+     * Returns the estimated heap, in bytes, that this node's keyed actors may take. It is empty by default, which
      * stands for a share of the heap. See {@link dev.casty.ActorSystem.Builder#memoryBudget}.
      *
      * @since 0.1.0

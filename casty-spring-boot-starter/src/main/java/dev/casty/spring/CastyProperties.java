@@ -22,7 +22,7 @@ import org.springframework.util.unit.DataSize;
  * @param workers Number of virtual threads that run actors, from 1 to 1024. Defaults to the number of processors.
  * @param shutdownTimeout Time that actors have at shutdown to handle their queued messages and stop, after which
  *     running handlers are interrupted.
- * @param memoryBudget Estimated heap that durable keyed actors may take, such as 512MB, beyond which the least recently
+ * @param memoryBudget Estimated heap that keyed actors may take, such as 512MB, beyond which the least recently
  *     used ones are passivated early. Defaults to a third of the maximum heap.
  * @param journal Directory of the file journal in which durable actors store their state. Ignored if there is a Journal
  *     bean.

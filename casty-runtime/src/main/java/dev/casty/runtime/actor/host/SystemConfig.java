@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param holdsBackgroundWork whether reminders and redelivery wait until the application starts them
  * @param shutdownTimeout how long actors have to drain their mailboxes and stop before handlers are interrupted
  * @param limits the overrides of limits, of which the last for each name applies
- * @param memoryBudget the bytes that durable keyed actors may take; empty for a share of the heap
+ * @param memoryBudget the bytes that keyed actors may take; empty for a share of the heap
  */
 public record SystemConfig(
         String name,

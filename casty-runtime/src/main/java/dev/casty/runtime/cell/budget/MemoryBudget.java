@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  */
 public final class MemoryBudget {
     private static final Measure LIMIT =
-            Measure.level("casty.memory.budget", "bytes", "The memory budget of durable keyed actors.");
+            Measure.level("casty.memory.budget", "bytes", "The memory budget of keyed actors.");
     private static final Measure USED =
             Measure.level("casty.memory.used", "bytes", "The estimated size of the actors in the memory budget.");
     private static final Measure EVICTIONS = Measure.count(
