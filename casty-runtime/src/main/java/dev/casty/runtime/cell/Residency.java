@@ -14,16 +14,14 @@ import org.jspecify.annotations.Nullable;
  * on request once it has no work.
  *
  * <p>The budget covers keyed actors, and any other actor with an idle time that was activated only because its
- * reminders or deliveries were due. An actor that may rely on its idle time is evicted only as a last
- * resort, and one whose state is not durable is never evicted.
+ * reminders or deliveries were due. An actor that may rely on its idle time is evicted only as a last resort, and
+ * one whose state is not durable is never evicted.
  */
 final class Residency extends Resident {
     private static final long DEFAULT_IDLE_NANOS = TimeUnit.MINUTES.toNanos(10);
 
-    // The measured sizes of the runtime's objects for one actor; see docs/decisions/memory-budget.md.
+    /** The measured size of the runtime's objects for one actor; see docs/decisions/memory-budget.md. */
     private static final int ACTOR_BYTES = 1_800;
-    private static final int EFFECTS_BYTES = 2_200;
-    private static final int FAILURE_BYTES = 4_500;
 
     /** The size is reported again when it has changed by this fraction. */
     private static final int TOLERANCE = 8;
@@ -142,7 +140,7 @@ final class Residency extends Resident {
 
     private void reportSize() {
         var effects = cell.cold().effects;
-        long effectBytes = effects == null ? 0 : EFFECTS_BYTES + (effects.hasFailures() ? FAILURE_BYTES : 0);
+        long effectBytes = effects == null ? 0 : effects.heapBytes();
         long bytes = ACTOR_BYTES + effectBytes + (persistence == null ? 0 : persistence.heapBytes());
         if (Math.abs(bytes - reportedBytes) > reportedBytes / TOLERANCE) {
             reportedBytes = bytes;

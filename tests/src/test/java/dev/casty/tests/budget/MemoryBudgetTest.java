@@ -262,6 +262,23 @@ class MemoryBudgetTest {
     }
 
     @Test
+    void aSenderKeepsNoChannelsToStrangersButCountsWhatItRemembersOfThem() {
+        simulate(simulation -> {
+            var system = simulation.memoryBudget(100 * BUDGET).system();
+            for (int each = 1; each <= 200; each++) {
+                DocumentRef.of(system, 0).ask(new Document.Copy(each));
+                // This change carries the closing of an earlier channel.
+                DocumentRef.of(system, Math.max(1, each - 3)).ask(new Document.Count(1));
+            }
+            double beforeSweep = figure(system, "casty.memory.used");
+
+            simulation.advance(ofSeconds(30));
+
+            assertThat(beforeSweep - figure(system, "casty.memory.used")).isBetween(200 * 100.0, 200 * 400.0);
+        });
+    }
+
+    @Test
     void anActorThatIsLargerThanTheBudgetIsNotLoadedForEachMessage() {
         simulate(simulation -> {
             var system = simulation.memoryBudget(2 * BUDGET).system();

@@ -39,6 +39,10 @@ import org.jspecify.annotations.Nullable;
  * first use. Confined to the actor's thread.
  */
 public final class ActorEffects {
+    // Measured sizes; see docs/decisions/memory-budget.md.
+    private static final int BASE_BYTES = 2_200;
+    private static final int FAILURE_BYTES = 3_700;
+
     private final EffectContext activation;
     private final StashedEffects stashed;
     private @Nullable OutboxSender sender;
@@ -78,8 +82,12 @@ public final class ActorEffects {
                 && activation.failures.failingCount() <= parkedRetries();
     }
 
-    /** Whether an effect has failed and has no outcome yet. */
-    public boolean hasFailures() {
+    /** Estimates the heap that the effects take, without their pending messages. */
+    public long heapBytes() {
+        return BASE_BYTES + (hasFailures() ? FAILURE_BYTES : 0) + (sender == null ? 0 : sender.heapBytes());
+    }
+
+    private boolean hasFailures() {
         return !activation.failures.isEmpty();
     }
 

@@ -42,6 +42,10 @@ final class DeliveryChannel {
         return unconfirmed.peekFirst();
     }
 
+    boolean isUnused() {
+        return unconfirmed.isEmpty() && !isBackingOff && awaitedCommits == 0;
+    }
+
     Iterable<PendingDelivery> unconfirmed() {
         return unconfirmed;
     }

@@ -113,6 +113,11 @@ final class Destination {
         return channel.head() == null && (uses == 0 || nowNanos - lastUsedNanos >= idleNanos);
     }
 
+    /** Whether nothing is left that a new destination would lack. */
+    boolean isUnused() {
+        return sequences.isEmpty() && channel.isUnused() && unconfirmedAttempts == 0;
+    }
+
     /** Whether the channel is drained, and has a sequence that is ready to be closed. */
     boolean canClose() {
         return channel.head() == null && sequences.stream().anyMatch(each -> each.isOpen() && each.isDone());

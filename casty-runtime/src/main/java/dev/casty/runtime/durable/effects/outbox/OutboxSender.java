@@ -75,6 +75,11 @@ public final class OutboxSender {
         return outbox.pending();
     }
 
+    /** See {@link Destinations#heapBytes}. */
+    public long heapBytes() {
+        return destinations.heapBytes();
+    }
+
     public DeliveryBacklog backlog() {
         if (backlog == null) {
             backlog = new BacklogLedger(activation, this::closeNow);

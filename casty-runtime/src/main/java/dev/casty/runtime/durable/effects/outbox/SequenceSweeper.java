@@ -55,6 +55,7 @@ final class SequenceSweeper {
                 if (destination.uses == uses && destination.current == sequence && sequence.isDone()) {
                     detach(destination, sequence);
                     closer.prepare(sequence, destination, false).run();
+                    destinations.retireIfUnused(destination);
                 }
             });
         }
@@ -115,7 +116,7 @@ final class SequenceSweeper {
                 return isFinished;
             });
         }
-        destinations.removeIf(each -> each.sequences.isEmpty() && each.isIdle(now, idleNanos));
+        destinations.removeIdle(now, idleNanos);
         var outbox = activation.parts.outbox();
         if (outbox.pending() == 0) {
             outbox.renewLease(activation.wallMillis());
@@ -128,7 +129,7 @@ final class SequenceSweeper {
         } else if (outbox.hasUnwritten()) {
             activation.bookkeeping.writeLater();
         }
-        if (!destinations.all().isEmpty()) {
+        if (!destinations.isEmpty()) {
             schedule();
         }
     }
