@@ -12,6 +12,7 @@ import dev.casty.cluster.ClusterSystem;
 import dev.casty.depth.Slow;
 import dev.casty.journal.FileJournal;
 import dev.casty.journal.Journal;
+import dev.casty.runtime.durable.inspection.OfflineRequests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,8 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -199,6 +202,50 @@ class RequestTableTest {
                 .allSatisfy(each -> assertThat(each)
                         .contains("in the table of requests: 2 ids")
                         .containsPattern("id:first: \\S+Sell, done, until"));
+    }
+
+    @Test
+    void anImportForgetsTheIdsOfTheRequestsThatItUndoes() {
+        var file = directory.resolve("state.txt");
+        run("export", url, "/till-open", file);
+        try (var system = start(TestServer.journal(url))) {
+            assertThat(List.of(sell(system, "open", "third"), sell(system, "open", "fourth")))
+                    .containsExactly(3, 4);
+        }
+
+        assertThat(run("import", url, file, "--yes")).contains("later requests would be handled again");
+
+        try (var system = start(TestServer.journal(url))) {
+            assertThat(List.of(
+                            sell(system, "open", "first"),
+                            sell(system, "open", "fourth"),
+                            sell(system, "closed", "sécond")))
+                    .containsExactly(1, 3, 2);
+        }
+    }
+
+    @Test
+    void anImportKeepsTheOldIdsThatTheExportHasLeftOut() throws SQLException {
+        try (var system = start(TestServer.journal(url))) {
+            var till = TillRef.of(system, "open");
+            IntStream.range(0, OfflineRequests.MAX_IDS)
+                    .mapToObj(each -> till.once("id-" + each).askAsync(new Till.Sell()))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+        }
+        var file = directory.resolve("state.txt");
+        assertThat(run("export", url, "/till-open", file)).contains("doesn't include the oldest 2");
+        try (var system = start(TestServer.journal(url))) {
+            sell(system, "open", "undone");
+        }
+
+        run("import", url, file, "--yes");
+
+        assertThat(sql(
+                        url,
+                        "SELECT string_agg(id, ' ') FROM casty_request WHERE actor = '/till-open' AND id IN"
+                                + " ('first', 'undone')"))
+                .isEqualTo("first");
     }
 
     @Test

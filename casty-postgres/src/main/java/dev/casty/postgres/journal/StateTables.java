@@ -151,13 +151,14 @@ public final class StateTables {
     /**
      * Deletes the rows of an actor's requests, so that repetitions are handled as new requests.
      *
+     * @param afterMillis keeps the rows that expire by this time
      * @throws JournalException if another process is writing to the tables
      */
-    public void deleteRequests(String key) {
+    public void deleteRequests(String key, long afterMillis) {
         try (var connection = database.connect(Purposes.REQUEST_DELETION, Connector.Step.NONE)) {
             var session = WriterLease.acquireExclusive(connection, LEASE);
             try {
-                RequestPages.delete(connection, key);
+                RequestPages.delete(connection, key, afterMillis);
             } finally {
                 session.releaseLease();
             }

@@ -49,7 +49,7 @@ public record DeleteCommand(EditTarget target, String path, boolean confirmed, b
             throw new UsageException("the state of " + Text.printable(path) + " was already deleted. " + keptIds(ids));
         }
         if (ids > 0 && purges && target.first() instanceof DatabaseLocation database) {
-            database.tables().deleteRequests(path);
+            database.tables().deleteRequests(path, 0);
             out.println("deleted " + Text.count(ids, "request id", "request ids") + " of " + Text.printable(path));
         } else if (ids > 0) {
             out.println(keptIds(ids));

@@ -2,8 +2,10 @@ package dev.casty.journal.tool.command;
 
 import dev.casty.journal.Entry;
 import dev.casty.journal.tool.command.JournalEditor.Edit;
+import dev.casty.journal.tool.console.ExitStatus;
 import dev.casty.journal.tool.console.Text;
 import dev.casty.journal.tool.console.UsageException;
+import dev.casty.journal.tool.location.DatabaseLocation;
 import dev.casty.journal.tool.location.JournalLocation;
 import dev.casty.journal.tool.location.JournalView;
 import dev.casty.journal.tool.location.PlainForm;
@@ -31,9 +33,29 @@ public record ImportCommand(JournalLocation location, Path file, boolean confirm
     @Override
     public int run(PrintStream out) throws IOException {
         var exported = read();
-        return new JournalEditor(
+        int status = new JournalEditor(
                         new EditTarget(List.of(location), false), "nothing was imported", "Nothing was imported.")
                 .run(location.inspectForWriting(), view -> plan(actor(view, exported), exported), out);
+        if (status == ExitStatus.OK && location instanceof DatabaseLocation database) {
+            replaceRequests(database, exported, out);
+        }
+        return status;
+    }
+
+    /**
+     * Deletes the ids that the file has or that came after it, whose changes the import has undone. This follows the
+     * state, because forgetting the ids of a state that then stays would let its requests run twice.
+     */
+    private static void replaceRequests(DatabaseLocation database, ExportedState exported, PrintStream out) {
+        try (var states = database.states()) {
+            if (states.requests(exported.path(), 1).count() == 0) {
+                return;
+            }
+        }
+        var state = new ActorState();
+        state.add(exported.snapshot());
+        database.tables().deleteRequests(exported.path(), state.omittedRequestsMillis());
+        out.println("Its request ids are those of the file too, so later requests would be handled again.");
     }
 
     private Edit plan(StoredActor actor, ExportedState exported) {

@@ -52,6 +52,11 @@ public final class ActorState {
         }
     }
 
+    /** See {@link OfflineRequests#omittedUpToMillis}. */
+    public long omittedRequestsMillis() {
+        return OfflineRequests.omittedUpToMillis(state);
+    }
+
     /** Adds the events of which the state has only the positions; see {@link OfflineEvents#change}. */
     public void addLoggedEvents(BiFunction<Long, Integer, List<LogRecord>> log) {
         var change = OfflineEvents.change(() -> state, log, WakeTime.NEVER);

@@ -117,14 +117,16 @@ public final class RequestPages {
                 .findFirst();
     }
 
-    /** Deletes all rows of an actor in one statement, and returns their number. */
-    public static int delete(DatabaseConnection connection, String storedPath) throws SQLException {
+    /** Deletes an actor's rows that expire after a given time, in one statement, and returns their number. */
+    public static int delete(DatabaseConnection connection, String storedPath, long afterMillis) throws SQLException {
         var range = Range.of(storedPath);
         return connection.update(
-                "DELETE FROM {request} WHERE hash > ? AND hash <= ? AND actor = ?",
+                "DELETE FROM {request} WHERE hash > ? AND hash <= ? AND actor = ?"
+                        + " AND expires_at > timestamptz 'epoch' + ? * interval '1 millisecond'",
                 range.after(),
                 range.last(),
-                RequestKey.actorOf(storedPath));
+                RequestKey.actorOf(storedPath),
+                RequestColumns.storable(afterMillis));
     }
 
     /** Returns the actor of any row, or nothing if the table is empty. */

@@ -11,8 +11,10 @@ import dev.casty.runtime.durable.format.StateEncoder;
 import dev.casty.runtime.durable.layout.EntryConverter;
 import dev.casty.runtime.durable.layout.Layout;
 import dev.casty.runtime.durable.parts.RequestRows;
+import dev.casty.runtime.durable.parts.RequestTable;
 import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.storage.request.RequestRow;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -36,6 +38,23 @@ public final class OfflineRequests {
         } catch (CodecException e) {
             return false;
         }
+    }
+
+    /** Returns the time by which the ids that an export has left out expire, or 0 if it has all of them. */
+    public static long omittedUpToMillis(StoredState exported) {
+        var table = exported.parts().decode(EntryWriter.REQUESTS).requests();
+        if (!table.hasRows()) {
+            return 0;
+        }
+        // The export has the newest rows. Ids that were in the state before may be older than all of them.
+        return table.all().stream()
+                .filter(each ->
+                        each.prefix().equals(RequestTable.ID) && !each.reply().isPending())
+                .map(RequestTable.Request::expiresMillis)
+                .sorted(Comparator.reverseOrder())
+                .limit(MAX_IDS)
+                .min(Comparator.naturalOrder())
+                .orElse(WakeTime.NEVER);
     }
 
     /**
