@@ -33,6 +33,8 @@ public final class Provisions {
 
     private final Map<ActorConstructor, Provisions> byConstructor = new ConcurrentHashMap<>();
 
+    private final SharedDependencies shared = new SharedDependencies();
+
     private record Key(Class<?> type, String name) {
         static Key of(Requirement<?> requirement) {
             return new Key(requirement.rawType(), requirement.name());
@@ -184,10 +186,25 @@ public final class Provisions {
                     throw new IllegalStateException(requirement + ", and " + each + " provides a "
                             + provided.getClass().getName());
                 }
+                shared.record(requirement, provided);
                 return Optional.of(type.cast(provided));
             }
         }
+        if (!providers.isEmpty()) {
+            shared.record(requirement, null);
+        }
         return Optional.empty();
+    }
+
+    /**
+     * Returns whether all instances so far have received the same dependency. For use by the runtime.
+     *
+     * @hidden
+     */
+    public boolean isShared(Requirement<?> requirement) {
+        return values.containsKey(Key.of(Objects.requireNonNull(requirement, "requirement")))
+                || providers.isEmpty()
+                || shared.isShared(requirement);
     }
 
     /**

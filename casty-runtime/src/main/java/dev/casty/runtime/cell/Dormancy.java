@@ -116,17 +116,24 @@ final class Dormancy {
     }
 
     private static void stopIfDone(Cell cell) {
+        if (cell.is(CellState.RUNNING) && cell.instanceIfAny() == null && !tryToStop(cell)) {
+            checkLater(cell, BUSY_CHECK_NANOS);
+        }
+    }
+
+    /** Stops a running, dormant cell, unless it has work that needs it in memory. */
+    static boolean tryToStop(Cell cell) {
         var persistence = cell.persistence();
         var parts = persistence == null ? null : persistence.state().partsIfAny();
-        if (!cell.is(CellState.RUNNING) || cell.instanceIfAny() != null) {
-            return;
-        } else if (cell.hasMessages()
+        if (cell.hasMessages()
                 || cell.isKeyed() && DeathWatch.isInUse(cell)
                 || !Children.list(cell).isEmpty()
                 || parts != null && (parts.isDeleted() || parts.hasUnannouncedReplies()) && !hasIdleCalls(cell)
-                || parts != null && parts.hasOutbox() && parts.outbox().hasUnfinishedWork()) {
-            checkLater(cell, BUSY_CHECK_NANOS);
-            return;
+                || parts != null
+                        && parts.hasOutbox()
+                        && parts.outbox().hasUnfinishedWork()
+                        && !onlyAwaitsRetries(cell)) {
+            return false;
         }
         CellEffects.ifPresent(cell, ActorEffects::beforePassivation);
         cell.beginRetirement();
@@ -141,6 +148,12 @@ final class Dormancy {
         } else {
             Lifecycle.stop(cell);
         }
+        return true;
+    }
+
+    private static boolean onlyAwaitsRetries(Cell cell) {
+        var effects = cell.cold().effects;
+        return effects != null && effects.parkedRetries() > 0 && effects.isIdle();
     }
 
     private static boolean hasIdleCalls(Cell cell) {

@@ -7,6 +7,7 @@ import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.time.Expiring;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -117,9 +118,11 @@ final class Residency extends Resident {
             return; // another turn takes the system messages, which would reactivate a passivated cell
         }
         parkRetries();
-        if (stage == Stage.CHOSEN) {
+        if (cell.is(CellState.RUNNING) && Dormancy.isDormant(cell) && hasParkedRetries()) {
+            inHook(Dormancy::tryToStop);
+        } else if (stage == Stage.CHOSEN) {
             tryToLeave();
-        } else if (mayLeave() && Passivation.isIdle(cell)) {
+        } else if (Passivation.isIdle(cell) && mayLeave()) {
             stage = Stage.RESIDENT;
             budget().unpin(this);
         }
@@ -136,6 +139,11 @@ final class Residency extends Resident {
             long share = budget().limitBytes() / HISTORIES_PER_BUDGET;
             effects.parkRetries(Math.clamp(share, MIN_HISTORY_BYTES, MAX_HISTORY_BYTES));
         }
+    }
+
+    private boolean hasParkedRetries() {
+        var effects = cell.cold().effects;
+        return effects != null && effects.parkedRetries() > 0;
     }
 
     private void reportSize() {
@@ -160,17 +168,19 @@ final class Residency extends Resident {
         } else if (Passivation.isIdle(cell) && budget().unpin(this)) {
             stage = Stage.RESIDENT;
         } else {
-            passivate();
+            inHook(Passivation::passivateIfIdle);
         }
     }
 
     /**
-     * A stop hook may treat the passivation as a timeout. An idle time above the default is a request to stay in memory,
-     * unless the actor was activated only because it was due.
+     * A stop hook may treat the passivation as a timeout, and a callback may still reply. An idle time above the default
+     * is a request to stay in memory, unless the actor was activated only because it was due.
      */
     private boolean reliesOnIdleTime() {
         var passivation = cell.cold().passivation;
-        return cell.type().hasStopHook()
+        var effects = cell.cold().effects;
+        return cell.type().hasStopHook() && cell.instanceIfAny() != null
+                || effects != null && effects.mayOweReplyFromMemory()
                 || !wasDue && passivation != null && passivation.idleNanos() > DEFAULT_IDLE_NANOS;
     }
 
@@ -186,13 +196,19 @@ final class Residency extends Resident {
     }
 
     private boolean wouldLoseState() {
-        return persistence == null && !cell.type().isStateless();
+        return persistence == null && !(cell.type().isStateless() && hasOnlySharedDependencies());
     }
 
-    private void passivate() {
+    /** A dependency that is created for each instance, such as a prototype bean, may hold the actor's state. */
+    private boolean hasOnlySharedDependencies() {
+        var provisions = cell.factory().bindings(cell.environment().provisions());
+        return cell.factory().requirements().stream().allMatch(provisions::isShared);
+    }
+
+    private void inHook(Consumer<Cell> leave) {
         cell.enterHook();
         try {
-            Passivation.passivateIfIdle(cell);
+            leave.accept(cell);
         } finally {
             cell.leaveHook();
         }
@@ -234,6 +250,12 @@ final class Residency extends Resident {
         long left = element instanceof Ask ask ? ask.nanosLeft() : Long.MAX_VALUE;
         // An asynchronous ask knows only its whole timeout.
         return element instanceof Expiring timed ? Math.min(left, timed.timeoutNanos() - waitedNanos) : left;
+    }
+
+    @Override
+    protected boolean hasPendingDeliveries() {
+        var effects = cell.cold().effects;
+        return effects != null && effects.pendingDeliveries() > 0;
     }
 
     @Override

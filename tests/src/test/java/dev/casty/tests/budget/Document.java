@@ -7,7 +7,9 @@ import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
 import dev.casty.annotation.OnStart;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -38,11 +40,16 @@ final class Document {
     /** Completes when a signature has been approved outside the actor system. */
     static final CompletableFuture<Boolean> APPROVAL = new CompletableFuture<>();
 
+    record Countersign() {}
+
+    static final CompletableFuture<Boolean> SECOND_APPROVAL = new CompletableFuture<>();
+
     record ReadAtStart(int number) {}
 
     String text = "";
     Map<Integer, Long> wordCounts = new HashMap<>();
     int source = -1;
+    List<ReplyTo<Boolean>> signers = new ArrayList<>();
 
     Document(int number) {}
 
@@ -96,6 +103,12 @@ final class Document {
     @On
     void sign(Sign order, ReplyTo<Boolean> replyTo) {
         var unused = APPROVAL.thenAccept(replyTo::send);
+    }
+
+    @On
+    void countersign(Countersign order, ReplyTo<Boolean> replyTo) {
+        signers.add(replyTo);
+        var unused = SECOND_APPROVAL.thenAccept(replyTo::send);
     }
 
     @On

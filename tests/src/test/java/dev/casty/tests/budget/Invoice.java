@@ -4,6 +4,9 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
+import dev.casty.annotation.Provided;
+import dev.casty.annotation.Retry;
+import java.time.Duration;
 
 /** Depends on a service that may be down. */
 @Actor
@@ -14,10 +17,22 @@ final class Invoice {
 
     record Remind() {}
 
-    private final int number;
+    record IssueAndDelete() {}
 
-    Invoice(int number) {
+    record IssueSlowly() {}
+
+    record Schedule() {}
+
+    record Due() {}
+
+    record Read() {}
+
+    private final int number;
+    private final transient Service service;
+
+    Invoice(int number, @Provided Service service) {
         this.number = number;
+        this.service = service;
     }
 
     @On
@@ -28,5 +43,32 @@ final class Invoice {
     @On
     void remind(Remind order, InvoiceContext ctx) {
         ctx.deliverTo(MailerRef.of(ctx, number)).send(new Mailer.Reminder());
+    }
+
+    @On
+    void issueAndDelete(IssueAndDelete order, InvoiceContext ctx) {
+        issue(new Issue(), ctx);
+        ctx.deleteState();
+    }
+
+    @On
+    void issueSlowly(IssueSlowly order, InvoiceContext ctx) {
+        ctx.deliverTo(MailerRef.of(ctx, 0)).send(new Mailer.Parcel(number));
+    }
+
+    @On
+    void schedule(Schedule order, InvoiceContext ctx) {
+        ctx.remind("due", Duration.ofMillis(1), new Due());
+    }
+
+    @On
+    @Retry(initialBackoff = "1s", maxBackoff = "10s")
+    void due(Due reminder) {
+        service.call(number);
+    }
+
+    @On
+    int read(Read query) {
+        return number;
     }
 }

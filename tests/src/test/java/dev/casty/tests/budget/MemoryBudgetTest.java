@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.casty.ActorSystem;
+import dev.casty.Provider;
 import dev.casty.cluster.ClusterConfig;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.telemetry.ActorInfo;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -470,5 +472,38 @@ class MemoryBudgetTest {
             assertThat(document.once("a").ask(new Document.Sign())).isTrue();
             assertThat(residents.started).containsOnlyOnce(document.path());
         });
+    }
+
+    @Test
+    void aCallbackCanStillReplyAfterAScanIfItsReplyToIsStoredToo() {
+        simulate(simulation -> {
+            var system = simulation.system();
+            var document = DocumentRef.of(system, 1_000);
+            var timedOut = document.once("a").askAsync(new Document.Countersign(), Duration.ofSeconds(1));
+            simulation.advance(Duration.ofSeconds(20));
+            write(system, 0, 3 * FITTING);
+            Document.SECOND_APPROVAL.complete(true);
+
+            assertThat(timedOut).isCompletedExceptionally();
+            assertThat(document.once("a").ask(new Document.Countersign())).isTrue();
+        });
+    }
+
+    @Test
+    void anActorWithADependencyOfItsOwnIsNotStateless() {
+        var created = new AtomicInteger();
+        Provider prototypes = requirement -> {
+            created.incrementAndGet();
+            var service = new Service();
+            service.isDown = false;
+            return service;
+        };
+        try (var system =
+                ActorSystem.builder().provide(prototypes).memoryBudget(1).build()) {
+            IntStream.range(0, 200)
+                    .forEach(each -> MailerRef.of(system, each % 100).ask(new Mailer.Bill()));
+        }
+
+        assertThat(created).hasValue(100);
     }
 }

@@ -12,8 +12,8 @@ import dev.casty.journal.MemoryJournal;
 import dev.casty.telemetry.Figure;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.Simulation;
-import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -83,6 +83,42 @@ class OutageTest {
     }
 
     @Test
+    void actorsWithAFailingReminderAreEvictedBetweenAttempts() {
+        simulate(simulation -> {
+            ALL.forEach(each -> InvoiceRef.of(simulation.system(), each).ask(new Invoice.Schedule()));
+
+            assertSurvivesOutage(simulation);
+        });
+    }
+
+    @Test
+    void deletedSendersOfFailingDeliveriesAreEvictedBetweenAttempts() {
+        simulate(simulation -> {
+            ALL.forEach(each -> InvoiceRef.of(simulation.system(), each).ask(new Invoice.IssueAndDelete()));
+
+            assertSurvivesOutage(simulation);
+        });
+    }
+
+    @Test
+    void aRestartWakesNoMoreSendersOfASlowReceiverThanFit() {
+        simulate(simulation -> {
+            int count = 1_500;
+            IntStream.range(0, count)
+                    .forEach(each -> InvoiceRef.of(simulation.system(), each).ask(new Invoice.IssueSlowly()));
+            double allBytes = usedBytes(simulation.system());
+
+            simulation.restart();
+            simulation.advance(ofSeconds(40));
+            assertThat(usedBytes(simulation.system())).isLessThan(allBytes / 2);
+
+            service.recovery.complete(null);
+            simulation.advance(ofSeconds(40));
+            assertThat(Set.copyOf(service.served)).hasSize(count);
+        });
+    }
+
+    @Test
     void aClusterWakesEvictedSendersForTheirRetries() {
         ClusterSimulation.runWithSharedJournal(1, 1, cluster -> {
             cluster.provide(0, Service.class, service).memoryBudget(BUDGET);
@@ -131,9 +167,9 @@ class OutageTest {
         });
     }
 
-    /** The histories may take 1 MiB, and each has a cause of about 2 KB. */
+    /** The reports may take 1 MiB, and each has a cause of about 2 KB. */
     @Test
-    void theHistoriesOfEvictedSendersAreBoundedAndTheOldestRemain() {
+    void sendersThatAreNotReportedAsStuckForLackOfRoomStillKeepTheirBackoffAndAttemptCount() {
         simulate(simulation -> {
             int count = 450;
             service.problem = "x".repeat(2_000);
@@ -143,12 +179,13 @@ class OutageTest {
             simulation.advance(ofSeconds(65));
 
             assertThat(simulation.system().inspector().stuckEffects()).hasSizeBetween(300, 400);
-            assertThat(Collections.frequency(service.attempted, 0)).isOne();
+            IntStream.range(0, count)
+                    .forEach(each -> InvoiceRef.of(simulation.system(), each).ask(new Invoice.Read()));
+            simulation.advance(ofSeconds(1));
+            assertThat(service.attempted).hasSize(count);
 
-            service.isDown = false;
-            simulation.advance(ofMinutes(2));
-
-            assertThat(service.served).hasSize(count);
+            simulation.advance(ofMinutes(20));
+            assertThat(service.attempted).hasSize(count * Mailer.MAX_REMINDERS);
         });
     }
 }

@@ -2,6 +2,8 @@ package dev.casty.tests.budget;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /** An external service, which records its calls. */
 final class Service {
@@ -9,6 +11,14 @@ final class Service {
     final List<Integer> served = new ArrayList<>();
     boolean isDown = true;
     String problem = "the service is down";
+
+    /** Completes when the service answers the slow calls. */
+    final CompletableFuture<Void> recovery = new CompletableFuture<>();
+
+    CompletionStage<Void> callSlowly(int number) {
+        attempted.add(number);
+        return recovery.thenRun(() -> served.add(number));
+    }
 
     void call(int number) {
         attempted.add(number);

@@ -45,6 +45,12 @@ public record AttemptHistory(
         return new AttemptHistory(failures, misses, sinceNanos, firstFailureNanos, nanos, isExhausted);
     }
 
+    /** Converts the times to a clock whose readings are higher by the given amount. */
+    public AttemptHistory shiftedBy(long nanos) {
+        return new AttemptHistory(
+                failures, misses, sinceNanos + nanos, firstFailureNanos + nanos, retryAtNanos + nanos, isExhausted);
+    }
+
     public int total() {
         return (int) Math.min((long) failures + misses, Integer.MAX_VALUE);
     }

@@ -151,6 +151,11 @@ public final class MemoryBudget {
         return first != null && first.sinceNanos - nanos <= 0;
     }
 
+    /** Whether the whole budget is taken by actors that can't leave until a receiver has answered. */
+    public synchronized boolean isFullOfSenders() {
+        return pinned.bytes() > limitBytes() && pinned.senderBytes(now()) > Math.max(limitBytes(), MIN_LARGE_BYTES);
+    }
+
     // ---- balancing
 
     private void change(Runnable change) {

@@ -26,6 +26,9 @@ public abstract class Resident {
 
     protected abstract Class<?> actorClass();
 
+    /** Whether the actor waits for the confirmation of a delivery. May be stale. */
+    protected abstract boolean hasPendingDeliveries();
+
     /** Returns when the actor last handled a message, or {@code otherwise} if it is not running. */
     protected abstract long lastUseNanos(long otherwise);
 

@@ -91,20 +91,27 @@ public final class ActorEffects {
         return !activation.failures.isEmpty();
     }
 
-    private int parkedRetries() {
-        return sender == null ? 0 : sender.parkedRetries();
+    /** Returns the number of failing effects whose next attempt needs no running actor. */
+    public int parkedRetries() {
+        return (sender == null ? 0 : sender.parkedRetries()) + (reminders == null ? 0 : reminders.parkedRetries());
     }
 
     /**
-     * Makes an actor {@linkplain #isIdle idle} whose failing deliveries only wait for their next attempt, by setting a
-     * wake time for it.
+     * Makes an actor {@linkplain #isIdle idle} whose failing deliveries and reminders only wait for their next attempt,
+     * by setting a wake time for it.
      *
      * @param maxHistoryBytes the heap that the failure histories of all evicted actors may take
      */
     public void parkRetries(long maxHistoryBytes) {
-        if (sender != null && isCurrent() && hasFailures()) {
-            this.maxHistoryBytes = maxHistoryBytes;
-            sender.parkRetries(activation.failures.outlastsEviction(maxHistoryBytes));
+        if (!isCurrent() || !hasFailures()) {
+            return;
+        }
+        this.maxHistoryBytes = maxHistoryBytes;
+        if (sender != null) {
+            sender.parkRetries();
+        }
+        if (reminders != null) {
+            reminders.parkRetries();
         }
     }
 
@@ -121,6 +128,11 @@ public final class ActorEffects {
         if (isCurrent()) {
             activation.bookkeeping.entryAppended();
         }
+    }
+
+    /** Whether a callback may have an unanswered {@code ReplyTo}. A saga keeps those of its waiters only in its state. */
+    public boolean mayOweReplyFromMemory() {
+        return saga == null && requests != null && requests.mayOweReplyFromMemory();
     }
 
     /** Whether a reply depends on this activation. That prevents an eviction, but doesn't extend the idle time. */
@@ -434,8 +446,8 @@ public final class ActorEffects {
             if (requests != null) {
                 requests.releaseAll();
             }
-            if (parkedRetries() > 0) {
-                activation.failures.closeUntilRetry(maxHistoryBytes);
+            if (parkedRetries() > 0 && !isMoving) {
+                activation.parts.outbox().storeRetries(activation.failures.closeUntilRetry(maxHistoryBytes));
             } else {
                 activation.failures.close(isMoving);
             }

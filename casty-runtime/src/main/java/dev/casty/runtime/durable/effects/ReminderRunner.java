@@ -42,6 +42,7 @@ final class ReminderRunner {
     private boolean isQueued;
     private boolean hasJustFired;
     private boolean waitsForMailbox;
+    private int parkedRetries;
 
     ReminderRunner(EffectContext activation) {
         this.activation = activation;
@@ -56,7 +57,29 @@ final class ReminderRunner {
 
     /** Whether the journal's wake time is enough to fire the next reminder on time. */
     boolean isIdle() {
-        return !timer.isSet();
+        return !timer.isSet() || reminders.isWakePostponed();
+    }
+
+    /** Lets the actor be passivated if all of its due reminders are backing off, by setting a wake time for them. */
+    void parkRetries() {
+        if (isQueued || reminders.isWakePostponed()) {
+            return;
+        }
+        long now = activation.wallMillis();
+        var due = reminders.all().takeWhile(each -> each.dueMillis() <= now).toList();
+        long waitNanos = due.stream()
+                .mapToLong(each -> activation.failures.waitNanos(keyOf(each)))
+                .min()
+                .orElse(0);
+        if (waitNanos > 0) {
+            parkedRetries = due.size();
+            reminders.postponeWake(Math.min(activation.wakeForRetry(waitNanos), reminders.nextAfter(now)));
+        }
+    }
+
+    /** Returns the number of failing reminders that the wake time covers. */
+    int parkedRetries() {
+        return reminders.isWakePostponed() ? parkedRetries : 0;
     }
 
     /** Called between two messages. */
@@ -118,6 +141,7 @@ final class ReminderRunner {
     }
 
     private void queue(Reminder due) {
+        reminders.postponeWake(0);
         Object message;
         try {
             message = due.message().decode(activation.type(), activation.host.surroundings());

@@ -59,7 +59,7 @@ final class RequestReceiver {
     /** The stamps of the requests whose handlers have returned a stage that is still running. */
     private final Set<Long> runningStages = new HashSet<>();
 
-    /** The handles of this activation that may exist only in memory. */
+    /** The handles of this activation that may be unanswered. */
     private final Deque<StoredReplyTo> handles = new ArrayDeque<>(0);
 
     private @Nullable RequestMessage current;
@@ -82,6 +82,11 @@ final class RequestReceiver {
 
     /** Whether a pending reply would be lost with this activation, because a callback has its only handle. */
     boolean owesReplyFromMemory() {
+        return mayOweReplyFromMemory() && handles.stream().anyMatch(each -> !each.wasWritten() && isNeeded(each));
+    }
+
+    /** Includes the handles that have been serialized, because a callback may have them too. */
+    boolean mayOweReplyFromMemory() {
         while (!handles.isEmpty() && !isNeeded(handles.getFirst())) {
             handles.removeFirst();
         }
@@ -89,7 +94,7 @@ final class RequestReceiver {
     }
 
     private boolean isNeeded(StoredReplyTo handle) {
-        return !handle.wasWritten() && table.pending(handle) != null;
+        return table.pending(handle) != null;
     }
 
     /** Each new handle pays for checking two older ones, so that the finished ones don't pile up. */

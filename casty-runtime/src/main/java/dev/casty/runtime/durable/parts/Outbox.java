@@ -44,6 +44,7 @@ public final class Outbox implements StatePart {
     private boolean isUrgent;
     private boolean needsNewestMarker;
     private @Nullable Consumer<DeliverySequence> watcher;
+    private List<StoredRetry> retries = List.of();
 
     /** One element of the running handler's change, and its inverse. */
     private record Edit(Consumer<Packer> element, Runnable undo) {}
@@ -238,6 +239,19 @@ public final class Outbox implements StatePart {
         outcomes.add(out -> OutboxFormat.writeParked(entry, ticket, out));
     }
 
+    /** Returns the retries that the actor stored when it was evicted. They include those of its reminders. */
+    public List<StoredRetry> retries() {
+        return retries;
+    }
+
+    /** Replaces the {@link #retries}. */
+    public void storeRetries(List<StoredRetry> current) {
+        if (!current.isEmpty() || !retries.isEmpty()) {
+            retries = current;
+            outcomes.add(out -> OutboxFormat.writeRetries(current, out));
+        }
+    }
+
     /** Removes a sequence whose receiver knows that no more deliveries will follow. */
     public void close(DeliverySequence sequence) {
         remove(sequence.id());
@@ -364,6 +378,8 @@ public final class Outbox implements StatePart {
             remove(id);
         } else if (kind == OutboxFormat.PARKED) {
             OutboxFormat.readParked(in, sequences);
+        } else if (OutboxFormat.isRetries(kind, id)) {
+            retries = OutboxFormat.readRetries(in);
         } else if (kind == OutboxFormat.OPENED) {
             var receiver = in.unpackBinary();
             var storedSpec = in.unpackBinary();
@@ -457,6 +473,9 @@ public final class Outbox implements StatePart {
         var elements = new ArrayList<Consumer<Packer>>();
         for (var each : sequences.values()) {
             OutboxFormat.addElements(each, elements);
+        }
+        if (!retries.isEmpty()) {
+            elements.add(out -> OutboxFormat.writeRetries(retries, out));
         }
         return encoder.encodeAll(elements);
     }

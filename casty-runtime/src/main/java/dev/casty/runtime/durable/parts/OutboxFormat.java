@@ -3,6 +3,7 @@ package dev.casty.runtime.durable.parts;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Unpacker;
 import dev.casty.runtime.actor.delivery.QueueTicket;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -19,6 +20,9 @@ public final class OutboxFormat {
     static final int MESSAGE = 5;
     static final int RESENT = 6;
     static final int PARKED = 7;
+
+    /** Told from a confirmation by its lack of a sequence. */
+    private static final int RETRIES = 2;
 
     /** Begins an element that older versions have to skip, which they do for a sequence that they don't have. */
     private static final long NO_SEQUENCE = 0;
@@ -86,6 +90,27 @@ public final class OutboxFormat {
                     .findFirst()
                     .ifPresent(each -> each.ticket = ticket);
         }
+    }
+
+    /** Writes the element that replaces all stored retries. */
+    static void writeRetries(List<StoredRetry> retries, Packer out) {
+        out.packArrayHeader(RETRIES);
+        out.packLong(NO_SEQUENCE);
+        out.packArrayHeader(retries.size());
+        retries.forEach(each -> each.write(out));
+    }
+
+    static boolean isRetries(int kind, long sequence) {
+        return kind == RETRIES && sequence == NO_SEQUENCE;
+    }
+
+    /** Reads the rest of an element after its first value. */
+    static List<StoredRetry> readRetries(Unpacker in) {
+        var retries = new ArrayList<StoredRetry>();
+        for (int left = in.unpackArrayHeader(); left > 0; left--) {
+            retries.add(StoredRetry.read(in));
+        }
+        return retries;
     }
 
     static void writeClosed(DeliverySequence sequence, Packer out) {

@@ -20,6 +20,9 @@ public final class Reminders implements StatePart {
 
     private long lastNumber;
 
+    /** Replaces the earliest due time as the wake time; 0 if it doesn't. */
+    private long postponedMillis;
+
     Reminders() {}
 
     // ---- called by handlers
@@ -76,6 +79,7 @@ public final class Reminders implements StatePart {
     }
 
     private void replace(String name, @Nullable Reminder current) {
+        postponedMillis = 0;
         var previous = current == null ? byName.remove(name) : byName.put(name, current);
         if (previous != null) {
             inOrder.remove(previous);
@@ -137,8 +141,20 @@ public final class Reminders implements StatePart {
         }
     }
 
+    /** Sets a later wake time than that of the due reminders, until any reminder changes. 0 reverts that. */
+    public void postponeWake(long millis) {
+        postponedMillis = millis;
+    }
+
+    public boolean isWakePostponed() {
+        return postponedMillis != 0;
+    }
+
     @Override
     public long wakeMillis() {
+        if (isWakePostponed()) {
+            return postponedMillis;
+        }
         return inOrder.isEmpty() ? WakeTime.NEVER : inOrder.getFirst().dueMillis();
     }
 

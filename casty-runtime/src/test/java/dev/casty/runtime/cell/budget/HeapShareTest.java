@@ -86,6 +86,11 @@ class HeapShareTest {
         }
 
         @Override
+        protected boolean hasPendingDeliveries() {
+            return false;
+        }
+
+        @Override
         protected boolean isEnding() {
             return false;
         }

@@ -22,6 +22,7 @@ import dev.casty.stream.Emitted;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 public final class EffectContext {
     /** Odd, so that different entries give different products, and far from small numbers. */
     private static final long SPREAD = 0x9E3779B97F4A7C15L;
+
+    /** Limits how often an evicted actor is activated for a retry. */
+    private static final long MIN_RETRY_MILLIS = 5_000;
 
     public final EffectHost host;
     public final SystemEffects system;
@@ -58,6 +62,20 @@ public final class EffectContext {
         generation = host.persistence().generation();
         failures = new FailureTracker(path, type().actorClass(), system);
         bookkeeping = new Bookkeeping(this);
+        if (parts.hasOutbox() && !parts.outbox().retries().isEmpty()) {
+            restoreRetries();
+        }
+    }
+
+    /** They are removed with the next entry, because a later reminder of the same name must not inherit them. */
+    private void restoreRetries() {
+        parts.outbox().retries().forEach(failures::restore);
+        parts.outbox().storeRetries(List.of());
+    }
+
+    /** Returns when an evicted actor must be reactivated for a retry that is due after the given time. */
+    public long wakeForRetry(long waitNanos) {
+        return wallMillis() + Math.max(TimeUnit.NANOSECONDS.toMillis(waitNanos) + 1, MIN_RETRY_MILLIS);
     }
 
     public ActorType<?, ?> type() {

@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the failures of actors that were evicted while they waited for a retry, so that their attempts still count and
- * they are still reported as stuck. Thread-safe.
+ * Keeps the failures of actors that were evicted while they waited for a retry, so that they are still reported as
+ * stuck, with their causes. Thread-safe.
  *
  * <p>Once the limit is reached, only an actor that has had a place before gets one. Replacing the oldest entries would
  * lose every history, because the actors return in turn. The size thus exceeds the limit by no more than the histories

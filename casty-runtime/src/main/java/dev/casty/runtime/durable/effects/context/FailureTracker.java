@@ -5,6 +5,7 @@ import dev.casty.runtime.actor.retry.RetryPolicy;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.durable.effects.repair.EffectListing;
 import dev.casty.runtime.durable.parts.OutboxEntry;
+import dev.casty.runtime.durable.parts.StoredRetry;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -219,16 +220,32 @@ public final class FailureTracker {
         }
     }
 
-    /** Whether the history would outlast an eviction, if those of all evicted actors may take this many bytes. */
-    public boolean outlastsEviction(long maxBytes) {
-        return wasEvicted || system.registry().evicted().bytes() < maxBytes;
+    /** Inherits a history from the state, unless this process still has it with its cause. */
+    synchronized void restore(StoredRetry stored) {
+        var subject = new Subject(stored.key(), stored.receiver(), stored.message());
+        var attempts = stored.attemptsAt(now(), system.clock().wallMillis());
+        inherited.putIfAbsent(stored.key(), new Failing(subject, attempts, StoredRetry.CAUSE, 0));
+        isEmpty = false;
     }
 
-    /** Ends an activation that is evicted until its next retry. Its effects stay among the stuck ones if they fit. */
-    public synchronized void closeUntilRetry(long maxBytes) {
+    private StoredRetry toStored(Failing effect) {
+        var subject = effect.subject();
+        return new StoredRetry(
+                subject.key(),
+                subject.receiver(),
+                subject.message(),
+                system.clock().wallMillis(),
+                effect.attempts().shiftedBy(-now()));
+    }
+
+    /**
+     * Ends an activation that is evicted until its next retry, and returns what it has to store. Its effects stay among
+     * the stuck ones unless those of all evicted actors take {@code maxBytes}.
+     */
+    public synchronized List<StoredRetry> closeUntilRetry(long maxBytes) {
         isClosed = true;
         system.registry().remove(this);
-        if (!failing.isEmpty() && outlastsEviction(maxBytes)) {
+        if (!failing.isEmpty() && (wasEvicted || system.registry().evicted().bytes() < maxBytes)) {
             long bytes = 0;
             long waitNanos = 0;
             for (var each : failing.values()) {
@@ -237,6 +254,7 @@ public final class FailureTracker {
             }
             system.registry().keepEvicted(this, bytes, now() + waitNanos);
         }
+        return failing.values().stream().map(this::toStored).toList();
     }
 
     private long now() {

@@ -21,12 +21,6 @@ final class DeliveryParking {
     /** Keeps a sender whose clock is ahead of the receiver's from repeating its delivery in a loop. */
     private static final long MIN_WAIT_MILLIS = 1_000;
 
-    /** Limits how often an evicted sender is activated for a retry. */
-    private static final long MIN_RETRY_MILLIS = 5_000;
-
-    /** A sender that loses its history starts with the shortest backoff again, so it waits about the longest one. */
-    private static final long FORGOTTEN_RETRY_MILLIS = 25_000;
-
     // Other bookkeeping may keep the actor in memory for a moment, so its passivation is retried.
     private static final long FIRST_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long MAX_CHECK_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -52,7 +46,7 @@ final class DeliveryParking {
     /** Returns null unless the sender could be passivated while the delivery waits. */
     @Nullable
     ParkingOffer offerFor(PendingDelivery delivery) {
-        return isPossible()
+        return isPossible() && !activation.parts.isDeleted()
                 ? new ParkingOffer(activation.host.persistence().storedBytes(), delivery.entry.ticket())
                 : null;
     }
@@ -60,7 +54,6 @@ final class DeliveryParking {
     private boolean isPossible() {
         return activation.type().key() != null
                 && activation.host.persistence().wakesActors()
-                && !activation.parts.isDeleted()
                 && destinations.size() <= MAX_DESTINATIONS;
     }
 
@@ -68,7 +61,7 @@ final class DeliveryParking {
      * Lets the sender be passivated if each of its channels is empty, parked or backing off after a failure. Their
      * timers keep running, so nothing changes for a sender that stays in memory after all.
      */
-    void parkRetries(boolean keepsHistory) {
+    void parkRetries() {
         if (retries > 0 || !isPossible()) {
             return;
         }
@@ -84,10 +77,9 @@ final class DeliveryParking {
                 failing++;
             }
         }
-        if (failing > 0 && failing == activation.failures.failingCount()) {
+        if (failing > 0) {
             retries = failing;
-            long minMillis = keepsHistory ? MIN_RETRY_MILLIS : FORGOTTEN_RETRY_MILLIS;
-            complete(activation.wallMillis() + Math.max(TimeUnit.NANOSECONDS.toMillis(waitNanos) + 1, minMillis));
+            complete(activation.wakeForRetry(waitNanos));
         }
     }
 

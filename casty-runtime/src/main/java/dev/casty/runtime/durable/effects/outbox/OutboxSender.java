@@ -435,9 +435,9 @@ public final class OutboxSender {
     }
 
     /** See {@link DeliveryParking#parkRetries}. */
-    public void parkRetries(boolean keepsHistory) {
+    public void parkRetries() {
         if (recovered.isEmpty()) {
-            parking().parkRetries(keepsHistory);
+            parking().parkRetries();
         }
     }
 
@@ -558,9 +558,6 @@ public final class OutboxSender {
             var head = destination.channel.head();
             if (head != null) {
                 handOver(head, isMoving);
-            }
-            if (head != null && parkedRetries() > 0) {
-                outbox.restateProgress(head.entry.sequence());
             }
             if (head != null
                     && !isParked()

@@ -16,12 +16,14 @@ import dev.casty.runtime.durable.parts.DeliverySequence;
 import dev.casty.runtime.durable.parts.OutboxEntry;
 import dev.casty.runtime.durable.parts.RequestTable.Request;
 import dev.casty.runtime.durable.parts.StateParts;
+import dev.casty.runtime.durable.parts.StoredRetry;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.MessageCodecs;
 import dev.casty.stream.Emitted;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +77,8 @@ public final class EffectListing {
         var stableName = state.type();
         var last = entries.getLast().payload();
         var stamp = EntryStamp.of(last);
-        failures = byKey;
+        failures = storedFailures(parts);
+        failures.putAll(byKey);
         type = classes.find(stableName);
         typeName = classes.displayName(stableName);
         knownSince = stamp == null ? null : Instant.ofEpochMilli(stamp.millis());
@@ -87,6 +90,16 @@ public final class EffectListing {
             add(EffectIds.CLEANUP, Kind.CLEANUP, self(), "", knownSince);
         }
         return found;
+    }
+
+    private static Map<String, Failure> storedFailures(StateParts parts) {
+        var stored = new HashMap<String, Failure>();
+        if (parts.hasOutbox()) {
+            for (var each : parts.outbox().retries()) {
+                stored.put(each.key(), new Failure(each.since(), each.attempts().total(), StoredRetry.CAUSE));
+            }
+        }
+        return stored;
     }
 
     private void addAll(StateParts parts) {

@@ -15,6 +15,7 @@ import dev.casty.runtime.durable.parts.OutboxEntry;
 import dev.casty.runtime.durable.parts.Reminder;
 import dev.casty.runtime.durable.parts.RequestTable;
 import dev.casty.runtime.durable.parts.StateParts;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -242,6 +243,9 @@ public final class PartRepairs {
      * @param canRun false to wake the actor only for messages, because it could never do its bookkeeping
      */
     public byte[] toEntry(StateEncoder encoder, boolean canRun) {
+        if (parts.hasOutbox()) {
+            parts.outbox().storeRetries(List.of()); // a repair ends every backoff
+        }
         long wakeMillis = canRun || parts.hasMessages()
                 ? parts.wakeMillis()
                 : parts.reminders().wakeMillis();

@@ -1,0 +1,59 @@
+package dev.casty.runtime.durable.parts;
+
+import dev.casty.codec.Packer;
+import dev.casty.codec.Unpacker;
+import dev.casty.runtime.actor.retry.AttemptHistory;
+import java.time.Instant;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The attempts of a failing delivery or reminder, which an evicted actor stores for its next activation. It omits the
+ * cause, whose text may be sensitive.
+ *
+ * @param key identifies the effect within its actor
+ * @param attempts with times that are relative to {@code storedMillis}
+ */
+public record StoredRetry(String key, String receiver, String message, long storedMillis, AttemptHistory attempts) {
+    /** Stands in for the cause until the next attempt. */
+    public static final String CAUSE = "it failed before its actor was passivated";
+
+    private static final int VALUES = 9;
+
+    /** Returns the history in terms of a monotonic clock. No time has passed if the wall clock was set back. */
+    public AttemptHistory attemptsAt(long nowNanos, long nowMillis) {
+        return attempts.shiftedBy(nowNanos - TimeUnit.MILLISECONDS.toNanos(Math.max(0, nowMillis - storedMillis)));
+    }
+
+    /** Returns the time of the first unsuccessful attempt. */
+    public Instant since() {
+        return Instant.ofEpochMilli(storedMillis).plusNanos(attempts.sinceNanos());
+    }
+
+    void write(Packer out) {
+        out.packArrayHeader(VALUES);
+        out.packString(key);
+        out.packString(receiver);
+        out.packString(message);
+        out.packLong(storedMillis);
+        out.packInt(attempts.failures());
+        out.packInt(attempts.misses());
+        out.packLong(attempts.sinceNanos());
+        out.packLong(attempts.firstFailureNanos());
+        out.packLong(attempts.retryAtNanos());
+    }
+
+    static StoredRetry read(Unpacker in) {
+        int length = in.unpackArrayHeader();
+        var retry = new StoredRetry(
+                in.unpackString(),
+                in.unpackString(),
+                in.unpackString(),
+                in.unpackLong(),
+                new AttemptHistory(
+                        in.unpackInt(), in.unpackInt(), in.unpackLong(), in.unpackLong(), in.unpackLong(), false));
+        for (int left = length - VALUES; left > 0; left--) {
+            in.skip();
+        }
+        return retry;
+    }
+}
