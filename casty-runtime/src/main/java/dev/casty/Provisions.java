@@ -1,5 +1,6 @@
 package dev.casty;
 
+import dev.casty.runtime.actor.host.SharedDependencies;
 import dev.casty.spi.ActorConstructor;
 import java.lang.reflect.ParameterizedType;
 import java.util.ArrayList;

@@ -3,6 +3,7 @@ package dev.casty.processor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -157,5 +158,33 @@ class KeyedTest {
                 .contains(".text(\"line.article\", line.getArticle()).number(line.getPieces())");
         assertThat(result.generated().get("shop/Keys_ByLineDispatch.java"))
                 .contains("new Cart.Line(key.text(), (int) key.number(32))");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        quota                                   | true
+        Objects.requireNonNull(quota, "quota")  | true
+        quota.copy()                            | false
+        """)
+    void anActorIsStatelessOnlyIfItKeepsItsDependencyUnchanged(String value, boolean isStateless) throws IOException {
+        var sources = new Sources(folder.resolve("src")).add("shop/Gate.java", """
+            package shop;
+            import dev.casty.annotation.*;
+            import java.util.Objects;
+            @Actor @Keyed("gate") final class Gate {
+                interface Quota { Quota copy(); }
+                record Take() {}
+                private final Quota quota;
+                Gate(int id, @Provided Quota quota) { this.quota = %s; }
+                @On void take(Take take) {}
+            }
+            """.formatted(value));
+
+        var result = Compiler.JAVAC.compile(
+                sources.files(), folder.resolve("out"), Compiler.libraries(), List.of(new CastyProcessor()), List.of());
+
+        assertThat(result.errors()).isEmpty();
+        assertThat(result.generated().get("shop/GateDispatch.java"))
+                .matches(code -> code.contains("isStateless") == isStateless);
     }
 }

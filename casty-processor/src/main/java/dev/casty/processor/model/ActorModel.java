@@ -123,7 +123,6 @@ public record ActorModel(
      */
     public boolean isStateless() {
         return key instanceof KeyModel.Keyed keyed
-                && !keyed.isDurable()
                 && keyed.hasOnlyArguments()
                 && behaviors.isEmpty()
                 && hooks.isEmpty()

@@ -12,7 +12,7 @@ public sealed interface KeyModel {
      * The values of the annotation. The key itself consists of the constructor's arguments.
      *
      * @param isDurable whether the class is also {@code @Durable}, even if its state has errors
-     * @param hasOnlyArguments whether each instance field merely keeps an argument of the constructor
+     * @param hasOnlyArguments whether the class is not durable, and each instance field merely keeps an argument
      */
     record Keyed(Value<String> prefix, Value<DurationText> idle, boolean isDurable, boolean hasOnlyArguments)
             implements KeyModel {}

@@ -138,7 +138,7 @@ public final class ActorReader {
                 hooks,
                 calls,
                 supervision,
-                KeyReader.read(types, actor),
+                KeyReader.read(compilation, types, actor),
                 withPeers ? events.read(followers) : new EventModel.Silent(),
                 views,
                 Sagas.behind(actor)

@@ -5,11 +5,18 @@ import dev.casty.processor.model.KeyModel;
 import dev.casty.processor.model.SupervisionModel.Value;
 import dev.casty.processor.model.declaration.Origin;
 import dev.casty.processor.read.element.Annotations;
+import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.DurationParser;
 import dev.casty.processor.read.element.KnownTypes;
+import dev.casty.processor.read.source.ClassSource;
+import dev.casty.processor.read.source.FieldUses;
+import dev.casty.processor.read.source.SourceFiles;
 import dev.casty.processor.read.type.TypeReader;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
@@ -26,7 +33,7 @@ final class KeyReader {
     private KeyReader() {}
 
     /** The compiler itself reports a missing value, or one of the wrong type. */
-    static KeyModel read(TypeReader types, TypeElement actor) {
+    static KeyModel read(Compilation compilation, TypeReader types, TypeElement actor) {
         var annotation = Annotations.find(actor, KEYED).orElse(null);
         if (annotation == null) {
             return new KeyModel.Unkeyed();
@@ -43,10 +50,10 @@ final class KeyReader {
                 prefix.orElse(new Value<>("", origin)),
                 new Value<>(DurationParser.parse(time.value()), time.origin()),
                 Annotations.has(actor, KnownTypes.DURABLE),
-                hasOnlyArguments(actor));
+                !Annotations.has(actor, KnownTypes.DURABLE) && hasOnlyArguments(compilation, actor));
     }
 
-    private static boolean hasOnlyArguments(TypeElement actor) {
+    private static boolean hasOnlyArguments(Compilation compilation, TypeElement actor) {
         var members = actor.getEnclosedElements();
         var parameters = ElementFilter.constructorsIn(members).stream()
                 .flatMap(each -> each.getParameters().stream())
@@ -54,7 +61,23 @@ final class KeyReader {
         return actor.getSuperclass().toString().equals(Object.class.getName())
                 && ElementFilter.fieldsIn(members).stream()
                         .filter(field -> !field.getModifiers().contains(Modifier.STATIC))
-                        .allMatch(field -> parameters.stream().anyMatch(each -> keeps(field, each)));
+                        .allMatch(field -> parameters.stream().anyMatch(each -> keeps(field, each)))
+                && parameters.stream()
+                        .filter(each -> Annotations.has(each, KnownTypes.PROVIDED))
+                        .allMatch(each -> isAssignedUnchanged(compilation, actor, each));
+    }
+
+    /** A copy or a wrapper of a dependency may hold state. Without the source, that can't be ruled out. */
+    private static boolean isAssignedUnchanged(Compilation compilation, TypeElement actor, VariableElement parameter) {
+        var name = parameter.getSimpleName().toString();
+        var source = new ClassSource(new SourceFiles(compilation.elements()), List.of(actor), List.of());
+        var uses = new FieldUses(name, FieldUses.Shape.CONTAINER);
+        var values = Stream.concat(source.initializers().stream(), source.constructors().stream())
+                .flatMap(each -> uses.valuesAssignedIn(each.tokens()))
+                .map(each -> String.join("", each.list()))
+                .toList();
+        var unchanged = Pattern.compile("%1$s|(Objects\\.)?requireNonNull\\(%1$s[,)].*".formatted(Pattern.quote(name)));
+        return !values.isEmpty() && values.stream().allMatch(unchanged.asMatchPredicate());
     }
 
     /** An array or a collection may be a copy of the argument, which the actor then changes. */

@@ -135,7 +135,7 @@ final class Residency extends Resident {
                 && cell.is(CellState.RUNNING)
                 && !cell.hasMessages()
                 && !Passivation.isHeld(cell)
-                && (isLastResort || !reliesOnIdleTime())) {
+                && !isSpared()) {
             long share = budget().limitBytes() / HISTORIES_PER_BUDGET;
             effects.parkRetries(Math.clamp(share, MIN_HISTORY_BYTES, MAX_HISTORY_BYTES));
         }
@@ -159,9 +159,9 @@ final class Residency extends Resident {
     private void tryToLeave() {
         if (cell.cold().passivation == null && !cell.isKeyed()) {
             end(cell); // a clustered actor turns out to have no idle time
-        } else if (!isLastResort && reliesOnIdleTime() && !wouldLoseState()) {
+        } else if (isSpared() && !wouldLoseState()) {
             stage = Stage.RESIDENT;
-            budget().spare(this);
+            budget().spare(this, reliesOnIdleTime());
         } else if (!mayLeave() || Passivation.isHeld(cell)) {
             stage = Stage.PINNED;
             budget().pin(this);
@@ -172,15 +172,19 @@ final class Residency extends Resident {
         }
     }
 
+    /** A stored {@code ReplyTo} is rarely in a callback too, and losing that reply is reported as a dead letter. */
+    private boolean isSpared() {
+        var effects = cell.cold().effects;
+        return !isLastResort && (reliesOnIdleTime() || effects != null && effects.mayOweReplyFromMemory());
+    }
+
     /**
-     * A stop hook may treat the passivation as a timeout, and a callback may still reply. An idle time above the default
-     * is a request to stay in memory, unless the actor was activated only because it was due.
+     * A stop hook may treat the passivation as a timeout. An idle time above the default is a request to stay in memory,
+     * unless the actor was activated only because it was due.
      */
     private boolean reliesOnIdleTime() {
         var passivation = cell.cold().passivation;
-        var effects = cell.cold().effects;
         return cell.type().hasStopHook() && cell.instanceIfAny() != null
-                || effects != null && effects.mayOweReplyFromMemory()
                 || !wasDue && passivation != null && passivation.idleNanos() > DEFAULT_IDLE_NANOS;
     }
 
@@ -250,12 +254,6 @@ final class Residency extends Resident {
         long left = element instanceof Ask ask ? ask.nanosLeft() : Long.MAX_VALUE;
         // An asynchronous ask knows only its whole timeout.
         return element instanceof Expiring timed ? Math.min(left, timed.timeoutNanos() - waitedNanos) : left;
-    }
-
-    @Override
-    protected boolean hasPendingDeliveries() {
-        var effects = cell.cold().effects;
-        return effects != null && effects.pendingDeliveries() > 0;
     }
 
     @Override

@@ -95,7 +95,6 @@ record ActorAccess(
         return new EffectListing(path, node, classes, includesScheduled)
                 .ofStored(
                         entries,
-                        environment.effects().failuresOfEvicted(path),
                         changes().whyStranded(path),
                         environment.clock().wallMillis());
     }

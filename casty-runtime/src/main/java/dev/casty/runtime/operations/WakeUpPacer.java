@@ -15,8 +15,6 @@ import java.util.stream.IntStream;
  * <p>A wake-up reads the state before the budget learns of the actor, so large states are woken a few at a time. Their
  * size is estimated from a sample, whose reads also wait behind those of the previous group. Used by one poller, which
  * wakes one batch at a time.
- *
- * <p>While the senders of a slow receiver fill the budget, the backlog stays in the journal.
  */
 final class WakeUpPacer {
     /** The stored states of one group take at most this fraction of the budget. */
@@ -40,10 +38,8 @@ final class WakeUpPacer {
     /** Wakes the actors with these journal keys. The next batch must wait for the returned future. */
     CompletableFuture<?> wakeAll(List<String> keys) {
         var absent = new ArrayDeque<DueActor>();
-        boolean needsPacing =
-                keys.size() > SAMPLE_SIZE || actors.environment().memoryBudget().isFullOfSenders();
         for (var key : keys) {
-            var path = needsPacing ? actors.states().pathOfKey(key) : null;
+            var path = keys.size() > SAMPLE_SIZE ? actors.states().pathOfKey(key) : null;
             if (path == null || actors.cell(path) != null) {
                 wake.accept(key);
             } else {
@@ -58,9 +54,6 @@ final class WakeUpPacer {
     /** Returns whether any actors are left. */
     private CompletableFuture<Boolean> wakeGroup(Deque<DueActor> due) {
         var budget = actors.environment().memoryBudget();
-        if (budget.isFullOfSenders()) {
-            return CompletableFuture.completedFuture(false); // the journal reports the others again
-        }
         return averageBytes(List.copyOf(due))
                 .thenCompose(bytes -> awaitEarlierActivations(budget).thenApply(any -> {
                     long size = Math.max(1, budget.limitBytes() / GROUPS_PER_BUDGET / Math.max(1, bytes));

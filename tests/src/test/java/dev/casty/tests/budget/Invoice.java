@@ -19,8 +19,6 @@ final class Invoice {
 
     record IssueAndDelete() {}
 
-    record IssueSlowly() {}
-
     record Schedule() {}
 
     record Due() {}
@@ -49,11 +47,6 @@ final class Invoice {
     void issueAndDelete(IssueAndDelete order, InvoiceContext ctx) {
         issue(new Issue(), ctx);
         ctx.deleteState();
-    }
-
-    @On
-    void issueSlowly(IssueSlowly order, InvoiceContext ctx) {
-        ctx.deliverTo(MailerRef.of(ctx, 0)).send(new Mailer.Parcel(number));
     }
 
     @On

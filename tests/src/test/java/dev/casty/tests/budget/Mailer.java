@@ -5,7 +5,6 @@ import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
 import dev.casty.annotation.Provided;
 import dev.casty.annotation.Retry;
-import java.util.concurrent.CompletionStage;
 
 /** A keyed actor without any state of its own. */
 @Actor
@@ -16,8 +15,6 @@ final class Mailer {
     record Bill() {}
 
     record Reminder() {}
-
-    record Parcel(int invoice) {}
 
     private final int number;
     private final Service service;
@@ -30,11 +27,6 @@ final class Mailer {
     @On
     void send(Bill mail) {
         service.call(number);
-    }
-
-    @On
-    CompletionStage<Void> send(Parcel mail) {
-        return service.callSlowly(mail.invoice());
     }
 
     @On

@@ -13,7 +13,6 @@ import dev.casty.telemetry.Figure;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.Simulation;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -101,20 +100,14 @@ class OutageTest {
     }
 
     @Test
-    void aRestartWakesNoMoreSendersOfASlowReceiverThanFit() {
+    void theActivationsForRetriesDoNotPostponeADeadlineThatTheStartHookSets() {
         simulate(simulation -> {
-            int count = 1_500;
-            IntStream.range(0, count)
-                    .forEach(each -> InvoiceRef.of(simulation.system(), each).ask(new Invoice.IssueSlowly()));
-            double allBytes = usedBytes(simulation.system());
+            ReservationRef.of(simulation.memoryBudget(1).system(), 0).ask(new Reservation.Place());
 
-            simulation.restart();
-            simulation.advance(ofSeconds(40));
-            assertThat(usedBytes(simulation.system())).isLessThan(allBytes / 2);
+            simulation.advance(Reservation.TIME.plusSeconds(1));
 
-            service.recovery.complete(null);
-            simulation.advance(ofSeconds(40));
-            assertThat(Set.copyOf(service.served)).hasSize(count);
+            assertThat(ReservationRef.of(simulation.system(), 0).ask(new Reservation.HasExpired()))
+                    .isTrue();
         });
     }
 
@@ -183,6 +176,11 @@ class OutageTest {
                     .forEach(each -> InvoiceRef.of(simulation.system(), each).ask(new Invoice.Read()));
             simulation.advance(ofSeconds(1));
             assertThat(service.attempted).hasSize(count);
+            var operations = simulation.system().inspector().operations();
+            assertThat(simulation
+                            .await(operations.effects(EffectFilter.all().containing("xxx"), "", 500))
+                            .effects())
+                    .hasSize(count);
 
             simulation.advance(ofMinutes(20));
             assertThat(service.attempted).hasSize(count * Mailer.MAX_REMINDERS);

@@ -2,8 +2,6 @@ package dev.casty.tests.budget;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /** An external service, which records its calls. */
 final class Service {
@@ -11,14 +9,6 @@ final class Service {
     final List<Integer> served = new ArrayList<>();
     boolean isDown = true;
     String problem = "the service is down";
-
-    /** Completes when the service answers the slow calls. */
-    final CompletableFuture<Void> recovery = new CompletableFuture<>();
-
-    CompletionStage<Void> callSlowly(int number) {
-        attempted.add(number);
-        return recovery.thenRun(() -> served.add(number));
-    }
 
     void call(int number) {
         attempted.add(number);

@@ -120,9 +120,12 @@ public final class MemoryBudget {
         change(() -> pinned.add(resident, now()));
     }
 
-    /** Notes that an actor must be evicted only as a last resort. */
-    public void spare(Resident resident) {
-        change(() -> spared.add(resident, now()));
+    /** Notes that an actor must be evicted only as a last resort, which is reported if it relies on its idle time. */
+    public void spare(Resident resident, boolean reliesOnIdleTime) {
+        change(() -> {
+            resident.reliesOnIdleTime = reliesOnIdleTime;
+            spared.add(resident, now());
+        });
     }
 
     /** Makes a pinned actor a candidate again, and returns whether it was pinned. */
@@ -149,11 +152,6 @@ public final class MemoryBudget {
     public synchronized boolean hasWaitedSince(long nanos) {
         var first = activations.first();
         return first != null && first.sinceNanos - nanos <= 0;
-    }
-
-    /** Whether the whole budget is taken by actors that can't leave until a receiver has answered. */
-    public synchronized boolean isFullOfSenders() {
-        return pinned.bytes() > limitBytes() && pinned.senderBytes(now()) > Math.max(limitBytes(), MIN_LARGE_BYTES);
     }
 
     // ---- balancing
@@ -226,7 +224,9 @@ public final class MemoryBudget {
             var victim = spared.step(limit, now);
             if (victim != null) {
                 leaving.addLast(victim, now);
-                spared.evicting(victim, limit, platform.clock(), calls);
+                if (victim.reliesOnIdleTime) {
+                    spared.evicting(victim, limit, platform.clock(), calls);
+                }
                 calls.add(() -> victim.evict(true));
             }
         }

@@ -7,19 +7,15 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The actors that have refused their eviction, by class, and the health warning about them. Not thread-safe. */
 final class PinnedActors {
     private static final int MAX_LISTED = 5;
-    private static final long COUNT_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Map<Class<?>, Segment> byClass = new HashMap<>();
     private @Nullable Instant fullSince;
-    private long senderBytes = -1;
-    private long countedNanos;
 
     void add(Resident resident, long nowNanos) {
         byClass.computeIfAbsent(resident.actorClass(), any -> new Segment()).addLast(resident, nowNanos);
@@ -33,25 +29,6 @@ final class PinnedActors {
         long bytes = 0;
         for (var each : byClass.values()) {
             bytes += each.bytes();
-        }
-        return bytes;
-    }
-
-    /** Returns the size of the actors that wait for a receiver. It is up to a second old. */
-    long senderBytes(long nowNanos) {
-        if (senderBytes < 0 || nowNanos - countedNanos >= COUNT_INTERVAL_NANOS) {
-            senderBytes = countSenderBytes();
-            countedNanos = nowNanos;
-        }
-        return senderBytes;
-    }
-
-    private long countSenderBytes() {
-        long bytes = 0;
-        for (var segment : byClass.values()) {
-            for (var each = segment.first(); each != null; each = each.next) {
-                bytes += each.hasPendingDeliveries() ? each.bytes : 0;
-            }
         }
         return bytes;
     }

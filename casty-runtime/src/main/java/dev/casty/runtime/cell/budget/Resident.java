@@ -22,12 +22,12 @@ public abstract class Resident {
     /** When the resident entered its segment. */
     long sinceNanos;
 
+    /** Whether an eviction as a last resort deserves a warning. */
+    boolean reliesOnIdleTime;
+
     protected Resident() {}
 
     protected abstract Class<?> actorClass();
-
-    /** Whether the actor waits for the confirmation of a delivery. May be stale. */
-    protected abstract boolean hasPendingDeliveries();
 
     /** Returns when the actor last handled a message, or {@code otherwise} if it is not running. */
     protected abstract long lastUseNanos(long otherwise);

@@ -62,18 +62,8 @@ final class SparedActors {
 
     private String warning(long limitBytes) {
         return "actors are passivated before their idle time as a last resort: " + String.join(", ", evictedClasses)
-                + ". Actors with an @OnStop hook, an idle time of more than 10 minutes or an unanswered ReplyTo take"
-                + " one and a half times the memory"
-                + " budget"
-                + " of " + PinnedActors.sizeText(limitBytes) + ", so their hooks"
-                + " run early, and"
-                + " their transient"
-                + " fields and"
-                + " callbacks are"
-                + " lost. Raise the"
-                + " heap or"
-                + " memoryBudget, or"
-                + " shorten their idle"
-                + " time";
+                + ". Actors with an @OnStop hook or an idle time of more than 10 minutes take one and a half times the"
+                + " memory budget of " + PinnedActors.sizeText(limitBytes) + ", so their hooks run early and their"
+                + " transient fields are lost. Raise the heap or memoryBudget, or shorten their idle time";
     }
 }

@@ -191,7 +191,7 @@ final class ReminderRunner {
     }
 
     private static String keyOf(Reminder reminder) {
-        return ReminderSchedule.keyOf(reminder.name());
+        return Reminders.failureKey(reminder.name());
     }
 
     private Subject subjectOf(Reminder reminder) {

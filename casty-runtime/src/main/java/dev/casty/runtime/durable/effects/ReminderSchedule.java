@@ -5,7 +5,6 @@ import dev.casty.runtime.actor.delivery.DeliveryTerms;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.durable.effects.context.EffectContext;
 import dev.casty.runtime.durable.effects.context.EffectHost;
-import dev.casty.runtime.durable.effects.context.FailureTracker;
 import dev.casty.runtime.durable.parts.Reminder;
 import dev.casty.runtime.durable.parts.Reminders;
 import dev.casty.runtime.durable.parts.StoredMessage;
@@ -42,7 +41,14 @@ public final class ReminderSchedule {
         if (Objects.requireNonNull(delay, "delay").isNegative()) {
             throw new IllegalArgumentException("a reminder's delay must not be negative, but was " + delay);
         }
-        set(name, activation.wallMillis() + millisOf(delay), interval, message);
+        long dueMillis = activation.wallMillis() + millisOf(delay);
+        var existing = isStartOfRetry() ? reminders.get(name) : null;
+        set(name, existing == null ? dueMillis : Math.min(dueMillis, existing.dueMillis()), interval, message);
+    }
+
+    /** The start hook runs for each retry of an evicted actor, and would keep postponing a deadline. */
+    private boolean isStartOfRetry() {
+        return activation.resumesRetries && activation.host.status() == EffectHost.Status.STARTING;
     }
 
     /** Rounds up, so that a reminder is never early. */
@@ -134,14 +140,9 @@ public final class ReminderSchedule {
         var failures = activation.failures;
         if (!failures.isEmpty()) {
             activation.hold(DeferredEffect.of(() -> {
-                failures.clear(keyOf(name));
-                failures.clear(keyOf(name + OVERDUE));
+                failures.clear(Reminders.failureKey(name));
+                failures.clear(Reminders.failureKey(name + OVERDUE));
             }));
         }
-    }
-
-    /** Returns the key of a reminder in {@link FailureTracker}. */
-    static String keyOf(String name) {
-        return "reminder " + name;
     }
 }

@@ -239,12 +239,12 @@ public final class Outbox implements StatePart {
         outcomes.add(out -> OutboxFormat.writeParked(entry, ticket, out));
     }
 
-    /** Returns the retries that the actor stored when it was evicted. They include those of its reminders. */
-    public List<StoredRetry> retries() {
+    /** See {@link StateParts#retries}. They include those of reminders. */
+    List<StoredRetry> retries() {
         return retries;
     }
 
-    /** Replaces the {@link #retries}. */
+    /** Replaces the {@linkplain StateParts#retries retries}. */
     public void storeRetries(List<StoredRetry> current) {
         if (!current.isEmpty() || !retries.isEmpty()) {
             retries = current;

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Stores a durable actor's reminders, by name and in order of due time. Confined to the actor's thread. */
 public final class Reminders implements StatePart {
+    private static final String FAILURE_KEY_PREFIX = "reminder ";
+
     private final Map<String, Reminder> byName = new HashMap<>();
     private final TreeSet<Reminder> inOrder = new TreeSet<>(Reminder.ORDER);
     /** The previous reminder for each name that the running handler has changed. */
@@ -24,6 +26,16 @@ public final class Reminders implements StatePart {
     private long postponedMillis;
 
     Reminders() {}
+
+    /** Returns the key under which the failures of a reminder are tracked. */
+    public static String failureKey(String name) {
+        return FAILURE_KEY_PREFIX + name;
+    }
+
+    @Nullable
+    Reminder withFailureKey(String key) {
+        return key.startsWith(FAILURE_KEY_PREFIX) ? get(key.substring(FAILURE_KEY_PREFIX.length())) : null;
+    }
 
     // ---- called by handlers
 

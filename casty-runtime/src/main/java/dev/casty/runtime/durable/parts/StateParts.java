@@ -168,6 +168,21 @@ public final class StateParts {
                 || all[STASH] instanceof DurableStash stash && !stash.isEmpty();
     }
 
+    /**
+     * Returns the retries that the actor stored when it was evicted. An earlier release leaves them in place, so one for a
+     * reminder counts only if that was due by then.
+     */
+    public List<StoredRetry> retries() {
+        return !hasOutbox() || outbox().retries().isEmpty()
+                ? List.of()
+                : outbox().retries().stream().filter(each -> !isOutdated(each)).toList();
+    }
+
+    private boolean isOutdated(StoredRetry retry) {
+        var reminder = hasReminders() ? reminders().withFailureKey(retry.key()) : null;
+        return reminder != null && reminder.dueMillis() > retry.storedMillis();
+    }
+
     public boolean hasPendingReminder() {
         return hasReminders() && reminders().wakeMillis() != WakeTime.NEVER;
     }

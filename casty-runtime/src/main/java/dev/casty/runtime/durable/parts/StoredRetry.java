@@ -7,17 +7,14 @@ import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The attempts of a failing delivery or reminder, which an evicted actor stores for its next activation. It omits the
- * cause, whose text may be sensitive.
+ * The attempts of a failing delivery or reminder, which an evicted actor stores for its next activation.
  *
  * @param key identifies the effect within its actor
  * @param attempts with times that are relative to {@code storedMillis}
  */
-public record StoredRetry(String key, String receiver, String message, long storedMillis, AttemptHistory attempts) {
-    /** Stands in for the cause until the next attempt. */
-    public static final String CAUSE = "it failed before its actor was passivated";
-
-    private static final int VALUES = 9;
+public record StoredRetry(
+        String key, String receiver, String message, String cause, long storedMillis, AttemptHistory attempts) {
+    private static final int VALUES = 10;
 
     /** Returns the history in terms of a monotonic clock. No time has passed if the wall clock was set back. */
     public AttemptHistory attemptsAt(long nowNanos, long nowMillis) {
@@ -34,6 +31,7 @@ public record StoredRetry(String key, String receiver, String message, long stor
         out.packString(key);
         out.packString(receiver);
         out.packString(message);
+        out.packString(cause);
         out.packLong(storedMillis);
         out.packInt(attempts.failures());
         out.packInt(attempts.misses());
@@ -45,6 +43,7 @@ public record StoredRetry(String key, String receiver, String message, long stor
     static StoredRetry read(Unpacker in) {
         int length = in.unpackArrayHeader();
         var retry = new StoredRetry(
+                in.unpackString(),
                 in.unpackString(),
                 in.unpackString(),
                 in.unpackString(),

@@ -86,11 +86,6 @@ class HeapShareTest {
         }
 
         @Override
-        protected boolean hasPendingDeliveries() {
-            return false;
-        }
-
-        @Override
         protected boolean isEnding() {
             return false;
         }

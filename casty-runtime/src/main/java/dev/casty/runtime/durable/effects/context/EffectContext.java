@@ -46,6 +46,9 @@ public final class EffectContext {
     /** The journal generation in which the state was read. */
     public final long generation;
 
+    /** Whether the previous activation was evicted between two attempts, and would otherwise still be running. */
+    public final boolean resumesRetries;
+
     /** Whether backpressure holds back reminders, even while the actor runs to handle a reply. */
     public boolean isThrottled;
 
@@ -62,15 +65,12 @@ public final class EffectContext {
         generation = host.persistence().generation();
         failures = new FailureTracker(path, type().actorClass(), system);
         bookkeeping = new Bookkeeping(this);
-        if (parts.hasOutbox() && !parts.outbox().retries().isEmpty()) {
-            restoreRetries();
+        var retries = parts.retries();
+        resumesRetries = !retries.isEmpty();
+        retries.forEach(failures::restore);
+        if (parts.hasOutbox()) {
+            parts.outbox().storeRetries(List.of()); // with the next entry, after which they would be outdated
         }
-    }
-
-    /** They are removed with the next entry, because a later reminder of the same name must not inherit them. */
-    private void restoreRetries() {
-        parts.outbox().retries().forEach(failures::restore);
-        parts.outbox().storeRetries(List.of());
     }
 
     /** Returns when an evicted actor must be reactivated for a retry that is due after the given time. */

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the failures of actors that were evicted while they waited for a retry, so that they are still reported as
- * stuck, with their causes. Thread-safe.
+ * stuck. Thread-safe.
  *
  * <p>Once the limit is reached, only an actor that has had a place before gets one. Replacing the oldest entries would
  * lose every history, because the actors return in turn. The size thus exceeds the limit by no more than the histories
@@ -34,11 +34,6 @@ final class EvictedFailures {
     synchronized void add(FailureTracker failures, long size, long dueNanos) {
         var replaced = byPath.put(failures.path(), new Evicted(failures, size, dueNanos));
         bytes += size - (replaced == null ? 0 : replaced.bytes());
-    }
-
-    synchronized @Nullable FailureTracker get(String path) {
-        var found = byPath.get(path);
-        return found == null ? null : found.failures();
     }
 
     @Nullable

@@ -220,11 +220,11 @@ public final class FailureTracker {
         }
     }
 
-    /** Inherits a history from the state, unless this process still has it with its cause. */
+    /** Inherits a history from the state, unless this process still has it. */
     synchronized void restore(StoredRetry stored) {
         var subject = new Subject(stored.key(), stored.receiver(), stored.message());
         var attempts = stored.attemptsAt(now(), system.clock().wallMillis());
-        inherited.putIfAbsent(stored.key(), new Failing(subject, attempts, StoredRetry.CAUSE, 0));
+        inherited.putIfAbsent(stored.key(), new Failing(subject, attempts, stored.cause(), 0));
         isEmpty = false;
     }
 
@@ -234,6 +234,7 @@ public final class FailureTracker {
                 subject.key(),
                 subject.receiver(),
                 subject.message(),
+                effect.lastCause(),
                 system.clock().wallMillis(),
                 effect.attempts().shiftedBy(-now()));
     }

@@ -7,7 +7,6 @@ import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.durable.StateLocks;
 import dev.casty.runtime.durable.effects.repair.ChangedActors;
-import dev.casty.runtime.durable.effects.repair.EffectListing;
 import dev.casty.runtime.durable.effects.stream.EventWatches;
 import dev.casty.runtime.durable.effects.wakeup.WakeUpGate;
 import dev.casty.runtime.time.Clock;
@@ -174,12 +173,6 @@ public final class SystemEffects {
 
     public StateLocks stateLocks() {
         return stateLocks;
-    }
-
-    /** Returns the failures of an actor that has been evicted until its next retry, by key. */
-    public Map<String, EffectListing.Failure> failuresOfEvicted(String path) {
-        var failures = registry.evicted().get(path);
-        return failures == null ? Map.of() : failures.listed();
     }
 
     /** Lets an actor whose stored state has been repaired be reactivated without any backoff. */

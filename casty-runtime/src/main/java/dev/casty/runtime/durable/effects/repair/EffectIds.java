@@ -1,6 +1,7 @@
 package dev.casty.runtime.durable.effects.repair;
 
 import dev.casty.runtime.durable.parts.Reminder;
+import dev.casty.runtime.durable.parts.Reminders;
 import dev.casty.runtime.durable.parts.RequestTable;
 import java.util.List;
 
@@ -38,7 +39,7 @@ public final class EffectIds {
     /** Returns the keys under which the failures of an effect may be tracked. */
     public static List<String> failureKeys(String id) {
         if (isReminder(id)) {
-            return List.of("reminder " + base(id));
+            return List.of(Reminders.failureKey(base(id)));
         }
         return id.endsWith(RESULT) || id.endsWith(DEFERRED) || id.endsWith(STASHED)
                 ? List.of(id)

@@ -16,7 +16,6 @@ import dev.casty.runtime.durable.parts.DeliverySequence;
 import dev.casty.runtime.durable.parts.OutboxEntry;
 import dev.casty.runtime.durable.parts.RequestTable.Request;
 import dev.casty.runtime.durable.parts.StateParts;
-import dev.casty.runtime.durable.parts.StoredRetry;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.MessageCodecs;
 import dev.casty.stream.Emitted;
@@ -67,8 +66,7 @@ public final class EffectListing {
     }
 
     /** Lists the effects in a stored state. {@code whyStranded} is empty unless the actor's reactivation has failed. */
-    public List<EffectReport> ofStored(
-            List<Entry> entries, Map<String, Failure> byKey, String whyStranded, long nowMillis) {
+    public List<EffectReport> ofStored(List<Entry> entries, String whyStranded, long nowMillis) {
         var state = StoredState.of(entries);
         var parts = state.parts().decodeAll();
         if (!parts.hasEffects()) {
@@ -78,7 +76,6 @@ public final class EffectListing {
         var last = entries.getLast().payload();
         var stamp = EntryStamp.of(last);
         failures = storedFailures(parts);
-        failures.putAll(byKey);
         type = classes.find(stableName);
         typeName = classes.displayName(stableName);
         knownSince = stamp == null ? null : Instant.ofEpochMilli(stamp.millis());
@@ -94,10 +91,8 @@ public final class EffectListing {
 
     private static Map<String, Failure> storedFailures(StateParts parts) {
         var stored = new HashMap<String, Failure>();
-        if (parts.hasOutbox()) {
-            for (var each : parts.outbox().retries()) {
-                stored.put(each.key(), new Failure(each.since(), each.attempts().total(), StoredRetry.CAUSE));
-            }
+        for (var each : parts.retries()) {
+            stored.put(each.key(), new Failure(each.since(), each.attempts().total(), each.cause()));
         }
         return stored;
     }

@@ -1,12 +1,13 @@
-package dev.casty;
+package dev.casty.runtime.actor.host;
 
+import dev.casty.Requirement;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out for which requirements the providers return the same dependency each time. Thread-safe. */
-final class SharedDependencies {
+public final class SharedDependencies {
     private static final Results VARYING = new Results(null, false);
 
     private final Map<Requirement<?>, Results> seen = new ConcurrentHashMap<>();
@@ -15,7 +16,7 @@ final class SharedDependencies {
 
     /** Notes a result, which is null if no provider has the dependency. */
     @SuppressWarnings("ReferenceEquality") // VARYING is a sentinel
-    void record(Requirement<?> requirement, @Nullable Object provided) {
+    public void record(Requirement<?> requirement, @Nullable Object provided) {
         seen.compute(requirement, (any, earlier) -> {
             if (earlier == null) {
                 return new Results(provided, false);
@@ -35,7 +36,7 @@ final class SharedDependencies {
     }
 
     /** Returns false until there have been two results. */
-    boolean isShared(Requirement<?> requirement) {
+    public boolean isShared(Requirement<?> requirement) {
         return seen.getOrDefault(requirement, VARYING).hasRepeated();
     }
 }
