@@ -21,24 +21,29 @@ public final class LeakCheck implements BeforeAllCallback, AfterAllCallback {
     private ResourceLeakDetector.Level before;
 
     @Override
-    public void beforeAll(ExtensionContext context) {
+    public void beforeAll(ExtensionContext context) throws InterruptedException {
         before = ResourceLeakDetector.getLevel();
         ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.PARANOID);
+        reportLeaks(); // simulated nodes of earlier test classes end without releasing their buffers
         leaks.start();
         logger.addAppender(leaks);
     }
 
-    /** Netty reports a leaked buffer on the first allocation after it has been garbage-collected. */
     @Override
     public void afterAll(ExtensionContext context) throws InterruptedException {
+        reportLeaks();
+        logger.detachAppender(leaks);
+        ResourceLeakDetector.setLevel(before);
+        assertThat(leaks.list).extracting(ILoggingEvent::getFormattedMessage).isEmpty();
+    }
+
+    /** Netty reports a leaked buffer on the first tracked allocation after it has been garbage-collected. */
+    private static void reportLeaks() throws InterruptedException {
         for (int i = 0; i < COLLECTIONS; i++) {
             System.gc();
             Thread.sleep(20);
             ByteBufAllocator.DEFAULT.directBuffer().release();
             ByteBufAllocator.DEFAULT.heapBuffer().release();
         }
-        logger.detachAppender(leaks);
-        ResourceLeakDetector.setLevel(before);
-        assertThat(leaks.list).extracting(ILoggingEvent::getFormattedMessage).isEmpty();
     }
 }
