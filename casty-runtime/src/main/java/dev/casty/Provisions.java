@@ -1,8 +1,8 @@
 package dev.casty;
 
-import dev.casty.runtime.actor.host.SharedDependencies;
 import dev.casty.spi.ActorConstructor;
 import java.lang.reflect.ParameterizedType;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,7 +34,25 @@ public final class Provisions {
 
     private final Map<ActorConstructor, Provisions> byConstructor = new ConcurrentHashMap<>();
 
-    private final SharedDependencies shared = new SharedDependencies();
+    /** What the providers have returned so far, for {@link #isShared}. */
+    private final Map<Requirement<?>, Results> results = new ConcurrentHashMap<>();
+
+    /** {@code value} is the same for all results so far, unless they vary. It is null if no provider has one. */
+    private record Results(@Nullable Object value, boolean hasRepeated, boolean varies) {
+        Results followedBy(Results next) {
+            return !varies && isSame(next.value) ? new Results(value, true, false) : new Results(null, false, true);
+        }
+
+        /** Two new instances of a mutable class may be equal, so only simple values are compared by their content. */
+        @SuppressWarnings("ReferenceEquality")
+        private boolean isSame(@Nullable Object other) {
+            boolean isSimple = value instanceof String
+                    || value instanceof Number
+                    || value instanceof Boolean
+                    || value instanceof Duration;
+            return isSimple ? Objects.equals(value, other) : value == other;
+        }
+    }
 
     private record Key(Class<?> type, String name) {
         static Key of(Requirement<?> requirement) {
@@ -187,25 +205,31 @@ public final class Provisions {
                     throw new IllegalStateException(requirement + ", and " + each + " provides a "
                             + provided.getClass().getName());
                 }
-                shared.record(requirement, provided);
+                recordResult(requirement, provided);
                 return Optional.of(type.cast(provided));
             }
         }
         if (!providers.isEmpty()) {
-            shared.record(requirement, null);
+            recordResult(requirement, null);
         }
         return Optional.empty();
     }
 
+    private void recordResult(Requirement<?> requirement, @Nullable Object provided) {
+        results.merge(requirement, new Results(provided, false, false), Results::followedBy);
+    }
+
     /**
-     * Returns whether all instances so far have received the same dependency. For use by the runtime.
+     * Returns whether a dependency is the same for all instances, which a provider shows by returning it twice. For use
+     * by the runtime.
      *
      * @hidden
      */
     public boolean isShared(Requirement<?> requirement) {
-        return values.containsKey(Key.of(Objects.requireNonNull(requirement, "requirement")))
+        var provided = results.get(Objects.requireNonNull(requirement, "requirement"));
+        return values.containsKey(Key.of(requirement))
                 || providers.isEmpty()
-                || shared.isShared(requirement);
+                || provided != null && provided.hasRepeated();
     }
 
     /**

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class SharedDependenciesTest {
+class SharedProvisionsTest {
     private static final Requirement<Object> REQUIREMENT = new Requirement<>("Cart", "prices", Object.class, "", false);
 
     private static boolean isSharedAfter(Object... results) {

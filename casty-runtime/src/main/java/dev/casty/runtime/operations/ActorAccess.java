@@ -15,6 +15,7 @@ import dev.casty.runtime.durable.effects.repair.ActorRepair.Outcome;
 import dev.casty.runtime.durable.effects.repair.ChangedActors;
 import dev.casty.runtime.durable.effects.repair.EffectListing;
 import dev.casty.runtime.durable.effects.repair.PartRepairs;
+import dev.casty.runtime.durable.effects.repair.StoredRetryRepairs;
 import dev.casty.runtime.durable.format.StateEncoder;
 import dev.casty.runtime.durable.inspection.ReadWindow;
 import dev.casty.runtime.durable.inspection.StoredState;
@@ -150,9 +151,10 @@ record ActorAccess(
 
     private byte[] change(ActorRepair repair, List<Entry> entries, CompletableFuture<Outcome> result) {
         var state = StoredState.of(entries);
+        var parts = state.parts().decodeAll();
         var repairs = new PartRepairs(
-                state.parts().decodeAll(),
-                PartRepairs.Listener.NONE,
+                parts,
+                new StoredRetryRepairs(parts),
                 environment.eventBus(),
                 environment.clock().wallMillis());
         var outcome = entries.isEmpty() ? new Outcome(0, "") : repairs.apply(repair);

@@ -25,6 +25,8 @@ final class Invoice {
 
     record Read() {}
 
+    record Erase() {}
+
     private final int number;
     private final transient Service service;
 
@@ -58,6 +60,11 @@ final class Invoice {
     @Retry(initialBackoff = "1s", maxBackoff = "10s")
     void due(Due reminder) {
         service.call(number);
+    }
+
+    @On
+    void erase(Erase order, InvoiceContext ctx) {
+        ctx.erase();
     }
 
     @On

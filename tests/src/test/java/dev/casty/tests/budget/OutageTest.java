@@ -9,6 +9,7 @@ import dev.casty.inspect.EffectFilter;
 import dev.casty.inspect.EffectReport;
 import dev.casty.inspect.RepairAction;
 import dev.casty.journal.MemoryJournal;
+import dev.casty.saga.Abort;
 import dev.casty.telemetry.Figure;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.Simulation;
@@ -108,6 +109,71 @@ class OutageTest {
 
             assertThat(ReservationRef.of(simulation.system(), 0).ask(new Reservation.HasExpired()))
                     .isTrue();
+        });
+    }
+
+    @Test
+    void theActivationsForRetriesDoNotReplaceTheMessageOfAReminder() {
+        simulate(simulation -> {
+            var reservation = ReservationRef.of(simulation.memoryBudget(1).system(), 0);
+            var unused = reservation.askAsync(new Reservation.Place());
+            reservation.ask(new Reservation.Confirm());
+
+            simulation.advance(Reservation.TIME.dividedBy(2).plusSeconds(1));
+            service.isDown = false;
+            simulation.advance(ofSeconds(28));
+
+            assertThat(service.served).containsExactly(0, 0);
+            assertThat(reservation.ask(new Reservation.HasExpired())).isFalse();
+        });
+    }
+
+    @Test
+    void anOperatorsRetriesOfAnEvictedSenderCountTowardItsLimit() {
+        simulate(simulation -> {
+            var operations = simulation.memoryBudget(1).system().inspector().operations();
+            InvoiceRef.of(simulation.system(), 0).ask(new Invoice.Remind());
+
+            for (int each = 0; each < Mailer.MAX_REMINDERS + 1; each++) {
+                simulation.advance(ofSeconds(10));
+                simulation.await(operations.repair(RepairAction.RETRY, EffectFilter.all()));
+            }
+            simulation.advance(ofSeconds(10));
+
+            assertThat(service.attempted).hasSize(Mailer.MAX_REMINDERS);
+        });
+    }
+
+    @Test
+    void anErasureRemovesTheCauseThatAnEvictedActorStores() {
+        simulate(simulation -> {
+            var operations = simulation.memoryBudget(1).system().inspector().operations();
+            var invoice = InvoiceRef.of(simulation.system(), 0);
+            var byCause = EffectFilter.all().containing(service.problem);
+            invoice.ask(new Invoice.Remind());
+            simulation.advance(ofSeconds(10));
+            assertThat(simulation.await(operations.effects(byCause, "", 1)).effects())
+                    .hasSize(1);
+
+            invoice.ask(new Invoice.Erase());
+            simulation.advance(ofSeconds(10));
+
+            assertThat(simulation.await(operations.effects(byCause, "", 1)).effects())
+                    .isEmpty();
+        });
+    }
+
+    @Test
+    void anAbortedSagaDoesNotWaitForTheBackoffOfItsStep() {
+        ClusterSimulation.runWithSharedJournal(1, 1, cluster -> {
+            cluster.provide(0, Service.class, service).memoryBudget(BUDGET);
+            ALL.forEach(each -> TripRef.of(cluster.node(0), each).ask(new Trip.Begin()));
+            cluster.advance(ofSeconds(2));
+
+            ALL.forEach(each -> TripRef.of(cluster.node(0), each).send(new Abort("canceled")));
+            cluster.advance(ofSeconds(15));
+
+            assertThat(service.served).containsExactlyInAnyOrderElementsOf(ALL);
         });
     }
 

@@ -16,6 +16,8 @@ final class Reservation {
 
     record Place() {}
 
+    record Confirm() {}
+
     record Expire() {}
 
     record HasExpired() {}
@@ -27,13 +29,20 @@ final class Reservation {
     @OnStart
     void start(ReservationContext ctx) {
         if (!hasExpired) {
-            ctx.remind("expire", TIME, new Expire());
+            ctx.cancelReminder("expire");
+            ctx.remind("expire", ctx.clock().instant().plus(TIME), new Expire());
         }
     }
 
     @On
     void place(Place order, ReservationContext ctx) {
         ctx.deliverTo(MailerRef.of(ctx, 0)).send(new Mailer.Bill());
+    }
+
+    /** Replaces the deadline by an earlier message. */
+    @On
+    void confirm(Confirm order, ReservationContext ctx) {
+        ctx.remind("expire", TIME.dividedBy(2), new Place());
     }
 
     @On

@@ -31,6 +31,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -335,6 +336,7 @@ public final class ActorEffects {
 
     /** Resumes the stored work after the actor has started or restarted. */
     public void started() {
+        activation.resumedReminders = Set.of();
         activation.system.changedActors().noLongerStranded(activation.path);
         notifyIndex();
         if (activation.parts.hasMarks()) {

@@ -41,14 +41,12 @@ public final class ReminderSchedule {
         if (Objects.requireNonNull(delay, "delay").isNegative()) {
             throw new IllegalArgumentException("a reminder's delay must not be negative, but was " + delay);
         }
-        long dueMillis = activation.wallMillis() + millisOf(delay);
-        var existing = isStartOfRetry() ? reminders.get(name) : null;
-        set(name, existing == null ? dueMillis : Math.min(dueMillis, existing.dueMillis()), interval, message);
+        set(name, activation.wallMillis() + millisOf(delay), interval, message);
     }
 
-    /** The start hook runs for each retry of an evicted actor, and would keep postponing a deadline. */
-    private boolean isStartOfRetry() {
-        return activation.resumesRetries && activation.host.status() == EffectHost.Status.STARTING;
+    /** The start hook runs for each retry of an evicted actor, and must not keep replacing a deadline. */
+    private boolean isKeptAtStart(String name) {
+        return activation.resumedReminders.contains(name) && activation.host.status() == EffectHost.Status.STARTING;
     }
 
     /** Rounds up, so that a reminder is never early. */
@@ -67,6 +65,9 @@ public final class ReminderSchedule {
                     "a reminder's interval must be at least a millisecond, but was " + interval);
         }
         var encoded = encode(name, message);
+        if (isKeptAtStart(name)) {
+            return;
+        }
         // A series has no terms, or a corrected @Retry would never reach it: each tick schedules the next one.
         var stored = intervalMillis > 0
                 ? encoded
@@ -126,6 +127,9 @@ public final class ReminderSchedule {
 
     /** Returns whether there was a reminder of this name. */
     public boolean cancel(String name) {
+        if (isKeptAtStart(name)) {
+            return true;
+        }
         boolean wasOverdue = reminders.cancel(name + OVERDUE);
         forgetFailures(name);
         return reminders.cancel(name) || wasOverdue;

@@ -10,11 +10,18 @@ import java.util.concurrent.TimeUnit;
  * The attempts of a failing delivery or reminder, which an evicted actor stores for its next activation.
  *
  * @param key identifies the effect within its actor
+ * @param process identifies the actor system that has stored it
  * @param attempts with times that are relative to {@code storedMillis}
  */
 public record StoredRetry(
-        String key, String receiver, String message, String cause, long storedMillis, AttemptHistory attempts) {
-    private static final int VALUES = 10;
+        String key,
+        String receiver,
+        String message,
+        String cause,
+        long process,
+        long storedMillis,
+        AttemptHistory attempts) {
+    private static final int VALUES = 11;
 
     /** Returns the history in terms of a monotonic clock. No time has passed if the wall clock was set back. */
     public AttemptHistory attemptsAt(long nowNanos, long nowMillis) {
@@ -26,12 +33,17 @@ public record StoredRetry(
         return Instant.ofEpochMilli(storedMillis).plusNanos(attempts.sinceNanos());
     }
 
+    public StoredRetry withoutBackoff() {
+        return new StoredRetry(key, receiver, message, cause, process, storedMillis, attempts.retryingAt(0));
+    }
+
     void write(Packer out) {
         out.packArrayHeader(VALUES);
         out.packString(key);
         out.packString(receiver);
         out.packString(message);
         out.packString(cause);
+        out.packLong(process);
         out.packLong(storedMillis);
         out.packInt(attempts.failures());
         out.packInt(attempts.misses());
@@ -47,6 +59,7 @@ public record StoredRetry(
                 in.unpackString(),
                 in.unpackString(),
                 in.unpackString(),
+                in.unpackLong(),
                 in.unpackLong(),
                 new AttemptHistory(
                         in.unpackInt(), in.unpackInt(), in.unpackLong(), in.unpackLong(), in.unpackLong(), false));

@@ -16,6 +16,7 @@ class StoredRetryTest {
             "/invoice",
             "Bill",
             "declined",
+            42,
             1_000,
             new AttemptHistory(2, 1, -30 * MILLI, -20 * MILLI, 50 * MILLI, false));
 

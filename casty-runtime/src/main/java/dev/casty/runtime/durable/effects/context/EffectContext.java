@@ -11,6 +11,7 @@ import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.EffectCounters.Count;
 import dev.casty.runtime.durable.parts.DeadLetterNote;
 import dev.casty.runtime.durable.parts.DeliverySequence;
+import dev.casty.runtime.durable.parts.Reminder;
 import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.durable.parts.StoredMessage;
 import dev.casty.runtime.durable.raw.RequiredComponentException;
@@ -23,6 +24,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,8 +48,11 @@ public final class EffectContext {
     /** The journal generation in which the state was read. */
     public final long generation;
 
-    /** Whether the previous activation was evicted between two attempts, and would otherwise still be running. */
-    public final boolean resumesRetries;
+    /**
+     * The reminders of a previous activation that this process has evicted between two attempts, and that would
+     * otherwise still be running. Empty once the actor has started.
+     */
+    public Set<String> resumedReminders = Set.of();
 
     /** Whether backpressure holds back reminders, even while the actor runs to handle a reply. */
     public boolean isThrottled;
@@ -66,7 +71,9 @@ public final class EffectContext {
         failures = new FailureTracker(path, type().actorClass(), system);
         bookkeeping = new Bookkeeping(this);
         var retries = parts.retries();
-        resumesRetries = !retries.isEmpty();
+        if (parts.hasReminders() && !retries.isEmpty() && retries.getFirst().process() == system.processId()) {
+            resumedReminders = parts.reminders().all().map(Reminder::name).collect(Collectors.toSet());
+        }
         retries.forEach(failures::restore);
         if (parts.hasOutbox()) {
             parts.outbox().storeRetries(List.of()); // with the next entry, after which they would be outdated

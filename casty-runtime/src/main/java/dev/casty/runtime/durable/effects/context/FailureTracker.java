@@ -21,6 +21,8 @@ public final class FailureTracker {
     /** An exception's message may contain a whole response. */
     private static final int MAX_CAUSE_LENGTH = 2_000;
 
+    private static final String ERASED_CAUSE = "(erased)";
+
     /** The heap that a tracker takes for each effect, in addition to the cause. */
     private static final int EFFECT_BYTES = 900;
 
@@ -168,6 +170,13 @@ public final class FailureTracker {
         isEmpty = true;
     }
 
+    /** Replaces the causes, which may quote erased values and are stored if the actor is evicted. */
+    public synchronized void eraseCauses() {
+        for (var effects : List.of(failing, inherited)) {
+            effects.replaceAll((key, was) -> new Failing(was.subject(), was.attempts(), ERASED_CAUSE, was.reports()));
+        }
+    }
+
     private @Nullable Failing find(String key) {
         var previous = inherited.remove(key);
         if (previous != null) {
@@ -235,6 +244,7 @@ public final class FailureTracker {
                 subject.receiver(),
                 subject.message(),
                 effect.lastCause(),
+                system.processId(),
                 system.clock().wallMillis(),
                 effect.attempts().shiftedBy(-now()));
     }

@@ -58,6 +58,7 @@ public final class SystemEffects {
     private final FailureRegistry registry;
     private final WaitingSagas waitingSagas;
     private final HandoverCache<CompletableFuture<AttemptResult>> attemptsInFlight;
+    private final long processId;
     private final Set<List<Class<?>>> discardedResults = ConcurrentHashMap.newKeySet();
 
     private final RateLimit refusalWarnings = new RateLimit(1, Duration.ofMinutes(1));
@@ -69,6 +70,7 @@ public final class SystemEffects {
     private final ClockCorrectionWatch clockWatch = new ClockCorrectionWatch();
 
     public SystemEffects(Platform platform, EventBus events, WakeUpGate wakeControl, EventWatches eventWatches) {
+        processId = platform.clock().wallMillis() * 31 + platform.clock().nanoTime();
         this.eventWatches = eventWatches;
         this.platform = platform;
         this.events = events;
@@ -175,7 +177,12 @@ public final class SystemEffects {
         return stateLocks;
     }
 
-    /** Lets an actor whose stored state has been repaired be reactivated without any backoff. */
+    /** Tells this system from those that have run an actor before. */
+    long processId() {
+        return processId;
+    }
+
+    /** Lets an actor whose stored state has been repaired be reactivated at once. Its stored retries still apply. */
     public void repaired(String path) {
         wakeControl.activated(path);
         changedActors.noLongerStranded(path);

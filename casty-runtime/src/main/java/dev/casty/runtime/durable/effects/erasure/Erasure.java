@@ -144,6 +144,7 @@ public final class Erasure implements Rewrite {
             parts.events().dropUpTo(lastOldEvent);
         }
         eraseDeadLetters(any -> true);
+        activation.failures.eraseCauses();
         var pending = new PendingErasure(parts);
         pending.begin();
         // The spec has the constructor's arguments, and a tombstone is reactivated without it.

@@ -405,6 +405,7 @@ public final class OutboxSender {
         var head = own == null ? null : own.channel.head();
         if (own != null && head != null && head.isCommitted) {
             interruptParking();
+            activation.failures.endBackoff(head.entry.id()); // the actor may be evicted before its commit
             activation.hold(DeferredEffect.of(() -> activation.runInTurn(() -> retryIfHeldUp(own, head))));
         }
     }

@@ -15,7 +15,6 @@ import dev.casty.runtime.durable.parts.OutboxEntry;
 import dev.casty.runtime.durable.parts.Reminder;
 import dev.casty.runtime.durable.parts.RequestTable;
 import dev.casty.runtime.durable.parts.StateParts;
-import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -35,10 +34,8 @@ public final class PartRepairs {
     private final long nowMillis;
     private String problem = "";
 
-    /** Keeps the in-memory state of a running actor in step with its parts. */
+    /** Keeps the rest of an actor in step with the repairs of its parts. */
     public interface Listener {
-        Listener NONE = new Listener() {};
-
         /** Returns whether a pending delivery is in a step that has to end before it can be dropped. */
         default boolean isBusy(OutboxEntry entry) {
             return false;
@@ -243,9 +240,6 @@ public final class PartRepairs {
      * @param canRun false to wake the actor only for messages, because it could never do its bookkeeping
      */
     public byte[] toEntry(StateEncoder encoder, boolean canRun) {
-        if (parts.hasOutbox()) {
-            parts.outbox().storeRetries(List.of()); // a repair ends every backoff
-        }
         long wakeMillis = canRun || parts.hasMessages()
                 ? parts.wakeMillis()
                 : parts.reminders().wakeMillis();

@@ -59,7 +59,7 @@ class PartRepairsTest {
     }
 
     private int apply(RepairAction action, EffectReport effect) {
-        return new PartRepairs(parts, PartRepairs.Listener.NONE, events, LATER.toEpochMilli())
+        return new PartRepairs(parts, new StoredRetryRepairs(parts), events, LATER.toEpochMilli())
                 .apply(new ActorRepair(action, List.of(effect)))
                 .repaired();
     }
