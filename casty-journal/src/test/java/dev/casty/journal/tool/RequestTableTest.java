@@ -213,7 +213,7 @@ class RequestTableTest {
                     .containsExactly(3, 4);
         }
 
-        assertThat(run("import", url, file, "--yes")).contains("later requests would be handled again");
+        assertThat(run("import", url, file, "--yes")).contains("Its request ids were reset too");
 
         try (var system = start(TestServer.journal(url))) {
             assertThat(List.of(

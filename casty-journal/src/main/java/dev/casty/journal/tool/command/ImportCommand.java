@@ -55,7 +55,7 @@ public record ImportCommand(JournalLocation location, Path file, boolean confirm
         var state = new ActorState();
         state.add(exported.snapshot());
         database.tables().deleteRequests(exported.path(), state.omittedRequestsMillis());
-        out.println("Its request ids are those of the file too, so later requests would be handled again.");
+        out.println("Its request ids were reset too, so a request from after the export runs again if repeated.");
     }
 
     private Edit plan(StoredActor actor, ExportedState exported) {
