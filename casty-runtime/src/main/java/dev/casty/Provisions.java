@@ -34,7 +34,7 @@ public final class Provisions {
 
     private final Map<ActorConstructor, Provisions> byConstructor = new ConcurrentHashMap<>();
 
-    /** What the providers have returned so far, for {@link #isShared}. */
+    /** The providers' results for each requirement, which {@link #isShared} needs. */
     private final Map<Requirement<?>, Results> results = new ConcurrentHashMap<>();
 
     /** {@code value} is the same for all results so far, unless they vary. It is null if no provider has one. */

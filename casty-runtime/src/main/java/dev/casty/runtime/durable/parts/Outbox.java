@@ -289,7 +289,7 @@ public final class Outbox implements StatePart {
     }
 
     /** Ensures that there is something to write, so that the next entry stores the wake time. */
-    public void restateProgress(DeliverySequence sequence) {
+    private void restateProgress(DeliverySequence sequence) {
         recordProgress(sequence, sequence.settledUpTo());
     }
 
