@@ -23,6 +23,10 @@ final class Invoice {
 
     record Due() {}
 
+    record ScheduleFee(Duration delay) {}
+
+    record Fee() {}
+
     record Read() {}
 
     record Erase() {}
@@ -59,6 +63,17 @@ final class Invoice {
     @On
     @Retry(initialBackoff = "1s", maxBackoff = "10s")
     void due(Due reminder) {
+        service.call(number);
+    }
+
+    @On
+    void scheduleFee(ScheduleFee order, InvoiceContext ctx) {
+        ctx.remind("fee", order.delay(), new Fee());
+    }
+
+    @On
+    @Retry(initialBackoff = "1h", maxBackoff = "1h")
+    void fee(Fee reminder) {
         service.call(number);
     }
 

@@ -206,6 +206,43 @@ class OutageTest {
     }
 
     @Test
+    void theBackoffAndAttemptCountOfAnEvictedSenderOutlastARestart() {
+        simulate(simulation -> {
+            InvoiceRef.of(simulation.memoryBudget(1).system(), 0).ask(new Invoice.Remind());
+            simulation.advance(ofSeconds(10));
+
+            simulation.restart();
+            InvoiceRef.of(simulation.system(), 0).ask(new Invoice.Read());
+            simulation.advance(ofSeconds(10));
+            assertThat(service.attempted).hasSize(1);
+
+            simulation.advance(ofMinutes(20));
+            assertThat(service.attempted).hasSize(Mailer.MAX_REMINDERS);
+        });
+    }
+
+    @Test
+    void aReminderThatWasReplacedOnAnotherNodeInheritsNoBackoffWhenItsActorReturns() {
+        ClusterSimulation.runWithSharedJournal(1, 1, cluster -> {
+            cluster.provide(0, Service.class, service).memoryBudget(BUDGET);
+            var invoices = ALL.stream()
+                    .map(each -> InvoiceRef.of(cluster.node(0), each))
+                    .toList();
+            invoices.forEach(each -> each.ask(new Invoice.ScheduleFee(ofSeconds(1))));
+            cluster.advance(ofSeconds(3));
+
+            cluster.provide(1, Service.class, service).join();
+            cluster.advance(ofSeconds(10));
+            service.isDown = false;
+            invoices.forEach(each -> each.ask(new Invoice.ScheduleFee(ofSeconds(15))));
+            cluster.leave(1);
+            cluster.advance(ofSeconds(30));
+
+            assertThat(service.served).containsExactlyInAnyOrderElementsOf(ALL);
+        });
+    }
+
+    @Test
     void anOperatorCanListAndRetryTheDeliveryOfAnEvictedSender() {
         simulate(simulation -> {
             var operations = simulation.memoryBudget(1).system().inspector().operations();

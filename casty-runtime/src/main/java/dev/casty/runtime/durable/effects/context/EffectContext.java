@@ -74,7 +74,7 @@ public final class EffectContext {
         if (parts.hasReminders() && !retries.isEmpty() && retries.getFirst().process() == system.processId()) {
             resumedReminders = parts.reminders().all().map(Reminder::name).collect(Collectors.toSet());
         }
-        retries.forEach(failures::restore);
+        failures.restore(retries);
         if (parts.hasOutbox()) {
             parts.outbox().storeRetries(List.of()); // with the next entry, after which they would be outdated
         }

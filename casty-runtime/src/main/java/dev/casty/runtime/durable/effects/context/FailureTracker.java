@@ -33,7 +33,7 @@ public final class FailureTracker {
     /** The previous activation's failures. Each counts only once it is looked up, because its effect may be gone. */
     private final Map<String, Failing> inherited;
 
-    private final boolean wasEvicted;
+    private boolean wasEvicted;
 
     private volatile boolean isEmpty;
     private boolean isClosed;
@@ -59,11 +59,6 @@ public final class FailureTracker {
         this.actorClass = actorClass;
         this.system = system;
         inherited = system.registry().takeHistory(path);
-        var evicted = system.registry().evicted().take(path);
-        wasEvicted = evicted != null;
-        if (evicted != null) {
-            evicted.all().forEach(each -> inherited.put(each.subject().key(), each));
-        }
         isEmpty = inherited.isEmpty();
     }
 
@@ -229,12 +224,23 @@ public final class FailureTracker {
         }
     }
 
-    /** Inherits a history from the state, unless this process still has it. */
-    synchronized void restore(StoredRetry stored) {
+    /**
+     * Inherits the retries that the state has. This process's copy has monotonic times, but is outdated if another node
+     * has run the actor since.
+     */
+    synchronized void restore(List<StoredRetry> retries) {
+        var evicted = system.registry().evicted().take(path);
+        wasEvicted = evicted != null;
+        for (var each : retries) {
+            var copy = evicted != null && each.process() == system.processId() ? evicted.of(each.key()) : null;
+            inherited.put(each.key(), copy == null ? fromStored(each) : copy);
+            isEmpty = false;
+        }
+    }
+
+    private Failing fromStored(StoredRetry stored) {
         var subject = new Subject(stored.key(), stored.receiver(), stored.message());
-        var attempts = stored.attemptsAt(now(), system.clock().wallMillis());
-        inherited.putIfAbsent(stored.key(), new Failing(subject, attempts, stored.cause(), 0));
-        isEmpty = false;
+        return new Failing(subject, stored.attemptsAt(now(), system.clock().wallMillis()), stored.cause(), 0);
     }
 
     private StoredRetry toStored(Failing effect) {
