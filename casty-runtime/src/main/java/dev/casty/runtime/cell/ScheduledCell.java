@@ -284,6 +284,7 @@ abstract class ScheduledCell extends NamedCell implements Task {
         run(Runner.current());
     }
 
+    /** Stays below 325 bytes of bytecode, the most that HotSpot inlines into the worker's loop. */
     @Override
     public final void run(@Nullable Runner runner) {
         // An interrupt is meant for the running handler, and must not reach the next one.
@@ -327,14 +328,7 @@ abstract class ScheduledCell extends NamedCell implements Task {
                     break;
                 }
             }
-            if (isStopped()) {
-                rejectAll();
-            } else {
-                trackBacklog(remaining == 0);
-                if (hasCold()) {
-                    updateResidency();
-                }
-            }
+            afterMessages(remaining == 0);
         } finally {
             endTurn(awaitsLookup);
         }
@@ -361,8 +355,13 @@ abstract class ScheduledCell extends NamedCell implements Task {
         }
     }
 
-    private void updateResidency() {
-        var residency = cold().residency;
+    private void afterMessages(boolean fullBatch) {
+        if (isStopped()) {
+            rejectAll();
+            return;
+        }
+        trackBacklog(fullBatch);
+        var residency = hasCold() ? cold().residency : null;
         if (residency != null) {
             residency.afterTurn();
         }
