@@ -206,11 +206,13 @@ final class GroupCommitWriter implements AutoCloseable {
 
     /**
      * Waits briefly for the callers that the last commit has answered. Otherwise the first one to return would get a
-     * commit almost to itself, and the others would have to wait for that.
+     * commit almost to itself, and the others would have to wait for that. Seven in eight are enough, because callers
+     * that pick the same actor share an entry, and waiting for all would then take the whole timeout.
      */
     private void linger(int inFlight) {
         if (inFlight >= MIN_LINGER_KEYS) {
-            queue.awaitSize(Math.min(inFlight, MAX_LINGER_ENTRIES), Math.min(lastCommitNanos, MAX_LINGER_NANOS));
+            int expected = Math.min(inFlight - inFlight / 8, MAX_LINGER_ENTRIES);
+            queue.awaitSize(expected, Math.min(lastCommitNanos, MAX_LINGER_NANOS));
         }
     }
 
