@@ -135,13 +135,21 @@ class LoggedEventReadersTest {
 
     @Test
     void everyPositionYieldsWhatItWouldIfTheStateHadTheEvents() {
-        Seeds.forEach(Depth.scaled(6), seed -> {
-            var expected = play(seed, new Database(() -> true));
+        Seeds.forEach(Depth.scaled(6), LoggedEventReadersTest::compareStorages);
+    }
 
-            assertThat(play(seed, new Database(() -> false))).isEqualTo(expected);
-            assertThat(play(seed, new Database(new SplittableRandom(seed)::nextBoolean)))
-                    .isEqualTo(expected);
-        });
+    /** With this seed, the backlog of earlier readers has more large events than a state could store. */
+    @Test
+    void aBacklogDoesNotLiftTheSizeLimitOfLoggedEvents() {
+        compareStorages(722_748_930);
+    }
+
+    private static void compareStorages(long seed) {
+        var expected = play(seed, new Database(() -> true));
+
+        assertThat(play(seed, new Database(() -> false))).isEqualTo(expected);
+        assertThat(play(seed, new Database(new SplittableRandom(seed)::nextBoolean)))
+                .isEqualTo(expected);
     }
 
     private static List<List<String>> play(long seed, Database database) {

@@ -63,6 +63,25 @@ public final class EventWindow {
         return positionAfter(0);
     }
 
+    /**
+     * Returns what {@link #base} would be without placeholders, which hide the size of their events.
+     *
+     * @param newest this window, or one with the same end that has the events themselves
+     */
+    public LogPosition baseBySizesOf(EventWindow newest) {
+        if (newest.bytes <= MAX_BYTES) {
+            return base();
+        }
+        int kept = 0;
+        for (long total = 0; kept < size(); kept++) {
+            total += newest.get(newest.size() - 1 - kept).size();
+            if (total > MAX_BYTES) {
+                return newest.positionAfter(newest.size() - kept);
+            }
+        }
+        return base();
+    }
+
     /** Returns the position of the newest event. */
     public LogPosition end() {
         return positionAfter(size());

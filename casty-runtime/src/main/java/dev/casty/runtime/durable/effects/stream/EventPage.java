@@ -51,7 +51,7 @@ record EventPage(
                 keep,
                 source.positionAfter(index),
                 source.slice(index, MAX_BYTES),
-                stored.base(),
+                stored.baseBySizesOf(source),
                 stored.end(),
                 renewal,
                 true);
