@@ -25,6 +25,7 @@ import dev.casty.runtime.durable.spec.TypeIndex;
 import java.net.InetAddress;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -102,6 +103,14 @@ public final class PostgresJournal implements SharedJournal {
         Objects.requireNonNull(source, "source");
         var database = new Database(source, Tables.configured("", "casty_"), DEFAULT_TIMEOUT);
         return new PostgresJournal(database, DEFAULT_LEASE, true, DEFAULT_READERS);
+    }
+
+    /**
+     * Returns the driver properties that {@link #at} adds to a URL: TCP keepalive, login timeouts, the application name
+     * and the choice of the primary. Set them on a data source that you create for {@link #of}.
+     */
+    public static Map<String, String> driverDefaults(String url) {
+        return DataSources.defaultsFor(Objects.requireNonNull(url, "url"));
     }
 
     /** Sets the schema of the tables. The default is the first schema of the search path, usually {@code public}. */

@@ -2,6 +2,8 @@ package dev.casty.postgres;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.testkit.postgres.PostgresServer;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -23,7 +25,10 @@ final class TestDatabase {
             if (given != null) {
                 return given;
             }
-            var server = PostgresServer.start();
+            var settings = Depth.isNight() || Boolean.getBoolean("casty.test.postgres.unusual")
+                    ? UnusualSettings.select(Seeds.first())
+                    : new String[0];
+            var server = PostgresServer.start(settings);
             Runtime.getRuntime().addShutdownHook(new Thread(server::close));
             return server.url();
         }

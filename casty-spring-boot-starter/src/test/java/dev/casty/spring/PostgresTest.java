@@ -8,6 +8,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.casty.ActorSystem;
 import dev.casty.depth.Slow;
 import dev.casty.postgres.PostgresJournal;
+import dev.casty.spring.database.JournalDataSource;
 import dev.casty.testkit.postgres.PostgresServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -67,6 +68,22 @@ class PostgresTest {
                 assertThat(holders.next()).isTrue();
             }
         });
+    }
+
+    @Test
+    void theJournalsPoolFollowsThePasswordAndLeavesTheApplicationsPropertiesAlone() throws SQLException {
+        try (var pool = poolOfOne();
+                var owner = new JournalDataSource()) {
+            var copy = (HikariDataSource) owner.derivedFrom(pool);
+
+            pool.getHikariConfigMXBean().setPassword("rotated");
+
+            assertThat(copy.getCredentials().getPassword()).isEqualTo("rotated");
+            try (var connection = copy.getConnection()) {
+                assertThat(connection.getClientInfo("ApplicationName")).isEqualTo("casty");
+            }
+            assertThat(pool.getDataSourceProperties()).isEmpty();
+        }
     }
 
     private static void execute(String sql) throws SQLException {

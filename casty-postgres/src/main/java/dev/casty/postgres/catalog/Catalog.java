@@ -11,6 +11,7 @@ import dev.casty.postgres.database.LongTransactions;
 import dev.casty.postgres.database.Migrator;
 import dev.casty.postgres.database.ReadModelTables;
 import dev.casty.postgres.database.Schema;
+import dev.casty.postgres.database.ServerTimeouts;
 import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.database.Tables;
 import dev.casty.postgres.database.ViewTable;
@@ -264,9 +265,7 @@ public final class Catalog implements AutoCloseable {
             return Outcome.DONE;
         }
         try {
-            for (var statement : index.concurrentBuild()) {
-                connection.execute(statement);
-            }
+            ServerTimeouts.runWithout(connection, index.concurrentBuild());
             return findMissing(connection).contains(index) ? Outcome.BLOCKED : logRepair(index, false);
         } catch (SQLException e) {
             requireConnection(e);

@@ -37,7 +37,7 @@ public final class CatalogScript {
 
     @SuppressWarnings("InlineFormatString") // too long to inline
     private static final String BUILD_IF_SMALL = """
-        IF pg_relation_size(%s) > %d THEN
+        IF pg_relation_size(%s) > %s THEN
             RAISE WARNING USING MESSAGE = %s;
         ELSE
             DROP INDEX IF EXISTS %s;

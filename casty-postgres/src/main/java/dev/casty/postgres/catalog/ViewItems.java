@@ -31,7 +31,7 @@ record ViewItems(ViewTable view, Tables tables) {
      */
     @SuppressWarnings("InlineFormatString") // too long to inline
     private static final String ADD_COLUMNS = """
-        IF EXISTS (SELECT FROM %1$s WHERE version = %2$d) THEN
+        IF EXISTS (SELECT FROM %1$s WHERE version = %2$s) THEN
             TRUNCATE %1$s;
             %3$s;
         END IF;

@@ -31,7 +31,7 @@ public record Backend(int tag, int pid, String started) {
      */
     private static final String TERMINATE = """
         WITH tagged AS MATERIALIZED (
-            SELECT pid, objid::bigint AS tag FROM pg_locks WHERE locktype = 'advisory' AND classid = %d AND objsubid = 2
+            SELECT pid, objid::bigint AS tag FROM pg_locks WHERE locktype = 'advisory' AND classid = %s AND objsubid = 2
         ), victim AS MATERIALIZED (
             SELECT a.pid FROM pg_stat_activity a
             WHERE a.pid <> pg_backend_pid() AND a.datname = current_database() AND (

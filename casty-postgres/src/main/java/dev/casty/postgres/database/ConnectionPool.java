@@ -5,8 +5,6 @@ import dev.casty.journal.JournalUnavailableException;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
-import java.util.Deque;
-import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -16,18 +14,13 @@ import org.jspecify.annotations.Nullable;
  * They are opened on demand. Thread-safe.
  */
 public final class ConnectionPool implements AutoCloseable {
-    private static final long MAX_IDLE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final DatabaseConnection.Work<DatabaseConnection> connector;
     private final Semaphore permits;
     private final Duration timeout;
 
-    /** The most recently used connection is first. */
-    private final Deque<Idle> idle = new ConcurrentLinkedDeque<>();
-
-    private volatile boolean isClosed;
-
-    private record Idle(DatabaseConnection connection, long sinceNanos) {}
+    private final IdleConnections<DatabaseConnection> idle =
+            new IdleConnections<>(DatabaseConnection::close, System::nanoTime);
 
     /** Work that may be repeated on another connection. */
     public interface Use<T> {
@@ -50,10 +43,9 @@ public final class ConnectionPool implements AutoCloseable {
         try {
             acquire();
             try {
-                return attempt(work, idle.pollFirst());
+                return attempt(work, idle.take());
             } finally {
                 permits.release();
-                closeIdle();
             }
         } catch (SQLException e) {
             var text = what + " failed: " + SqlErrorKind.describe(e);
@@ -65,8 +57,9 @@ public final class ConnectionPool implements AutoCloseable {
 
     private void acquire() throws SQLException {
         try {
-            if (isClosed || !permits.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
-                throw new SQLException(isClosed ? "the journal is closed" : "all read connections are busy", "08001");
+            if (idle.isClosed() || !permits.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
+                throw new SQLException(
+                        idle.isClosed() ? "the journal is closed" : "all read connections are busy", "08001");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -74,11 +67,11 @@ public final class ConnectionPool implements AutoCloseable {
         }
     }
 
-    private <T> T attempt(Use<T> work, @Nullable Idle reused) throws SQLException {
-        var connection = reused == null ? connector.run() : reused.connection();
+    private <T> T attempt(Use<T> work, @Nullable DatabaseConnection reused) throws SQLException {
+        var connection = reused == null ? connector.run() : reused;
         try {
             var result = work.run(connection);
-            idle.addFirst(new Idle(connection, System.nanoTime()));
+            idle.add(connection);
             return result;
         } catch (SQLException e) {
             connection.abandon();
@@ -94,19 +87,8 @@ public final class ConnectionPool implements AutoCloseable {
         }
     }
 
-    private void closeIdle() {
-        for (var oldest = idle.peekLast();
-                oldest != null && (isClosed || System.nanoTime() - oldest.sinceNanos() > MAX_IDLE_NANOS);
-                oldest = idle.peekLast()) {
-            if (idle.removeLastOccurrence(oldest)) {
-                oldest.connection().close();
-            }
-        }
-    }
-
     @Override
     public void close() {
-        isClosed = true;
-        closeIdle();
+        idle.close();
     }
 }

@@ -1,17 +1,28 @@
 package dev.casty.postgres.database;
 
+import static java.util.Objects.requireNonNull;
+
+import java.util.HashMap;
+import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.postgresql.PGProperty;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** Creates the data source for a JDBC URL, with defaults that suit a journal. Parameters in the URL take precedence. */
 public final class DataSources {
-    private static final int LOGIN_TIMEOUT_SECONDS = 10;
+    private static final Map<String, String> DEFAULTS = Map.of(
+            "tcpKeepAlive", "true",
+            "loginTimeout", "10",
+            "socketTimeout", "5", // applies only to the login, because the journal then sets its own timeout
+            "ApplicationName", "casty",
+            "targetServerType", "primary");
 
     /** With several hosts, one that is powered off must leave time to try the others. */
-    private static final int FAILOVER_CONNECT_TIMEOUT_SECONDS = 2;
+    private static final String FAILOVER_CONNECT_TIMEOUT_SECONDS = "2";
 
-    /** Applies only to the login, because the journal then sets its own timeout. */
-    private static final int SOCKET_TIMEOUT_SECONDS = 5;
+    private static final Pattern SEVERAL_HOSTS = Pattern.compile("jdbc:postgresql://[^/?]*,");
 
     private static final Pattern URL_STRUCTURE =
             Pattern.compile("(?s)jdbc:postgresql:(//|//[^/?]*/[^/?]*|[^/?][^?]*)?(\\?.*)?");
@@ -31,13 +42,16 @@ public final class DataSources {
         if (!URL_STRUCTURE.matcher(url).matches()) {
             throw unparsable();
         }
-        var source = new PGSimpleDataSource();
+        var source = new UrlDataSource(foreignParameters(url));
         try {
             source.setURL(url);
         } catch (IllegalArgumentException e) {
             throw unparsable(); // without the cause, whose message contains the URL
         }
-        setDefaults(source, url);
+        if (parameters(url).noneMatch(each -> nameOf(each).equals("password"))) {
+            source.setPassword(null); // so that the driver reads the password file at each login
+        }
+        defaultsFor(url).forEach((name, value) -> source.setProperty(requireNonNull(PGProperty.forName(name)), value));
         return source;
     }
 
@@ -46,22 +60,45 @@ public final class DataSources {
                 + " jdbc:postgresql://host:5432/database?user=casty&password=...");
     }
 
-    private static void setDefaults(PGSimpleDataSource source, String url) {
-        source.setTcpKeepAlive(true);
-        if (source.getLoginTimeout() == 0) {
-            source.setLoginTimeout(LOGIN_TIMEOUT_SECONDS);
+    /** Returns the driver properties that a journal needs, apart from those that the URL sets. */
+    public static Map<String, String> defaultsFor(String url) {
+        var defaults = new HashMap<>(DEFAULTS);
+        if (SEVERAL_HOSTS.matcher(url).lookingAt()) {
+            defaults.put("connectTimeout", FAILOVER_CONNECT_TIMEOUT_SECONDS);
         }
-        if (source.getSocketTimeout() == 0) {
-            source.setSocketTimeout(SOCKET_TIMEOUT_SECONDS);
+        parameters(url).map(DataSources::nameOf).forEach(defaults::remove);
+        return Map.copyOf(defaults);
+    }
+
+    private static Stream<String> parameters(String url) {
+        int start = url.indexOf('?');
+        return start < 0 ? Stream.empty() : Stream.of(url.substring(start + 1).split("&", -1));
+    }
+
+    private static String nameOf(String parameter) {
+        return parameter.split("=", 2)[0];
+    }
+
+    private static String foreignParameters(String url) {
+        return parameters(url)
+                .filter(each -> !each.isEmpty() && PGProperty.forName(nameOf(each)) == null)
+                .collect(Collectors.joining("&"));
+    }
+
+    /** Keeps the parameters that only a plugin of the driver knows, such as a socket factory. The superclass drops them. */
+    private static final class UrlDataSource extends PGSimpleDataSource {
+        private static final long serialVersionUID = 1;
+
+        private final String foreignParameters;
+
+        UrlDataSource(String foreignParameters) {
+            this.foreignParameters = foreignParameters;
         }
-        if (source.getServerNames().length > 1 && !url.contains("connectTimeout")) {
-            source.setConnectTimeout(FAILOVER_CONNECT_TIMEOUT_SECONDS);
-        }
-        if (!url.contains("ApplicationName")) {
-            source.setApplicationName("casty");
-        }
-        if (!url.contains("targetServerType")) {
-            source.setTargetServerType("primary");
+
+        @Override
+        public String getUrl() {
+            var url = super.getUrl();
+            return foreignParameters.isEmpty() ? url : url + (url.contains("?") ? "&" : "?") + foreignParameters;
         }
     }
 }

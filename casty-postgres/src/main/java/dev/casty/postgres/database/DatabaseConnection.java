@@ -15,12 +15,13 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.postgresql.PGStatement;
+import org.postgresql.jdbc.PgConnection;
 
 /**
  * A long-lived connection that keeps no state in the server's session, apart from prepared statements where they are
  * safe. Only a {@link Connector} creates one, and checks it first. Not thread-safe.
  *
- * <p>A statement outside of {@link #inTransaction} is sent as {@code BEGIN; settings; guard; statement; COMMIT} in one
+ * <p>A statement outside of {@link #inTransaction} is sent as {@code BEGIN; settings and guard; statement; COMMIT} in one
  * round trip. Every round trip has a deadline, and every commit is checked for the warning that no standby confirmed
  * it. In SQL text, {@code {actor}} stands for the qualified name of that table.
  */
@@ -39,11 +40,12 @@ public final class DatabaseConnection implements ConnectionHolder {
     private Duration timeout;
     private Backend backend = new Backend(ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE), 0, "epoch");
     private boolean cachesPlans = true;
+    private boolean forcesBinary;
     private boolean originalAutoCommit;
     private int originalTimeoutMillis;
     private String serverCondition = "true";
     private String start = TransactionStart.limited(serverCondition);
-    private int startStatements = TransactionStart.STATEMENTS;
+
     private BooleanSupplier isCurrent = () -> true;
     private boolean isInTransaction;
     private boolean isDiscarded;
@@ -83,6 +85,7 @@ public final class DatabaseConnection implements ConnectionHolder {
     /** Also decides whether named statements are safe. */
     private Backend identify() throws SQLException {
         connection.setAutoCommit(true);
+        forcesBinary = forceBinary(false);
         try (var statement = connection.createStatement();
                 var row = statement.executeQuery(
                         "SELECT pid, backend_start::text FROM pg_stat_get_activity(pg_backend_pid())")) {
@@ -95,6 +98,19 @@ public final class DatabaseConnection implements ConnectionHolder {
             // The start time is hidden from a session that has switched to another role.
             return new Backend(backend.tag(), row.getInt(1), row.getString(2) == null ? "epoch" : row.getString(2));
         }
+    }
+
+    /**
+     * Sets whether the driver describes each request before it runs it, and returns the previous setting. It does with
+     * {@code prepareThreshold=-1}, which fails for a script that uses a table that it creates.
+     */
+    private boolean forceBinary(boolean isForced) throws SQLException {
+        if (!(Poolers.driverOf(connection) instanceof PgConnection driver) || driver.getForceBinary() == isForced) {
+            return isForced;
+        }
+        driver.setForceBinary(isForced);
+        driver.setPrepareThreshold(isForced ? -1 : 1);
+        return !isForced;
     }
 
     void use(Tables resolved) {
@@ -181,8 +197,7 @@ public final class DatabaseConnection implements ConnectionHolder {
      */
     public void guard(String condition, BooleanSupplier isCurrent) throws SQLException {
         closeStatements();
-        start = TransactionStart.limited(serverCondition) + ";" + TransactionStart.guard(condition);
-        startStatements = TransactionStart.STATEMENTS + 1;
+        start = TransactionStart.limited(serverCondition + " AND " + condition);
         this.isCurrent = isCurrent;
     }
 
@@ -266,13 +281,24 @@ public final class DatabaseConnection implements ConnectionHolder {
         });
     }
 
+    /** Returns one text value, which the session's own settings apply to. */
+    String queryOutsideTransaction(String sql) throws SQLException {
+        return roundTrip(() -> {
+            try (var statement = connection.createStatement();
+                    var row = statement.executeQuery(sql)) {
+                row.next();
+                return row.getString(1);
+            }
+        });
+    }
+
     /** Returns the statement, positioned at the result of {@code sql}. */
     private PreparedStatement run(String sql, Object[] parameters) throws SQLException {
         if (isInTransaction) {
             return send(prepare(transactional, sql, "", ""), 1, parameters);
         }
         var statement = begin(prepare(standalone, sql, start + ";", ";COMMIT"), parameters);
-        for (int i = 0; i < startStatements; i++) {
+        for (int i = 0; i < TransactionStart.STATEMENTS; i++) {
             statement.getMoreResults();
         }
         return statement;
@@ -300,8 +326,10 @@ public final class DatabaseConnection implements ConnectionHolder {
             throw outdated();
         }
         try {
-            statement.setInt(1, backend.tag());
-            return send(statement, 2, parameters);
+            // The client's deadline comes first. The server's ends the statement if this process is gone.
+            statement.setString(1, Long.toString(Math.min(2 * timeout.toMillis(), Integer.MAX_VALUE)));
+            statement.setInt(2, backend.tag());
+            return send(statement, TransactionStart.PARAMETERS + 1, parameters);
         } catch (SQLException e) {
             throw rollBackAfter(TransactionStart.isGuardFailure(e) ? outdated() : e);
         }
@@ -418,6 +446,7 @@ public final class DatabaseConnection implements ConnectionHolder {
             closeStatements();
             connection.setNetworkTimeout(Runnable::run, originalTimeoutMillis);
             connection.setAutoCommit(originalAutoCommit);
+            forceBinary(forcesBinary);
             connection.close();
             sender.close();
         } catch (SQLException e) {

@@ -26,7 +26,7 @@ public final class SearchPath {
         """;
 
     private static final String RECORD_OWNER = """
-        INSERT INTO {writer} (id, name) VALUES (%d, coalesce(nullif(?, ''), current_schema()))
+        INSERT INTO {writer} (id, name) VALUES (%s, coalesce(nullif(?, ''), current_schema()))
         ON CONFLICT DO NOTHING
         """.formatted(OWNER_ROW);
 

@@ -6,6 +6,7 @@ import dev.casty.postgres.catalog.Catalog;
 import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.Database;
 import dev.casty.postgres.database.DatabaseConnection;
+import dev.casty.postgres.database.EncodingCheck;
 import dev.casty.postgres.database.Migrator;
 import dev.casty.postgres.database.Purpose;
 import dev.casty.postgres.database.ReadModelTables;
@@ -136,6 +137,7 @@ final class JournalConnections implements AutoCloseable {
     }
 
     private void migrate(DatabaseConnection connection) throws SQLException {
+        EncodingCheck.run(connection, !views().isEmpty());
         new Migrator(connection).require(options.version(), options.migrates());
         if (options.version() >= Schema.STATES) {
             KeyColumn.addIfWanted(connection, states, options.migrates());

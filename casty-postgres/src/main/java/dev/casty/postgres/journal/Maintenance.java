@@ -37,7 +37,7 @@ final class Maintenance implements AutoCloseable {
         WITH purged AS (
             DELETE FROM {actor} WHERE key = ANY (ARRAY (
                 SELECT key FROM {actor} WHERE deleted_at >= ?::timestamptz AND deleted_at < now() - interval '1 day'
-                ORDER BY deleted_at LIMIT %d FOR UPDATE SKIP LOCKED))
+                ORDER BY deleted_at LIMIT %s FOR UPDATE SKIP LOCKED))
             RETURNING deleted_at
         )
         SELECT count(*), coalesce(max(deleted_at), 'infinity')::text, %s FROM purged

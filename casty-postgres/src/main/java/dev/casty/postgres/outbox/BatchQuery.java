@@ -23,8 +23,8 @@ final class BatchQuery {
         sql = """
             SELECT id, receiver, receiver_type, message_type, signature, payload FROM (
                 SELECT *, sum(bytes) OVER (ORDER BY %2$s) - bytes AS preceding_bytes
-                FROM (SELECT *, %3$s AS bytes FROM %1$s ORDER BY %2$s LIMIT %4$d) oldest) sized
-            WHERE preceding_bytes < %5$d ORDER BY %2$s
+                FROM (SELECT *, %3$s AS bytes FROM %1$s ORDER BY %2$s LIMIT %4$s) oldest) sized
+            WHERE preceding_bytes < %5$s ORDER BY %2$s
             """.formatted(source, order, BYTES, MAX_ROWS, MAX_BYTES);
     }
 

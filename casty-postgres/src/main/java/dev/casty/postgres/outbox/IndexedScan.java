@@ -19,7 +19,7 @@ final class IndexedScan implements ReceiverScan {
             """
             WITH RECURSIVE oldest (name, type, bytes, postponed, place) AS (
                 SELECT *, 1 FROM (%s) first
-                UNION ALL SELECT next.*, place + 1 FROM oldest, LATERAL (%s) next WHERE place < %d)
+                UNION ALL SELECT next.*, place + 1 FROM oldest, LATERAL (%s) next WHERE place < %s)
             SELECT * FROM oldest ORDER BY place
             """.formatted(NEXT_RECEIVER.formatted("?"), NEXT_RECEIVER.formatted("name"), PAGE_RECEIVERS);
 

@@ -15,7 +15,7 @@ final class SequentialScan implements ReceiverScan {
     private static final String PAGE = """
         SELECT position, receiver, receiver_type, %s,
             (SELECT true FROM {outbox} f WHERE f.receiver = o.receiver AND f.retry_at > now() LIMIT 1)
-        FROM {outbox} o WHERE position > ? ORDER BY position LIMIT %d
+        FROM {outbox} o WHERE position > ? ORDER BY position LIMIT %s
         """.formatted(BatchQuery.BYTES, PAGE_RECEIVERS);
 
     private static final BatchQuery BATCH =

@@ -17,7 +17,7 @@ public final class SqlOutboxTable implements OutboxTable {
      */
     private static final String EPOCH = """
         concat_ws('/', extract(epoch FROM pg_postmaster_start_time()), pg_relation_filenode(tableoid),
-            (SELECT w.xmin FROM {writer} w WHERE w.id = %d))
+            (SELECT w.xmin FROM {writer} w WHERE w.id = %s))
         """.formatted(SearchPath.OWNER_ROW);
 
     private static final String ROWS_IN_EPOCH = "FROM {outbox} WHERE id = ANY (?::uuid[]) AND " + EPOCH + " = ?";

@@ -37,7 +37,7 @@ final class Backfill<R> {
     @SuppressWarnings("InlineFormatString") // too long to inline
     private static final String CANDIDATES = """
         WITH page AS MATERIALIZED (
-            SELECT key, changed_at FROM {actor} WHERE key >= ? AND key <> ? AND key < ? ORDER BY key LIMIT %d
+            SELECT key, changed_at FROM {actor} WHERE key >= ? AND key <> ? AND key < ? ORDER BY key LIMIT %s
         ), changed AS MATERIALIZED (SELECT * FROM page WHERE changed_at >= ?::timestamptz)
         %s
         UNION ALL SELECT max(key), NULL, NULL FROM page

@@ -1,21 +1,19 @@
 package dev.casty.postgres.readmodel;
 
 import dev.casty.postgres.database.Connector;
+import dev.casty.postgres.database.IdleConnections;
 import dev.casty.postgres.database.Poolers;
 import dev.casty.stream.ProjectionTransactions;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Deque;
-import java.util.concurrent.ConcurrentLinkedDeque;
 
-/** The transactions of a projection that brings none of its own. Each thread that needs a connection keeps one open. */
+/** The transactions of a projection that brings none of its own. A busy projection keeps its connections open. */
 final class OwnTransactions implements ProjectionTransactions, AutoCloseable {
     /** Long enough for a rebuild to empty a large table, and yet an end to a connection that has gone silent. */
     private static final int NETWORK_TIMEOUT_MILLIS = 600_000;
 
     private final Connector source;
-    private final Deque<Connection> idle = new ConcurrentLinkedDeque<>();
-    private volatile boolean isClosed;
+    private final IdleConnections<Connection> idle = new IdleConnections<>(OwnTransactions::release, System::nanoTime);
 
     OwnTransactions(Connector source) {
         this.source = source;
@@ -24,7 +22,7 @@ final class OwnTransactions implements ProjectionTransactions, AutoCloseable {
     /** After any failure the connection is closed, because a handler may have left it in any state. */
     @Override
     public void run(Work work) throws Exception {
-        var reused = idle.pollFirst();
+        var reused = idle.take();
         var connection = reused == null ? source.borrow() : reused;
         try {
             if (reused == null) {
@@ -36,10 +34,7 @@ final class OwnTransactions implements ProjectionTransactions, AutoCloseable {
             release(connection);
             throw e;
         }
-        idle.addFirst(connection);
-        if (isClosed) {
-            close();
-        }
+        idle.add(connection);
     }
 
     /**
@@ -78,9 +73,6 @@ final class OwnTransactions implements ProjectionTransactions, AutoCloseable {
 
     @Override
     public void close() {
-        isClosed = true;
-        for (var each = idle.pollFirst(); each != null; each = idle.pollFirst()) {
-            release(each);
-        }
+        idle.close();
     }
 }

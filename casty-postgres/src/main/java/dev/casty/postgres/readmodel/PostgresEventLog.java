@@ -32,7 +32,7 @@ record PostgresEventLog(
             SELECT *, sum(length(payload)) OVER (ORDER BY id %2$s) - length(payload) AS before
             FROM (SELECT * FROM {event} WHERE %1$s ORDER BY %4$s id %2$s LIMIT ?) page
         ) sized
-        WHERE before < %3$d ORDER BY id %2$s
+        WHERE before < %3$s ORDER BY id %2$s
         """;
 
     private static final String REWRITE = """

@@ -21,7 +21,7 @@ final class RowComparison implements Backfill.Target<Row> {
     @SuppressWarnings("InlineFormatString") // too long to inline
     private static final String CANDIDATES = """
         SELECT a.key, a.changed_at::text, r.xmin::text
-        FROM changed a, LATERAL (SELECT xmin, version FROM %s WHERE key = a.key OFFSET 0) r WHERE r.version <> %d
+        FROM changed a, LATERAL (SELECT xmin, version FROM %s WHERE key = a.key OFFSET 0) r WHERE r.version <> %s
         """;
 
     /** A row that was replaced after its state was read proves nothing. */

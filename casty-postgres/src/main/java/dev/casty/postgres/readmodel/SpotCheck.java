@@ -41,8 +41,8 @@ final class SpotCheck {
             SELECT key, changed_at, xmin, version, -1 AS place FROM %1$s WHERE key = ?
             UNION ALL
             SELECT key, changed_at, xmin, version, random() FROM %1$s TABLESAMPLE SYSTEM (
-                least(100, 100.0 * %2$d / (SELECT 1 + pg_relation_size(tableoid) FROM %1$s LIMIT 1)))
-        ) r WHERE version = %3$d ORDER BY place LIMIT %4$d
+                least(100, 100.0 * %2$s / (SELECT 1 + pg_relation_size(tableoid) FROM %1$s LIMIT 1)))
+        ) r WHERE version = %3$s ORDER BY place LIMIT %4$s
         """;
 
     private final KeyType<?> key;

@@ -34,7 +34,7 @@ final class ViewBackfill implements Backfill.Target<ViewBackfill.Row> {
     private static final String CANDIDATES = """
         SELECT a.key, a.changed_at::text, r.xmin::text
         FROM changed a LEFT JOIN LATERAL (SELECT xmin, version, changed_at FROM %s WHERE key = a.key OFFSET 0) r ON true
-        WHERE (r.version, r.changed_at) IS DISTINCT FROM (%d, a.changed_at)
+        WHERE (r.version, r.changed_at) IS DISTINCT FROM (%s, a.changed_at)
         """;
 
     @SuppressWarnings("InlineFormatString") // too long to inline

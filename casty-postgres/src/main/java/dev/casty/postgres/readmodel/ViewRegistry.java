@@ -95,11 +95,11 @@ public final class ViewRegistry {
         this.holder = holder;
         this.isShared = isShared;
         live =
-                "SELECT FROM {writer} w WHERE w.id >= 0 AND w.holder IS NOT NULL AND w.seen_at > now() - interval '%d ms'"
+                "SELECT FROM {writer} w WHERE w.id >= 0 AND w.holder IS NOT NULL AND w.seen_at > now() - interval '%s ms'"
                         .formatted(Math.max(lease.toMillis(), MIN_LEASE.toMillis()));
         // Nothing else can write while a single process holds its lease.
         foreign = isShared ? "EXISTS (" + live + " AND w.holder <> ALL (v.writers))" : "false";
-        gap = isShared ? "v.checked_at < now() - interval '%d ms'".formatted(MAX_GAP.toMillis()) : "false";
+        gap = isShared ? "v.checked_at < now() - interval '%s ms'".formatted(MAX_GAP.toMillis()) : "false";
     }
 
     /** Announces a process that is starting. */

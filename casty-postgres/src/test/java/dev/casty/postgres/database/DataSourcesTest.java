@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Properties;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 import java.util.logging.StreamHandler;
@@ -15,6 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.postgresql.Driver;
+import org.postgresql.ds.PGSimpleDataSource;
 
 class DataSourcesTest {
     private static final String FILE = "org.postgresql.pgpassfile";
@@ -24,9 +27,12 @@ class DataSourcesTest {
         var file = Files.writeString(directory.resolve("pgpass"), "db.example.com:5432:shop:casty:secret\n");
         System.setProperty(FILE, file.toString());
         try {
-            assertThat(DataSources.of("jdbc:postgresql://db.example.com/shop?user=casty")
-                            .getPassword())
-                    .isEqualTo("secret");
+            var source = DataSources.of("jdbc:postgresql://db.example.com/shop?user=casty");
+            assertThat(passwordAtLogin(source)).isEqualTo("secret");
+
+            Files.writeString(file, "db.example.com:5432:shop:casty:rotated\n");
+
+            assertThat(passwordAtLogin(source)).isEqualTo("rotated");
         } finally {
             System.clearProperty(FILE);
         }
@@ -56,5 +62,30 @@ class DataSourcesTest {
     void everyUrlFormOfTheDriverIsAccepted(String server) {
         assertThat(DataSources.of("jdbc:postgresql:" + server + "?password=a/b").getPassword())
                 .isEqualTo("a/b");
+    }
+
+    private static String passwordAtLogin(PGSimpleDataSource source) {
+        var given = new Properties();
+        given.setProperty("user", source.getUser());
+        return source.getPassword() != null
+                ? source.getPassword()
+                : Driver.parseURL(source.getUrl(), given).getProperty("password");
+    }
+
+    @Test
+    void theParametersOfAPluginReachTheDriver() {
+        var source = DataSources.of("jdbc:postgresql:///shop?socketFactory=Tunnel&cloudSqlInstance=a%3Ab");
+
+        assertThat(Driver.parseURL(source.getUrl(), null)).containsEntry("cloudSqlInstance", "a:b");
+    }
+
+    @Test
+    void theUrlOverridesEachDefault() {
+        var source = DataSources.of(
+                "jdbc:postgresql://a,b/shop?tcpKeepAlive=false&socketTimeout=0&password=ApplicationName");
+
+        assertThat(source.getTcpKeepAlive()).isFalse();
+        assertThat(source.getSocketTimeout()).isZero();
+        assertThat(source.getApplicationName()).isEqualTo("casty");
     }
 }

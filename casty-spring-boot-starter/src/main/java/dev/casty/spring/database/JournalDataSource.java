@@ -1,7 +1,5 @@
 package dev.casty.spring.database;
 
-import com.zaxxer.hikari.HikariDataSource;
-import java.time.Duration;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -22,12 +20,14 @@ public final class JournalDataSource implements AutoCloseable {
 
     /** Returns the data source for the journal. Called at most once. */
     public DataSource derivedFrom(DataSource application) {
-        var derived = isPresent("com.zaxxer.hikari.HikariDataSource") ? Hikari.copy(application, this) : application;
+        var derived = isPresent("com.zaxxer.hikari.HikariDataSource") ? HikariCopy.of(application) : application;
         if (derived == application) {
             LOG.warn(
                     "The journal shares the application's {}, and can't reconnect while requests hold all of its"
                             + " connections. Set casty.postgres.url to give the journal its own connections",
                     application.getClass().getName());
+        } else {
+            closer = () -> HikariCopy.close(derived);
         }
         return derived;
     }
@@ -40,39 +40,6 @@ public final class JournalDataSource implements AutoCloseable {
     public void close() {
         if (closer != null) {
             closer.run();
-        }
-    }
-
-    /** Loaded only if HikariCP is present. */
-    private static final class Hikari {
-        /** The writer, the registers, the outbox and four readers, plus replacements for aborted connections. */
-        private static final int MAX_CONNECTIONS = 10;
-
-        /** The shortest that HikariCP allows. */
-        private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
-
-        static DataSource copy(DataSource application, JournalDataSource owner) {
-            // A subclass may connect in a way that its settings don't describe.
-            if (application.getClass() != HikariDataSource.class) {
-                return application;
-            }
-            var original = (HikariDataSource) application;
-            var copy = new HikariDataSource();
-            original.copyStateTo(copy);
-            boolean isVersion7 = isPresent("com.zaxxer.hikari.HikariCredentialsProvider");
-            if (isVersion7
-                    && original.getCredentialsProvider() == null
-                    && original.getCredentialsProviderClassName() == null) {
-                // Follows a password that is rotated at run time.
-                copy.setCredentialsProvider(original::getCredentials);
-            }
-            copy.setPoolName("casty-journal");
-            copy.setMaximumPoolSize(MAX_CONNECTIONS);
-            copy.setMinimumIdle(0);
-            copy.setIdleTimeout(IDLE_TIMEOUT.toMillis());
-            copy.setLeakDetectionThreshold(0);
-            owner.closer = copy::close;
-            return copy;
         }
     }
 }

@@ -7,6 +7,7 @@ import dev.casty.testkit.trace.TraceEvent.Sent;
 import dev.casty.testkit.trace.TraceEvent.Started;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * Formats a trace as text. A message appears where its handler starts, because that order determines the outcome, and
@@ -97,7 +98,12 @@ final class TraceFormatter {
 
     private static String time(long nanos) {
         long millis = nanos / 1_000_000;
-        return "%d:%02d:%02d.%03d"
-                .formatted(millis / 3_600_000, millis / 60_000 % 60, millis / 1_000 % 60, millis % 1_000);
+        return String.format(
+                Locale.ROOT,
+                "%d:%02d:%02d.%03d",
+                millis / 3_600_000,
+                millis / 60_000 % 60,
+                millis / 1_000 % 60,
+                millis % 1_000);
     }
 }

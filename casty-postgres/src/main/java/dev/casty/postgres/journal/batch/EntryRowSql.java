@@ -19,7 +19,7 @@ final class EntryRowSql extends RunSql {
                 WHERE g.entries > 0 AND e.ctid = (
                         SELECT l.ctid FROM {entry} l WHERE l.key = g.key ORDER BY l.sequence DESC, l.piece DESC LIMIT 1)
                     AND e.pieces = 1 AND e.sequence < g.sequence
-                    AND CASE WHEN g.clears THEN 0 ELSE length(e.payload) END + length(g.payload) <= %d
+                    AND CASE WHEN g.clears THEN 0 ELSE length(e.payload) END + length(g.payload) <= %s
                 RETURNING e.key, e.sequence
             )
             """.formatted(join("e.payload", "e.entries", "g.payload", "g.entries"), MAX_APPENDED_BYTES);

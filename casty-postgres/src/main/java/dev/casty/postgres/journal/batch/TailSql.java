@@ -50,7 +50,7 @@ final class TailSql extends RunSql {
                     SELECT g.key, g.expected, 0, 1, o.tail_snapshot IS TRUE, o.tail_entries, o.tail
                     FROM accepted g
                     CROSS JOIN LATERAL (SELECT * FROM {actor} WHERE key = g.key AND sequence = g.expected OFFSET 0) o
-                    WHERE NOT g.clears AND g.appended IS NOT TRUE AND length(o.tail) + length(g.payload) > %d
+                    WHERE NOT g.clears AND g.appended IS NOT TRUE AND length(o.tail) + length(g.payload) > %s
                     UNION ALL
                     SELECT g.key, g.sequence, 0, g.pieces, g.snapshot, g.entries, g.payload FROM accepted g WHERE %s %s
                 )
@@ -87,7 +87,7 @@ final class TailSql extends RunSql {
     /** Appends the run's payload and entry count if it continues the state and fits, or else sets the other values. */
     private static String assignments(
             String continues, String payload, String count, String tail, String entries, String snapshot) {
-        var appends = "%s AND length(a.tail) + length(%s) <= %d".formatted(continues, payload, MAX_APPENDED_BYTES);
+        var appends = "%s AND length(a.tail) + length(%s) <= %s".formatted(continues, payload, MAX_APPENDED_BYTES);
         return """
             , tail = CASE WHEN %1$s THEN %2$s ELSE %3$s END,
             tail_entries = CASE WHEN %1$s THEN a.tail_entries + %4$s ELSE %5$s END,

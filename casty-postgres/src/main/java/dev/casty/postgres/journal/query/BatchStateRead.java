@@ -42,7 +42,7 @@ public final class BatchStateRead implements Piggyback {
             FROM unnest(?::text[]) WITH ORDINALITY AS k (key, place)
             CROSS JOIN LATERAL (SELECT * FROM {actor} WHERE key = k.key OFFSET 0) a
             LEFT JOIN LATERAL (
-                SELECT *, octet_length(payload)::bigint * greatest(pieces, 1) + %d AS bytes FROM (
+                SELECT *, octet_length(payload)::bigint * greatest(pieces, 1) + %s AS bytes FROM (
                     SELECT sequence, %s AS pieces, snapshot, entries, payload
                     FROM {entry} WHERE key = k.key AND piece = 0 %s) stored OFFSET 0) e ON true) sized
         WHERE coalesce(total, 0) - coalesce(bytes, 0) <= ?

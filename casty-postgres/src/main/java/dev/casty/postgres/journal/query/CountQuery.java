@@ -12,7 +12,7 @@ public final class CountQuery extends Query<Long> {
 
     private static final String COUNT = """
         SELECT count(*), count(*) FILTER (WHERE deleted_at IS NULL AND key NOT LIKE 'register:%%')
-        FROM (SELECT key, deleted_at FROM {actor} ORDER BY key LIMIT %d) AS first
+        FROM (SELECT key, deleted_at FROM {actor} ORDER BY key LIMIT %s) AS first
         """.formatted(EXACT_LIMIT + 1);
 
     /** A table that has never been analyzed has no {@code reltuples}, and a crash resets the live tuple counter. */

@@ -31,7 +31,7 @@ public final class RequestPages {
             """
             SELECT coalesce((
                 SELECT %s FROM {request} WHERE expires_at >= timestamptz 'epoch' + ? * interval '1 millisecond'
-                ORDER BY expires_at LIMIT 1), %d), %s
+                ORDER BY expires_at LIMIT 1), %s), %s
             """.formatted(RequestColumns.millis("expires_at"), WakeTime.NEVER, RequestColumns.millis("now()"));
 
     /** Excludes {@link #DELETE_EXPIRED} and other erasures, which would lock the same rows in another order. */
@@ -69,8 +69,8 @@ public final class RequestPages {
             (SELECT * FROM (
                 SELECT *, sum(octet_length(reply))
                     OVER (ORDER BY %1$s ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS bytes_before
-                FROM (SELECT ctid, * FROM {request} WHERE %2$s ORDER BY %1$s LIMIT %3$d) first_rows) sized
-            WHERE coalesce(bytes_before, 0) < %4$d) page
+                FROM (SELECT ctid, * FROM {request} WHERE %2$s ORDER BY %1$s LIMIT %3$s) first_rows) sized
+            WHERE coalesce(bytes_before, 0) < %4$s) page
             """.formatted(order, condition, MAX_ROWS, MAX_REPLY_BYTES);
     }
 

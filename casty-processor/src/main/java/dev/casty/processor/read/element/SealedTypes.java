@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
@@ -70,7 +71,10 @@ public final class SealedTypes {
     private static String position(TypeElement type) {
         return type.getEnclosingElement() instanceof TypeElement around
                 ? position(around)
-                        + String.format("/%05d", around.getEnclosedElements().indexOf(type))
+                        + String.format(
+                                Locale.ROOT,
+                                "/%05d",
+                                around.getEnclosedElements().indexOf(type))
                 : Compilation.qualifiedName(type);
     }
 
