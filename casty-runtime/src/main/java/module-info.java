@@ -80,6 +80,7 @@ module dev.casty {
             dev.casty.testkit;
     exports dev.casty.runtime.time to
             dev.casty.cluster,
+            dev.casty.postgres,
             dev.casty.testkit;
 
     uses dev.casty.runtime.storage.journal.StateForm;

@@ -66,11 +66,13 @@ public final class PostgresJournal implements SharedJournal {
     private final Duration lease;
     private final boolean migrates;
     private final int readers;
+    private final boolean handsOver;
 
     /** Creates connectors to the database that was last opened; null until then. */
     private volatile @Nullable Function<Purpose, Connector> connectors;
 
-    private PostgresJournal(Database database, Duration lease, boolean migrates, int readers) {
+    private PostgresJournal(Database database, Duration lease, boolean migrates, int readers, boolean handsOver) {
+        this.handsOver = handsOver;
         this.database = database;
         this.lease = lease;
         this.migrates = migrates;
@@ -102,7 +104,7 @@ public final class PostgresJournal implements SharedJournal {
     public static PostgresJournal of(DataSource source) {
         Objects.requireNonNull(source, "source");
         var database = new Database(source, Tables.configured("", "casty_"), DEFAULT_TIMEOUT);
-        return new PostgresJournal(database, DEFAULT_LEASE, true, DEFAULT_READERS);
+        return new PostgresJournal(database, DEFAULT_LEASE, true, DEFAULT_READERS, false);
     }
 
     /**
@@ -140,7 +142,7 @@ public final class PostgresJournal implements SharedJournal {
      * because the connection is gone, except behind a pooler.
      */
     public PostgresJournal lease(Duration lease) {
-        return new PostgresJournal(database, requireInRange(lease, "lease"), migrates, readers);
+        return new PostgresJournal(database, requireInRange(lease, "lease"), migrates, readers, handsOver);
     }
 
     /**
@@ -148,7 +150,7 @@ public final class PostgresJournal implements SharedJournal {
      * they are missing or too old, and you apply {@link #script()} or the file in {@code db/casty-tables} yourself.
      */
     public PostgresJournal migrate(boolean automatically) {
-        return new PostgresJournal(database, lease, automatically, readers);
+        return new PostgresJournal(database, lease, automatically, readers, handsOver);
     }
 
     /**
@@ -160,7 +162,20 @@ public final class PostgresJournal implements SharedJournal {
         if (max < 1 || max > MAX_READERS) {
             throw new IllegalArgumentException("readers must be from 1 to " + MAX_READERS + ", but was " + max);
         }
-        return new PostgresJournal(database, lease, migrates, max);
+        return new PostgresJournal(database, lease, migrates, max, handsOver);
+    }
+
+    /**
+     * Sets whether a new instance of the application may start while the old one is still running, which allows
+     * deployments without downtime and without a network between the instances. Both need this setting. By default, the
+     * second process is refused. It has no effect in a cluster.
+     *
+     * <p>While they overlap, the instances take turns at the journal, and messages to durable actors wait for their
+     * instance's turn, usually for less than 200 ms. An actor that the other instance has changed restarts from the stored
+     * state. Actors that are not durable, and limits, exist once in each instance.
+     */
+    public PostgresJournal handover(boolean isAllowed) {
+        return new PostgresJournal(database, lease, migrates, readers, isAllowed);
     }
 
     private static Duration requireInRange(Duration value, String name) {
@@ -172,7 +187,8 @@ public final class PostgresJournal implements SharedJournal {
     }
 
     private PostgresJournal with(Tables tables, Duration timeout) {
-        return new PostgresJournal(new Database(database.source(), tables, timeout), lease, migrates, readers);
+        return new PostgresJournal(
+                new Database(database.source(), tables, timeout), lease, migrates, readers, handsOver);
     }
 
     /**
@@ -298,7 +314,7 @@ public final class PostgresJournal implements SharedJournal {
 
     private OpenOptions options() {
         int version = new QueryableStates().areWanted() ? Schema.STATES : Schema.ACTORS;
-        return new OpenOptions(lease, version, migrates, readers, false);
+        return new OpenOptions(lease, version, migrates, readers, false, handsOver);
     }
 
     @Override

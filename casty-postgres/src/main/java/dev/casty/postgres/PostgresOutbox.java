@@ -84,7 +84,8 @@ public final class PostgresOutbox implements AutoCloseable {
                     connection,
                     sequence,
                     journal.database().timeout());
-            var destination = new Destination(connection.tables(), connector, database, sequence);
+            var destination =
+                    new Destination(connection.tables(), connector, database, sequence, poller::expectMessage);
             return new PostgresOutbox(destination, messages, poller);
         } catch (SQLException e) {
             throw new JournalException("the outbox of " + journal + " can't be opened: " + SqlErrorKind.describe(e), e);
@@ -129,7 +130,10 @@ public final class PostgresOutbox implements AutoCloseable {
         return (R) type.ref(new EnqueuingTarget(connection, destination, messages, ref));
     }
 
-    /** Polls the table now instead of within 200 ms. Call it after a commit to reduce latency. Does not block. */
+    /**
+     * Polls the table now. Call it after a commit to reduce latency. Otherwise the next poll comes within 200 ms if this
+     * process has just enqueued a message, and within 5 s after an idle minute. Does not block.
+     */
     public void wake() {
         poller.wake();
     }
@@ -137,7 +141,7 @@ public final class PostgresOutbox implements AutoCloseable {
     /**
      * Returns the number of committed messages that have not become deliveries yet, or -1 if that is unknown because
      * this process isn't relaying or can't read the table. Like the other measurements, it is refreshed about every two
-     * seconds, and less often if the table is very large. Does not block.
+     * seconds, and less often if the table is very large or has long been empty. Does not block.
      */
     public long pendingMessages() {
         return poller.census().current().map(Count::rows).orElse(UNKNOWN);

@@ -139,6 +139,8 @@ record CastyProperties(
      *     commits cheaper and rules out a rollback to that release.
      * @param upgradeTablesTo Table version to which existing tables are switched at startup: 3, or 4 for a table of
      *     request ids. This rules out a rollback to a release without that version.
+     * @param handover Whether a new instance may start while the old one is still running, and take over through the
+     *     database. Both need this setting. It has no effect in a cluster.
      * @param outbox Whether to provide the TransactionalOutbox bean, create its table and relay its messages.
      */
     record Postgres(
@@ -148,6 +150,7 @@ record CastyProperties(
             @DefaultValue("true") boolean migrate,
             @DefaultValue("false") boolean upgradeTables,
             @Nullable Integer upgradeTablesTo,
+            @DefaultValue("false") boolean handover,
             @DefaultValue("false") boolean outbox) {}
 
     /**

@@ -50,7 +50,9 @@ public final class PostgresAutoConfiguration {
         var journal =
                 url == null ? PostgresJournal.of(dedicated.derivedFrom(database.getObject())) : PostgresJournal.at(url);
         var schema = settings.schema();
-        var configured = (schema == null ? journal : journal.schema(schema)).migrate(settings.migrate());
+        var configured = (schema == null ? journal : journal.schema(schema))
+                .migrate(settings.migrate())
+                .handover(settings.handover());
         if (settings.upgradeTables() && !TrainingRun.isActive()) {
             upgradeTables(configured::upgradeTables, "upgrade-tables is true");
         }

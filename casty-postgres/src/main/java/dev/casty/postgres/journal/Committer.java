@@ -12,6 +12,7 @@ import dev.casty.postgres.database.ViewTable;
 import dev.casty.postgres.journal.batch.BatchWrite;
 import dev.casty.postgres.journal.batch.EntryRun;
 import dev.casty.postgres.journal.batch.NullStateLog;
+import dev.casty.postgres.journal.lease.Handover;
 import dev.casty.postgres.journal.lease.LeaseLostException;
 import dev.casty.postgres.journal.lease.WriterLease;
 import dev.casty.postgres.journal.lease.WriterSession;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,6 +45,7 @@ final class Committer implements AutoCloseable {
 
     private final Reconnecting<WriterSession> sessions;
     private final WriterLease lease;
+    private final @Nullable Handover handover;
     private final WriterHealth health;
     private final long timeoutNanos;
     private final Tables tables;
@@ -76,10 +79,12 @@ final class Committer implements AutoCloseable {
     Committer(
             WriterSession first,
             Reconnecting<WriterSession> sessions,
+            @Nullable Handover handover,
             WriterHealth health,
             Duration timeout,
             QueryableStates states,
             Collection<ViewTable> views) {
+        this.handover = handover;
         this.views = views;
         this.states = states;
         this.sessions = sessions;
@@ -106,8 +111,22 @@ final class Committer implements AutoCloseable {
         return inDoubt != null && inDoubt.runs().stream().anyMatch(query::dependsOn);
     }
 
-    /** Runs the work once on the writer's connection. */
+    /** Runs the work once on the writer's connection, while this process has the lease. */
     <T> T perform(Work<T> work) throws SQLException {
+        long deadline = deadline(System.nanoTime());
+        return onConnection(connection -> {
+            requireLease(connection, deadline);
+            return work.run(connection);
+        });
+    }
+
+    private void requireLease(DatabaseConnection connection, long deadline) throws SQLException {
+        if (handover != null) {
+            handover.require(connection, deadline);
+        }
+    }
+
+    private <T> T onConnection(Work<T> work) throws SQLException {
         if (terminalFailure != null) {
             throw terminalFailure;
         }
@@ -127,10 +146,20 @@ final class Committer implements AutoCloseable {
         }
     }
 
-    /** Renews the lease, and reconnects if necessary. Failures are reported through the health check. */
-    void heartbeat() {
+    /** Returns the time between two calls of {@link #heartbeat}, which is shorter while instances overlap. */
+    long heartbeatNanos(long usualNanos) {
+        return handover == null || terminalFailure != null ? usualNanos : handover.pauseNanos();
+    }
+
+    /**
+     * Renews the lease, and reconnects if necessary. Failures are reported through the health check.
+     *
+     * @param isWritten whether every entry so far has its outcome
+     */
+    void heartbeat(BooleanSupplier isWritten) {
         try {
-            if (!perform(lease::heartbeat)) {
+            if (!onConnection(connection ->
+                    handover == null ? lease.heartbeat(connection) : handover.tick(connection, false, isWritten))) {
                 beginOutage(leaseChanged(), System.nanoTime());
                 return;
             }
@@ -194,6 +223,7 @@ final class Committer implements AutoCloseable {
         if (resolve(session)) {
             return List.of();
         }
+        requireLease(session.connection(), deadline);
         all.forEach(each -> each.requireGeneration(session.generation()));
         var runs = all.stream().filter(EntryRun::isAccepted).toList();
         if (runs.isEmpty()) {
@@ -357,7 +387,12 @@ final class Committer implements AutoCloseable {
     public void close() {
         try {
             if (terminalFailure == null && sessions.isConnected()) {
-                sessions.get(System.nanoTime()).releaseLease();
+                var session = sessions.get(System.nanoTime());
+                if (handover == null) {
+                    session.releaseLease();
+                } else {
+                    handover.leave(session.connection());
+                }
             }
         } catch (SQLException e) {
             // The lease expires instead.

@@ -174,7 +174,9 @@ final class GroupCommitWriter implements AutoCloseable {
 
     private long nanosUntilHeartbeat() {
         boolean isRecovering = !heldBack.isEmpty() || !committer.isAvailable() && committer.terminalFailure() == null;
-        return lastHeartbeat + (isRecovering ? RECONNECT_INTERVAL_NANOS : heartbeatNanos) - System.nanoTime();
+        return lastHeartbeat
+                + (isRecovering ? RECONNECT_INTERVAL_NANOS : committer.heartbeatNanos(heartbeatNanos))
+                - System.nanoTime();
     }
 
     private void process(List<QueuedTask> tasks) {
@@ -197,7 +199,7 @@ final class GroupCommitWriter implements AutoCloseable {
         batch.finish(riding);
         queries.forEach(this::dispatch);
         if (nanosUntilHeartbeat() <= 0) {
-            committer.heartbeat();
+            committer.heartbeat(pending::isEmpty);
             lastHeartbeat = System.nanoTime();
         }
         linger(inFlight);

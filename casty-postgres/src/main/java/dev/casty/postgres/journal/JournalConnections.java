@@ -16,6 +16,7 @@ import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.database.ViewTable;
 import dev.casty.postgres.journal.batch.KeyColumn;
 import dev.casty.postgres.journal.lease.Generations;
+import dev.casty.postgres.journal.lease.Handover;
 import dev.casty.postgres.journal.lease.WriterLease;
 import dev.casty.postgres.journal.lease.WriterSession;
 import dev.casty.postgres.journal.query.Query;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,6 +53,7 @@ final class JournalConnections implements AutoCloseable {
     private final ViewRegistry registry;
     private final LoggedClasses loggedClasses;
     private final Catalog catalog;
+    private final @Nullable Handover handover;
     private final CompletableFuture<WriterLease> acquired = new CompletableFuture<>();
 
     /** Stays at 0 for a single process, whose batch counter detects every loss that concerns it. */
@@ -65,10 +68,21 @@ final class JournalConnections implements AutoCloseable {
         this.isShared = isShared;
         readModels = new ReadModelTables(
                 options.isTool() ? List.of() : TypeIndex.load().all().values(), database.tables());
-        registry = new ViewRegistry(holder, isShared, options.lease());
+        handover = options.handsOver() && !isShared ? new Handover(holder, options.lease(), options.heartbeat()) : null;
+        registry = new ViewRegistry(holder, mayHavePeers(), options.lease());
         loggedClasses = new LoggedClasses(readModels);
         catalog = new Catalog(readModels, options.migrates(), () -> connect(acquired.join()));
         connector = new Connector(database, readModels.addTo(Purposes.journal(options.version(), isShared)));
+    }
+
+    /** Whether other processes, possibly of another release, may write while this one runs. */
+    boolean mayHavePeers() {
+        return isShared || options.handsOver();
+    }
+
+    @Nullable
+    Handover handover() {
+        return handover;
     }
 
     QueryableStates states() {
@@ -153,7 +167,7 @@ final class JournalConnections implements AutoCloseable {
 
     private WriterSession acquire(DatabaseConnection connection) throws SQLException {
         reconcileLog(connection);
-        if (loggedClasses.register(connection) && isShared) {
+        if (loggedClasses.register(connection) && mayHavePeers()) {
             LoggedClasses.awaitOtherNodes(connection, options.lease());
         }
         // Before the lease, because other nodes take an unknown holder for a release without these views.
@@ -162,7 +176,9 @@ final class JournalConnections implements AutoCloseable {
         }
         var session = isShared
                 ? WriterLease.acquireShared(connection, holder, options.lease(), generations)
-                : WriterLease.acquireExclusive(connection, holder, options.lease());
+                : handover != null
+                        ? handover.join(connection, TypeIndex.load().applicationClasses())
+                        : WriterLease.acquireExclusive(connection, holder, options.lease());
         loggedClasses.refresh(connection, true);
         if (!options.isTool()) {
             SearchPath.recordOwner(connection, database.tables());
@@ -205,7 +221,7 @@ final class JournalConnections implements AutoCloseable {
             reconcileLog(connection);
             loggedClasses.register(connection);
             loggedClasses.refresh(connection, true);
-            var session = lease.renew(connection);
+            var session = handover == null ? lease.renew(connection) : handover.renew(connection);
             connection.requestTable().recheck(connection);
             return session;
         });

@@ -1,5 +1,6 @@
 package dev.casty.postgres.journal;
 
+import dev.casty.Health;
 import dev.casty.journal.JournalException;
 import dev.casty.postgres.database.ConnectionPool;
 import dev.casty.postgres.database.DatabaseConnection;
@@ -8,13 +9,14 @@ import dev.casty.postgres.journal.query.Query;
 import dev.casty.postgres.journal.query.ReaderPool;
 import dev.casty.postgres.journal.queue.Threads;
 import java.sql.SQLException;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Purges the rows of deleted actors and dead processes once a minute, and measures the tables.
+ * Purges the rows of deleted actors and dead processes once a minute, measures the tables and looks for old snapshots.
  *
  * <p>The work runs on the read connections in small steps, so it needs no connection of its own and never delays a
  * commit. A round continues until nothing is left, so it keeps up with any rate of deletions.
@@ -51,6 +53,7 @@ final class Maintenance implements AutoCloseable {
     private final ReaderPool readers;
     private final JournalMetrics metrics;
     private final Query.Context context;
+    private final SnapshotWatch snapshots = new SnapshotWatch();
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Thread thread =
             Thread.ofPlatform().name("casty-postgres-maintenance").daemon().unstarted(this::run);
@@ -69,6 +72,7 @@ final class Maintenance implements AutoCloseable {
             try {
                 measure();
                 purgeActors();
+                await(snapshots::check);
             } catch (RuntimeException e) {
                 if (isOpen()) {
                     LOG.warn(
@@ -87,6 +91,10 @@ final class Maintenance implements AutoCloseable {
         } finally {
             metrics.size(bytes);
         }
+    }
+
+    Optional<Health.Reason> warning() {
+        return snapshots.warning();
     }
 
     private boolean isOpen() {

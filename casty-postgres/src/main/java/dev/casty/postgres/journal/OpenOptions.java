@@ -10,5 +10,18 @@ import java.time.Duration;
  * @param migrates whether the journal may create and upgrade tables
  * @param readers the maximum number of read connections
  * @param isTool whether this is a command-line tool rather than the application that owns the tables
+ * @param handsOver whether a single process takes turns with other instances of its application
  */
-public record OpenOptions(Duration lease, int version, boolean migrates, int readers, boolean isTool) {}
+public record OpenOptions(
+        Duration lease, int version, boolean migrates, int readers, boolean isTool, boolean handsOver) {
+    private static final int HEARTBEATS_PER_LEASE = 5;
+
+    /** Creates options without a handover. */
+    public OpenOptions(Duration lease, int version, boolean migrates, int readers, boolean isTool) {
+        this(lease, version, migrates, readers, isTool, false);
+    }
+
+    Duration heartbeat() {
+        return lease.dividedBy(HEARTBEATS_PER_LEASE);
+    }
+}

@@ -1,5 +1,6 @@
 package dev.casty.postgres.journal;
 
+import dev.casty.Health;
 import dev.casty.journal.Due;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.KeyPage;
@@ -11,6 +12,7 @@ import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.Purpose;
 import dev.casty.postgres.database.Reconnecting;
 import dev.casty.postgres.journal.batch.EntryRun;
+import dev.casty.postgres.journal.lease.Handover;
 import dev.casty.postgres.journal.lease.WriterLease;
 import dev.casty.postgres.journal.lease.WriterSession;
 import dev.casty.postgres.journal.query.CountQuery;
@@ -28,6 +30,7 @@ import dev.casty.postgres.readmodel.StateUpkeep;
 import dev.casty.postgres.readmodel.ViewRegistry;
 import dev.casty.runtime.storage.commit.Commit;
 import dev.casty.runtime.storage.commit.CommitJournal;
+import dev.casty.runtime.storage.commit.Tenure;
 import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.ReadModels;
 import dev.casty.runtime.storage.readmodel.StoredCopies;
@@ -42,11 +45,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An open journal with its writer, readers and maintenance. A {@link SharedLog} adds what a cluster node needs. */
 public final class PostgresLog implements CommitJournal, ReadModels {
-    private static final int HEARTBEATS_PER_LEASE = 5;
 
     /** With the default timeout, a load waits 20 ms for a commit. A longer timeout suggests a slower database. */
     private static final int RIDES_PER_TIMEOUT = 500;
@@ -58,6 +61,7 @@ public final class PostgresLog implements CommitJournal, ReadModels {
     private final HeldWakeTimes heldWakeTimes = new HeldWakeTimes();
     private final JournalConnections connections;
     private final WriterLease lease;
+    private final @Nullable Handover handover;
     private final Query.Context context;
     private final WriterHealth health;
     private final ReaderPool readers;
@@ -77,7 +81,12 @@ public final class PostgresLog implements CommitJournal, ReadModels {
         health = new WriterHealth(reader.tables().describe(), timeout);
         readers = new ReaderPool(reader, () -> connections.connect(lease), options.readers(), timeout);
         var sessions = new Reconnecting<>(first, () -> connections.renew(lease));
-        committer = new Committer(first, sessions, health, timeout, connections.states(), connections.views());
+        handover = connections.handover();
+        if (handover != null) {
+            handover.onInherited(heldWakeTimes::allTakenOver);
+        }
+        committer =
+                new Committer(first, sessions, handover, health, timeout, connections.states(), connections.views());
         maintenance = new Maintenance(readers, metrics, context);
         purger = new RequestPurger(maintenance, reader.requestTable());
         writer = new GroupCommitWriter(
@@ -86,18 +95,18 @@ public final class PostgresLog implements CommitJournal, ReadModels {
                 metrics,
                 health,
                 heldWakeTimes,
-                options.lease().dividedBy(HEARTBEATS_PER_LEASE),
+                options.heartbeat(),
                 timeout.dividedBy(RIDES_PER_TIMEOUT),
                 purger::written);
         requests = new PostgresRequests(reader.requestTable(), writer, purger, context);
         readModels = connections.readModels(lease);
-        if (lease.isShared()) {
+        if (connections.mayHavePeers()) {
             connections.loggedClasses().poll(maintenance::await, () -> connections.connect(lease), timeout);
         }
         stateUpkeep = options.isTool() || !connections.states().areWanted()
                 ? null
                 : new StateUpkeep(
-                        new ViewRegistry(lease.holder(), lease.isShared(), options.lease()),
+                        new ViewRegistry(lease.holder(), connections.mayHavePeers(), options.lease()),
                         maintenance::await,
                         () -> connections.connect(lease),
                         timeout,
@@ -187,6 +196,19 @@ public final class PostgresLog implements CommitJournal, ReadModels {
     @Override
     public RequestStore requestStore() {
         return requests;
+    }
+
+    @Override
+    public @Nullable Tenure tenure() {
+        return handover == null ? null : handover.tenure();
+    }
+
+    @Override
+    public List<Health.Reason> warnings() {
+        return Stream.concat(
+                        maintenance.warning().stream(),
+                        Stream.ofNullable(handover).flatMap(each -> each.warning().stream()))
+                .toList();
     }
 
     @Override

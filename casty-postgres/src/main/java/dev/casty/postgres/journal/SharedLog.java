@@ -1,5 +1,6 @@
 package dev.casty.postgres.journal;
 
+import dev.casty.Health;
 import dev.casty.journal.Due;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.KeyPage;
@@ -189,6 +190,11 @@ public final class SharedLog implements SharedCommitJournal, ReadModels {
     @Override
     public RequestStore requestStore() {
         return log.requestStore();
+    }
+
+    @Override
+    public List<Health.Reason> warnings() {
+        return log.warnings();
     }
 
     @Override

@@ -23,7 +23,8 @@ public record EnqueuingTarget(
     private static final String UNDEFINED_TABLE = "42P01";
 
     /** The outbox table, and the checks that precede the first insert on each server. */
-    public record Destination(Tables tables, Connector journal, DatabaseCheck database, OutboxSequence sequence) {}
+    public record Destination(
+            Tables tables, Connector journal, DatabaseCheck database, OutboxSequence sequence, Runnable onEnqueued) {}
 
     @Override
     public void tell(Object message) {
@@ -42,6 +43,7 @@ public record EnqueuingTarget(
             if (!insert(encoded, verified) && !OutboxSequence.holds(connection, verified)) {
                 insertAfterChecks(encoded);
             }
+            destination.onEnqueued().run();
         } catch (SQLException e) {
             var hint = UNDEFINED_TABLE.equals(e.getSQLState())
                     ? ". The connection must belong to the journal's database"

@@ -9,6 +9,7 @@ import dev.casty.postgres.database.Purpose.Privilege;
 import dev.casty.postgres.database.Reconnecting;
 import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.runtime.actor.host.HealthChecks;
+import dev.casty.runtime.time.IdleBackoff;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.UUID;
@@ -26,11 +27,16 @@ public final class OutboxPoller implements AutoCloseable {
             .requiring("writer", Privilege.SELECT)
             .wanting("outbox", "an unreadable outbox message delays other receivers", Privilege.UPDATE);
 
+    /** Well below the time for which a count stays valid. */
+    private static final Duration MAX_IDLE_PAUSE = Duration.ofSeconds(5);
+
     private final ActorSystem system;
     private final Duration timeout;
     private final Thread thread;
     private final BlockingQueue<Boolean> wakeUps = new ArrayBlockingQueue<>(1);
     private final OutboxCensus census = new OutboxCensus(System::nanoTime);
+    private final IdleBackoff idle =
+            new IdleBackoff(Duration.ofMillis(PollPacer.POLL_MILLIS), MAX_IDLE_PAUSE, System::nanoTime);
     private final OutboxMonitor monitor;
     private final OutboxSequence sequence;
     private Cancellable healthCheck = () -> {};
@@ -68,6 +74,13 @@ public final class OutboxPoller implements AutoCloseable {
                                 .toList());
             }
             thread.start();
+        }
+    }
+
+    /** Notes that a transaction has enqueued a message, and may commit it at any time. */
+    public void expectMessage() {
+        if (idle.reset()) {
+            wake();
         }
     }
 
@@ -118,7 +131,13 @@ public final class OutboxPoller implements AutoCloseable {
         var outcome = transfer.step(table, UUID.randomUUID());
         connections.succeeded();
         monitor.transferSucceeded();
-        return pacer.pauseMillis(outcome, System.nanoTime() - start);
+        long pauseMillis = pacer.pauseMillis(outcome, System.nanoTime() - start);
+        if (outcome == OutboxTransfer.Outcome.IDLE
+                && census.current().filter(each -> each.rows() == 0).isPresent()) {
+            return TimeUnit.NANOSECONDS.toMillis(idle.pauseNanos());
+        }
+        idle.reset();
+        return pauseMillis;
     }
 
     private void backOff(String cause) throws InterruptedException {

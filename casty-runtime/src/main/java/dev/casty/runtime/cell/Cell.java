@@ -17,6 +17,7 @@ import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.runtime.actor.host.ForwardingAddress;
 import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.host.MarkedFeature;
+import dev.casty.runtime.actor.host.MessageWait;
 import dev.casty.runtime.actor.host.StateMergeRequest;
 import dev.casty.runtime.actor.host.Watchable;
 import dev.casty.runtime.actor.host.Watcher;
@@ -151,6 +152,9 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
 
     @Override
     void handle(Object element) {
+        if (hasCold() && !Lifecycle.revalidate(this, element)) {
+            return;
+        }
         if (instance == null) {
             Dormancy.handle(this, element);
         } else if (!(element instanceof Envelope envelope)) {
@@ -173,6 +177,12 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
 
     @Override
     void handleSystem(SystemMessage message) {
+        // A stop doesn't wait for the journal. If its hook changes an outdated state, the journal refuses that.
+        if (message instanceof SystemMessage.Run
+                || message instanceof SystemMessage.Remind
+                || message instanceof SystemMessage.ChildFailed) {
+            Lifecycle.revalidate(this, null);
+        }
         switch (message) {
             case SystemMessage.Settled settled -> Lifecycle.journalSettled(this);
             case SystemMessage.Run(var task) -> task.run();
@@ -574,6 +584,14 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
         return plan().durable()
                 && (recovered instanceof SagaActor<?>
                         || !type().standsFor().codecs().refusals().isEmpty());
+    }
+
+    @Override
+    public boolean isAwaitedByDurableActor() {
+        return environment().dispatcher().running().stream()
+                .anyMatch(task -> task instanceof Cell other
+                        && other.persistence() != null
+                        && MessageWait.leadsTo(other.currentWait(), path()));
     }
 
     @Override

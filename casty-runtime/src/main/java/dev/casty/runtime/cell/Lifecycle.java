@@ -2,6 +2,7 @@ package dev.casty.runtime.cell;
 
 import dev.casty.SystemEvent;
 import dev.casty.journal.Entry;
+import dev.casty.journal.JournalException;
 import dev.casty.runtime.actor.behavior.BehaviorStack;
 import dev.casty.runtime.actor.host.ForwardingAddress;
 import dev.casty.runtime.actor.host.StateMergeRequest;
@@ -62,8 +63,12 @@ final class Lifecycle {
     static void start(Cell cell, Supervisor.@Nullable Restart restart) {
         cell.enter(CellState.STARTING);
         try {
+            var persistence = cell.persistence();
+            if (persistence != null && !persistence.revalidate()) {
+                CellEffects.close(cell, true);
+            }
             var reactivation = cell.hasCold() ? cell.cold().reactivation : null;
-            if (reactivation != null && reactivation.staysDormant(cell.persistence())) {
+            if (reactivation != null && reactivation.staysDormant(persistence)) {
                 cell.enter(CellState.RUNNING);
                 Dormancy.start(cell);
                 return;
@@ -129,6 +134,37 @@ final class Lifecycle {
             Supervisor.fail(cell, lost);
             cell.leaveHook();
         }
+    }
+
+    /**
+     * Waits until this process has the journal, and restarts a running actor that another process has changed meanwhile.
+     *
+     * @param element the element of the mailbox that is about to be handled, which a restart keeps first in line, or null
+     * @return whether the instance is current
+     */
+    static boolean revalidate(Cell cell, @Nullable Object element) {
+        var persistence = cell.persistence();
+        JournalException failure = null;
+        try {
+            if (persistence == null || !cell.isRunning() || persistence.revalidate()) {
+                return true;
+            }
+        } catch (JournalException e) {
+            failure = e;
+        }
+        if (element != null) {
+            cell.ensureStash().putBack(element);
+            cell.enterHook();
+        }
+        if (failure == null) {
+            Supervisor.of(cell).replaceOutdatedInstance();
+        } else {
+            Supervisor.fail(cell, failure);
+        }
+        if (element != null) {
+            cell.leaveHook();
+        }
+        return false;
     }
 
     // ---- running user code

@@ -368,6 +368,10 @@ abstract class ScheduledCell extends NamedCell implements Task {
     }
 
     private void endTurn(boolean awaitsLookup) {
+        var persistence = persistence();
+        if (persistence != null) {
+            persistence.endTurn();
+        }
         if (state == CellState.RUNNING && !awaitsLookup || isStopped()) {
             if (needsAnotherTurn()) {
                 environment().dispatcher().executeLater(this);

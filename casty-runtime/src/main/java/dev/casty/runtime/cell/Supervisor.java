@@ -317,6 +317,14 @@ final class Supervisor {
         }
     }
 
+    /** Restarts an actor whose state another process has changed, whatever its policy is. */
+    void replaceOutdatedInstance() {
+        CellEffects.close(cell, true);
+        cell.environment().effects().eventWatches().end(cell.path());
+        var cause = new IllegalStateException("another instance of the application has changed the state");
+        beginRestart(new Restart(new ActorFailure(cause, null, false), 0, 0, false));
+    }
+
     private void beginRestart(Restart next) {
         Losses.beforeRestart(cell);
         cell.enter(CellState.RESTARTING);

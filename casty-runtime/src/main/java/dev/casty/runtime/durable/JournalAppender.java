@@ -231,6 +231,10 @@ final class JournalAppender {
         }
     }
 
+    long lastAppended() {
+        return lastAppended;
+    }
+
     /** Returns the number of the last appended change, which keeps growing across restarts. Thread-safe. */
     long lastChange() {
         return lastChange;

@@ -9,6 +9,7 @@ import dev.casty.runtime.dispatch.Dispatcher;
 import dev.casty.runtime.durable.fields.StateTracker;
 import dev.casty.runtime.durable.layout.AmbiguousStateException;
 import dev.casty.runtime.storage.readmodel.Attachments;
+import dev.casty.runtime.storage.readmodel.ReadModels;
 import dev.casty.runtime.storage.readmodel.StoredCopies;
 import dev.casty.runtime.storage.request.RequestStore;
 import dev.casty.spi.Restored;
@@ -44,6 +45,9 @@ public final class Persistence {
 
     /** Null if the journal has no table of requests. */
     private final @Nullable RequestLookups lookups;
+    /** Null unless processes take turns at the journal. */
+    private final @Nullable TenureGuard tenure;
+
     /** Created on first use, because most actors register no callbacks. */
     private @Nullable StaleInstanceGuard staleInstanceGuard;
 
@@ -94,6 +98,8 @@ public final class Persistence {
         writer = new StateWriter(actor, key, journal, appender, snapshots);
         effects = new DeferredEffects(key, journal, appender, request);
         lookups = requests == null ? null : new RequestLookups(requests, actor.storedPath(), appender);
+        var turns = ReadModels.tenureOf(journal);
+        tenure = turns == null ? null : new TenureGuard(turns, actor, journal, dispatcher);
         EffectHolder.enable();
     }
 
@@ -127,10 +133,52 @@ public final class Persistence {
             lookups.reset();
         }
         locks.whenUnlocked(key, () -> {
-            var started = new StateRead(journal, key);
+            var started = startRead();
             pendingRead = started;
             started.whenDone(whenRead);
         });
+    }
+
+    private StateRead startRead() {
+        if (tenure != null) {
+            tenure.beforeRead();
+        }
+        return new StateRead(journal, key);
+    }
+
+    /**
+     * Blocks until this process may use the journal, which then waits for {@link #endTurn} before it yields. Unloads the
+     * state if another process has changed it.
+     *
+     * @return false if the state was unloaded, so that the instance must be replaced
+     * @throws JournalException if that can't be found out
+     */
+    public boolean revalidate() {
+        if (tenure == null || tenure.enter()) {
+            return true;
+        } else if (!isLoaded()) {
+            pendingRead = null;
+            return true;
+        }
+        appender.await();
+        if (appender.failure() != null) {
+            return true; // nothing is released or written until the actor has restarted
+        }
+        // Effects whose changes are durable belong to the state that is about to be checked.
+        effects.settle();
+        if (new StateRead(journal, key).await(appender).sequence() == appender.lastAppended()) {
+            tenure.validated();
+            return true;
+        }
+        state.unload();
+        return false;
+    }
+
+    /** Called at the end of each turn. */
+    public void endTurn() {
+        if (tenure != null) {
+            tenure.leave();
+        }
     }
 
     /** Restores the state into a new instance, and returns its behavior stack, bottom first. */
@@ -208,7 +256,7 @@ public final class Persistence {
         appender.await();
         actor.writeRejected(settle());
         boolean isFirst = pendingRead != null;
-        var started = pendingRead == null ? new StateRead(journal, key) : pendingRead;
+        var started = pendingRead == null ? startRead() : pendingRead;
         pendingRead = null;
         var stored = started.await(appender);
         var read = state.decode(stored.entries());
@@ -266,7 +314,7 @@ public final class Persistence {
         // The stop hook after a failed handler sees that handler's changes, which must not be written.
         if (current != null && !rolledBack && state.hasDurableState()) {
             writer.write(current, instance, effects, avoidsCreation());
-            if (passivating) {
+            if (passivating && (tenure == null || !tenure.isInDoubt())) {
                 writer.compact(current, instance);
             }
             if (stopping) {
@@ -496,6 +544,11 @@ public final class Persistence {
     /** Returns the journal generation in which the state was read; negative if the journal has none. */
     public long generation() {
         return journal.generation(key);
+    }
+
+    /** Returns the tenure in which the state was last current, or {@code otherwise} if the journal has none. */
+    public long tenureOr(long otherwise) {
+        return tenure == null ? otherwise : tenure.validIn();
     }
 
     /** Returns the fencing token, or 0 if ownership of this state is not coordinated. */

@@ -89,6 +89,7 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
         }
         environment = new CellEnvironment(this, config, platform, listeners, actors, journal, host);
         operations = environment.operations();
+        healthChecks.add(() -> ReadModels.warningsOf(journal));
         healthChecks.add(environment.queries()::health);
         healthChecks.add(environment.projections()::health);
         healthChecks.add(environment.limits()::health);
@@ -143,6 +144,10 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
         var poller = ownWakeUpPoller();
         if (poller != null) {
             poller.start();
+            var tenure = ReadModels.tenureOf(journal);
+            if (tenure != null) {
+                tenure.onChange(() -> poller.expect(Long.MIN_VALUE)); // the other process may have left work
+            }
         }
         environment.startReadModels();
         return this;

@@ -23,12 +23,16 @@ final class CompetingWriters {
     /** How many seconds an eviction waits for a transaction that has locked the row. */
     private static final int MAX_LOCK_WAITS = 30;
 
-    private static final String OBSERVE = """
-        SELECT w.id, w.name, w.session, w.batch, w.seen_at::text, w.backend IS NULL OR EXISTS (
+    /** Whether the process of the row {@code w} has a backend, or is behind a pooler that hides it. */
+    static final String MAY_BE_CONNECTED = """
+        w.backend IS NULL OR EXISTS (
             SELECT FROM pg_stat_activity a
             WHERE a.pid = w.backend AND coalesce(a.backend_start = w.backend_start, true))
-        FROM {writer} w WHERE w.holder IS NOT NULL AND
         """;
+
+    private static final String OBSERVE = "SELECT w.id, w.name, w.session, w.batch, w.seen_at::text, "
+            + MAY_BE_CONNECTED + " FROM {writer} w WHERE w.holder IS NOT NULL AND ";
+
     private static final String EVICT = """
         UPDATE {writer} SET holder = NULL, session = session + 1 WHERE id = ? AND session = ? AND batch = ?
         """;
@@ -56,8 +60,9 @@ final class CompetingWriters {
                 connection,
                 rows,
                 "is open already",
-                "Stop that process, or give each system its own schema or prefix. Only the nodes of one cluster can"
-                        + " share tables");
+                "Stop that process, or give each system its own schema or prefix. To start a new instance while the old"
+                        + " one is running, set PostgresJournal.handover(true) or casty.postgres.handover=true in both."
+                        + " To run several at once, form a cluster");
     }
 
     /** Like the other constructor, with the parts of the message about a process that is alive. */
@@ -147,5 +152,41 @@ final class CompetingWriters {
             }
         }
         return false;
+    }
+
+    /** Watches the holder of one row over many calls, without blocking in between. */
+    static final class Watch {
+        private @Nullable Observation last;
+        private long changedNanos;
+        private long connectedNanos;
+        private boolean hasSeenLife;
+
+        /** Forgets what was seen, because an outage may have kept the holder silent too. */
+        void reset() {
+            last = null;
+        }
+
+        /** Returns whether the row has changed between two calls. */
+        boolean hasSeenLife() {
+            return hasSeenLife;
+        }
+
+        /** Returns whether the holder was evicted, after a lease of silence or a second without a connection. */
+        boolean evictIfSilent(CompetingWriters row, Duration lease) throws SQLException {
+            var seen = row.observe().stream().findFirst().orElse(null);
+            var before = last;
+            last = seen;
+            long now = System.nanoTime();
+            if (seen == null || before == null || !seen.isSameAs(before)) {
+                hasSeenLife |= seen != null && before != null;
+                changedNanos = now;
+                connectedNanos = now;
+                return false;
+            } else if (seen.mayBeConnected()) {
+                connectedNanos = now;
+            }
+            return (now - changedNanos > lease.toNanos() || now - connectedNanos > RECONNECT_GRACE.toNanos())
+                    && row.evict(seen);
+        }
     }
 }

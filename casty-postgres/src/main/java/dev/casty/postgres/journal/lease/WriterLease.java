@@ -1,6 +1,7 @@
 package dev.casty.postgres.journal.lease;
 
 import dev.casty.journal.JournalException;
+import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.database.TableFormat;
@@ -29,8 +30,8 @@ public final class WriterLease {
     private static final Logger LOG = LoggerFactory.getLogger(WriterLease.class);
 
     private static final long EXCLUSIVE = 0;
-    private static final String EXCLUSIVE_ROW = "id = 0";
-    private static final String NODE_ROWS = "id > 0";
+    static final String EXCLUSIVE_ROW = "id = 0";
+    static final String NODE_ROWS = "id > 0 AND id < " + Instances.MIN_ID;
 
     /** See {@link #newHolder}. */
     private static final String WITHOUT_TAILS = "substr(holder::text, 15, 1) <> '8'";
@@ -40,7 +41,7 @@ public final class WriterLease {
     /** Node ids are random, because a sequence would repeat them after a restore or after logical replication. */
     private static final long MIN_NODE_ID = 1 << 24;
 
-    private static final long MAX_NODE_ID = 1 << 30;
+    private static final long MAX_NODE_ID = Instances.MIN_ID;
 
     private static final String ADD = "INSERT INTO {writer} (id) VALUES (?) ON CONFLICT DO NOTHING";
     private static final String LOCK =
@@ -59,6 +60,14 @@ public final class WriterLease {
             WHERE id = ? AND session = ? AND holder = ? RETURNING 1
         )
         UPDATE {writer} SET seen_at = now() WHERE id = ? AND batch = ? AND EXISTS (SELECT FROM lease)
+        """;
+
+    /** The share lock makes a process that is leaving wait, so that it finds the offer and frees the lease. */
+    private static final String OFFER = """
+        UPDATE {writer} l SET (holder, name, session, seen_at, backend, backend_start) =
+            (heir.holder, heir.name, l.session + 1, now(), heir.backend, heir.backend_start)
+        FROM (SELECT * FROM {writer} WHERE id = ? AND holder IS NOT NULL FOR SHARE) heir
+        WHERE l.id = 0 AND l.holder = ? AND l.session = ?
         """;
 
     private final long id;
@@ -104,6 +113,14 @@ public final class WriterLease {
         return holder;
     }
 
+    String name() {
+        return name;
+    }
+
+    Duration duration() {
+        return duration;
+    }
+
     public boolean isShared() {
         return id != EXCLUSIVE;
     }
@@ -134,7 +151,7 @@ public final class WriterLease {
             throw everyone.conflict();
         }
         // Each side takes its row before it checks the other's, so at least one of two racing processes backs off.
-        var nodes = new CompetingWriters(connection, NODE_ROWS);
+        var nodes = new CompetingWriters(connection, "id > 0");
         if (nodes.exist()) {
             lease.release(connection);
             throw nodes.conflict();
@@ -222,6 +239,69 @@ public final class WriterLease {
         return new WriterSession(connection, this, renewal.batches(), renewal.generation());
     }
 
+    // ---- handover
+
+    /** Returns the exclusive lease of a process that has yet to take it. */
+    static WriterLease exclusive(UUID holder, Duration duration) {
+        return new WriterLease(EXCLUSIVE, holder, duration, null);
+    }
+
+    /** Returns a session that can write whenever this process has the lease. */
+    WriterSession sessionOn(DatabaseConnection connection) {
+        return new WriterSession(connection, this, confirmedBatches, 0);
+    }
+
+    /** Returns whether the lease is free or was offered to this process. */
+    boolean isOffered(DatabaseConnection connection) throws SQLException {
+        return connection.queryLong("SELECT count(*) FROM {writer} WHERE id = 0 AND coalesce(holder = ?, true)", holder)
+                == 1;
+    }
+
+    /**
+     * Takes the lease if it {@link #isOffered}, and continues the batch counter of its last holder.
+     *
+     * @param check runs within the transaction
+     * @throws LeaseLostException if commits of this process were lost, or a cluster has started meanwhile
+     */
+    boolean takeIfOffered(DatabaseConnection connection, Connector.Step check) throws SQLException {
+        var renewal = connection.<Optional<Renewal>>inTransaction(() -> {
+            var row = lock(connection);
+            if (row == null || !row.isFree() && !row.isOwn()) {
+                return Optional.empty();
+            }
+            check.run(connection);
+            long batches = counter.read(connection);
+            if (Math.max(0, batches) < confirmedBatches) {
+                throw lostCommits(connection, batches);
+            } else if (batches == BatchCounter.MISSING) {
+                counter.reset(connection, 0);
+            }
+            return Optional.of(new Renewal(take(connection, row.session()), Math.max(0, batches), 0, false));
+        });
+        if (renewal.isEmpty()) {
+            return false;
+        }
+        var nodes = new CompetingWriters(connection, NODE_ROWS);
+        if (nodes.exist()) {
+            var conflict = nodes.conflict();
+            free(connection);
+            throw new LeaseLostException(String.valueOf(conflict.getMessage()));
+        }
+        session = renewal.get().session();
+        confirmedBatches = renewal.get().batches();
+        return true;
+    }
+
+    /** Gives the lease to a row of {@link Instances}. If that has left, the lease stays offered to this process. */
+    void offerTo(DatabaseConnection connection, long instance) throws SQLException {
+        connection.update(OFFER, instance, holder, session);
+    }
+
+    /** Gives up the lease, but keeps the batch counter for the next holder. */
+    void free(DatabaseConnection connection) throws SQLException {
+        connection.update("UPDATE {writer} SET holder = NULL WHERE id = 0 AND holder = ?", holder);
+    }
+
     // ---- renewal
 
     /**
@@ -252,19 +332,23 @@ public final class WriterLease {
         if (row != null && row.isOwn() && row.session() >= session && batches >= confirmedBatches) {
             return new Renewal(take(connection, row.session()), batches, refresh(connection, Generations.NONE), false);
         }
-        var loss = describeLoss(connection, row != null && row.isOwn() ? batches : BatchCounter.MISSING);
+        long remaining = row != null && row.isOwn() ? batches : BatchCounter.MISSING;
         if (generations == null) {
-            throw new LeaseLostException(loss + ". Actors in memory may be ahead of the database, so the journal"
-                    + " has stopped. Restart the process to continue from the stored state");
+            throw lostCommits(connection, remaining);
         }
         LOG.error(
                 "{}. All nodes will discard their actors' state and recover it from the database."
                         + " Reconcile the lost changes with external systems",
-                loss);
+                describeLoss(connection, remaining));
         connection.update(ADD, id);
         counter.reset(connection, confirmedBatches);
         long next = take(connection, row == null ? 0 : row.session());
         return new Renewal(next, confirmedBatches, refresh(connection, generation), row == null);
+    }
+
+    private LeaseLostException lostCommits(DatabaseConnection connection, long batches) {
+        return new LeaseLostException(describeLoss(connection, batches) + ". Actors in memory may be ahead of the"
+                + " database, so the journal has stopped. Restart the process to continue from the stored state");
     }
 
     private String describeLoss(DatabaseConnection connection, long batches) {

@@ -49,6 +49,11 @@ public final class HeldWakeTimes {
         takenOver.add(range);
     }
 
+    /** Like {@link #takenOver} for every range, but only for the writer thread. */
+    public void allTakenOver() {
+        known.clear();
+    }
+
     /** Adds the holds of runs before they are written, because a write may succeed without a response. */
     public void beforeWrite(List<EntryRun> runs) {
         for (var run : runs) {

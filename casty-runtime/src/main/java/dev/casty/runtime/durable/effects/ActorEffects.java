@@ -264,7 +264,7 @@ public final class ActorEffects {
 
     private void receive(DeliveredMessage delivered, CallSignal signal) {
         boolean isAnnouncement = signal.kind() == CallSignal.Kind.READY;
-        if (delivered.delivery().crossesGenerations(activation.generation)) {
+        if (delivered.delivery().crossesGenerations(activation.generation())) {
             delivered.rejectAsOfOtherGeneration();
         } else if (isAnnouncement && activation.parts.hasCalls()) {
             sender().calls().announced(delivered, signal);

@@ -37,7 +37,7 @@ final class DurableReceiver {
     @Nullable
     EffectMessage receive(DeliveredMessage delivered) {
         long last = marks.last(delivered.sequence());
-        if (delivered.delivery().crossesGenerations(activation.generation)) {
+        if (delivered.delivery().crossesGenerations(activation.generation())) {
             delivered.rejectAsOfOtherGeneration();
         } else if (delivered.isClosing()) {
             close(delivered);
@@ -73,7 +73,7 @@ final class DurableReceiver {
     private void close(DeliveredMessage request) {
         var position = request.delivery();
         activation.parts.closeSequence(
-                position.sequence(), position.mayHaveCopies(activation.generation), activation.wallMillis());
+                position.sequence(), position.mayHaveCopies(activation.generation()), activation.wallMillis());
         if (!marks.hasUnwritten()) {
             activation.host.persistence().effects().whenDurable(request.replyEffect(null));
             return;

@@ -51,6 +51,7 @@ public final class EventEmitter {
                             stored.signature(),
                             stored.bytes()),
                     isLoggedForever() && excludesEarlierReleases());
+            activation.system.eventLogged();
         }
         activation.count(Count.EMITTED_EVENTS);
         if (activation.system.eventWatches().end(activation.path)) {

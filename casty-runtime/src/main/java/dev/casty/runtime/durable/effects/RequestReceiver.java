@@ -160,7 +160,7 @@ final class RequestReceiver {
     private boolean admitsCall(RequestMessage request, DeliveredMessage call) {
         var kind = request.tag.kind();
         long last = activation.parts.marks().last(call.sequence());
-        if (call.delivery().crossesGenerations(activation.generation)) {
+        if (call.delivery().crossesGenerations(activation.generation())) {
             call.rejectAsOfOtherGeneration();
         } else if (kind == RequestTag.Kind.INQUIRY || call.number() <= last) {
             repeat(request, table.get(request.key));

@@ -195,6 +195,14 @@ public final class TypeIndex {
         return Map.copyOf(byName);
     }
 
+    /** Returns the stable names of the types found so far, without Casty's own. Two applications have none in common. */
+    public List<String> applicationClasses() {
+        return byName.keySet().stream()
+                .filter(each -> !each.matches("casty\\.[A-Z]\\w*"))
+                .sorted()
+                .toList();
+    }
+
     /** Returns the standard exceptions, and those that the types found so far can serialize. */
     public ExceptionTypes exceptions() {
         var known = exceptions;

@@ -3,6 +3,7 @@ package dev.casty.runtime.readmodel.projection;
 import dev.casty.Health;
 import dev.casty.runtime.actor.host.Platform;
 import dev.casty.runtime.storage.readmodel.LogStore;
+import dev.casty.runtime.time.IdleBackoff;
 import dev.casty.spi.ActorType;
 import dev.casty.stream.ProjectionStatus;
 import dev.casty.telemetry.Figure;
@@ -31,12 +32,16 @@ final class LogUpkeep {
     private static final Duration SIMULATED_INTERVAL = Duration.ofHours(1);
 
     private static final Duration INTERVAL = Duration.ofSeconds(5);
+    /** A measurement takes several statements, so an idle log gets one for this many polls. */
+    private static final int POLLS_PER_STEP = 6;
+
     private static final Duration PURGE_INTERVAL = Duration.ofMinutes(1);
     private static final int MAX_PURGES_PER_STEP = 20;
     private static final Duration LAGGING_AFTER = Duration.ofMinutes(5);
 
     private final LogStore log;
     private final Platform platform;
+    private final IdleBackoff polls;
     private final Predicate<String> runsHere;
     private final Map<String, Duration> retentions = new ConcurrentSkipListMap<>();
 
@@ -47,7 +52,8 @@ final class LogUpkeep {
     private volatile boolean isKnown = true;
     private long nextPurgeNanos;
 
-    LogUpkeep(LogStore log, Platform platform, Predicate<String> runsHere) {
+    LogUpkeep(LogStore log, Platform platform, Predicate<String> runsHere, IdleBackoff polls) {
+        this.polls = polls;
         this.runsHere = runsHere;
         this.log = log;
         this.platform = platform;
@@ -76,7 +82,11 @@ final class LogUpkeep {
             }
             isKnown = false;
         }
-        return (platform.isProduction() ? INTERVAL : SIMULATED_INTERVAL).toNanos();
+        if (!platform.isProduction()) {
+            return SIMULATED_INTERVAL.toNanos();
+        }
+        boolean isIdle = isKnown && mismatch == null && last.stream().allMatch(each -> each.behind() == 0);
+        return Math.max(INTERVAL.toNanos(), isIdle ? POLLS_PER_STEP * polls.pauseNanos() : 0);
     }
 
     /** The health reason leaves out the details, because health reports are often public. */

@@ -4,10 +4,11 @@ import dev.casty.journal.JournalException;
 import dev.casty.runtime.storage.readmodel.LockedPartitions;
 import dev.casty.runtime.storage.readmodel.LogRecord;
 import dev.casty.runtime.storage.readmodel.LogStore;
+import dev.casty.runtime.time.IdleBackoff;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,9 @@ import org.jspecify.annotations.Nullable;
  * until the failing event is the first of its transaction. That event is then retried with backoff and without a limit.
  */
 final class ProjectionWorker {
-    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+    static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+
+    private static final long POLL_NANOS = POLL_INTERVAL.toNanos();
     private static final String DEADLOCK = "40P01";
     private static final String SERIALIZATION_FAILURE = "40001";
     private static final String LOCK_TIMEOUT = "55P03";
@@ -29,7 +32,7 @@ final class ProjectionWorker {
     private final LogStore.Handler handler;
     private final Parallelism parallelism;
     private final WorkerFailures failures;
-    private final boolean isNotified;
+    private final @Nullable IdleBackoff polls;
 
     private int batch;
     private @Nullable FailedBatch failedBatch;
@@ -37,7 +40,7 @@ final class ProjectionWorker {
     /** A failure that hasn't been attributed to an event yet. */
     private record FailedBatch(long lastId, Throwable cause) {}
 
-    /** With {@code isNotified}, the worker doesn't poll, because it is woken whenever an event is logged. */
+    /** Without {@code polls}, the worker doesn't poll, because it is woken whenever an event is logged. */
     ProjectionWorker(
             int number,
             int maxBatch,
@@ -45,14 +48,14 @@ final class ProjectionWorker {
             LogStore.Handler handler,
             Parallelism parallelism,
             WorkerFailures failures,
-            boolean isNotified) {
+            @Nullable IdleBackoff polls) {
         this.number = number;
         this.maxBatch = maxBatch;
         this.cursor = cursor;
         this.handler = handler;
         this.parallelism = parallelism;
         this.failures = failures;
-        this.isNotified = isNotified;
+        this.polls = polls;
         batch = maxBatch;
     }
 
@@ -81,6 +84,9 @@ final class ProjectionWorker {
     }
 
     private long finished(LogStore.Advance outcome, Attempt attempt) {
+        if (polls != null && outcome != LogStore.Advance.IDLE) {
+            polls.reset();
+        }
         switch (outcome) {
             case MOVED, CUT_SHORT -> {
                 failures.clear();
@@ -98,7 +104,7 @@ final class ProjectionWorker {
             case UNCOMMITTED_EVENT -> failures.blockedByWriter();
             case LOCKED -> {} // The other process may be failing on the same event.
         }
-        return isNotified ? -1 : POLL_NANOS;
+        return polls == null ? -1 : polls.pauseNanos();
     }
 
     private void reportIfRecovered(Attempt attempt) {

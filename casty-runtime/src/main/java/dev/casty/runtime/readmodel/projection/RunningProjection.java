@@ -13,6 +13,7 @@ import dev.casty.runtime.storage.readmodel.LogStore.Handling;
 import dev.casty.runtime.storage.readmodel.Partitioning;
 import dev.casty.runtime.storage.readmodel.ProjectionChecks;
 import dev.casty.runtime.time.Clock;
+import dev.casty.runtime.time.IdleBackoff;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Projector;
 import dev.casty.stream.Logged;
@@ -50,7 +51,8 @@ final class RunningProjection {
             LogStore.Cursor cursor,
             @Nullable ProjectionTransactions transactions,
             Platform platform,
-            SystemEffects effects) {
+            SystemEffects effects,
+            IdleBackoff polls) {
         this.projection = projection;
         this.emitters = emitters;
         clock = platform.clock();
@@ -63,7 +65,13 @@ final class RunningProjection {
             var own = new WorkerFailures(projection, number, effects, platform.scheduler());
             failures.add(own);
             var worker = new ProjectionWorker(
-                    number, projection.batchSize(), cursor, this::handle, parallelism, own, notifications != null);
+                    number,
+                    projection.batchSize(),
+                    cursor,
+                    this::handle,
+                    parallelism,
+                    own,
+                    notifications == null ? polls : null);
             loops.add(
                     new BackgroundLoop(platform, "casty-projection-" + projection.name() + "-" + number, worker::step));
         }

@@ -11,6 +11,7 @@ import dev.casty.runtime.readmodel.query.EventDecoding;
 import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.ProjectionChecks;
 import dev.casty.runtime.storage.readmodel.Suspension;
+import dev.casty.runtime.time.IdleBackoff;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Projector;
 import dev.casty.stream.ProjectionStatus;
@@ -33,6 +34,8 @@ public final class SystemProjections implements Projections {
     private static final long FIRST_AWAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long MAX_AWAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    private static final Duration MAX_POLL_INTERVAL = Duration.ofSeconds(5);
+
     private final @Nullable LogStore log;
     private final @Nullable LogUpkeep upkeep;
     private final Platform platform;
@@ -42,7 +45,10 @@ public final class SystemProjections implements Projections {
     private final Map<String, RunningProjection> running = new ConcurrentSkipListMap<>();
     private final PoolExhaustion exhaustion;
 
-    private @Nullable BackgroundLoop upkeepLoop;
+    /** Shared by all pollers of the log, because an event for one of them suggests more. */
+    private final IdleBackoff polls;
+
+    private volatile @Nullable BackgroundLoop upkeepLoop;
     private boolean isClosed;
 
     public SystemProjections(
@@ -56,7 +62,8 @@ public final class SystemProjections implements Projections {
         this.effects = effects;
         this.decoding = decoding;
         this.types = types;
-        upkeep = log == null ? null : new LogUpkeep(log, platform, running::containsKey);
+        polls = new IdleBackoff(ProjectionWorker.POLL_INTERVAL, MAX_POLL_INTERVAL, platform.clock()::nanoTime);
+        upkeep = log == null ? null : new LogUpkeep(log, platform, running::containsKey, polls);
         exhaustion = new PoolExhaustion(platform.clock());
     }
 
@@ -71,6 +78,18 @@ public final class SystemProjections implements Projections {
         if (upkeepLoop == null && !isClosed) {
             upkeepLoop = new BackgroundLoop(platform, "casty-event-log", work::step);
             effects.wakeControl().whenOpen(upkeepLoop::wake);
+            if (platform.isProduction()) { // a simulation's log notifies its readers
+                effects.onEventLogged(this::endBackoff);
+            }
+        }
+    }
+
+    /** The event has yet to be committed, so this may only shorten the pause before the poll that finds it. */
+    private void endBackoff() {
+        var loop = upkeepLoop;
+        if (polls.reset() && loop != null && effects.wakeControl().isOpen()) {
+            running.values().forEach(RunningProjection::wake);
+            loop.wake();
         }
     }
 
@@ -100,8 +119,8 @@ public final class SystemProjections implements Projections {
         projection.emitters().forEach(each -> emitters.put(each, types.get().require(each)));
         var cursor =
                 store.open(projection, transactions, text -> effects.events().warn(projection.projectionClass(), text));
-        var started =
-                new RunningProjection(projection, emitters, decoding, store, cursor, transactions, platform, effects);
+        var started = new RunningProjection(
+                projection, emitters, decoding, store, cursor, transactions, platform, effects, polls);
         if (!add(name, started)) {
             started.stop();
             throw new IllegalStateException("the projection " + name

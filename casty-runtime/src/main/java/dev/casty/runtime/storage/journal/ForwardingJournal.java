@@ -1,5 +1,6 @@
 package dev.casty.runtime.storage.journal;
 
+import dev.casty.Health;
 import dev.casty.journal.Draft;
 import dev.casty.journal.Due;
 import dev.casty.journal.Entry;
@@ -10,6 +11,7 @@ import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.storage.commit.CommitJournal;
+import dev.casty.runtime.storage.commit.Tenure;
 import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.ReadModels;
 import dev.casty.runtime.storage.readmodel.StoredCopies;
@@ -142,6 +144,16 @@ public abstract class ForwardingJournal implements OpenJournal, ReadModels, Scru
     @Override
     public @Nullable RequestStore requestStore() {
         return ReadModels.requestsOf(delegate);
+    }
+
+    @Override
+    public @Nullable Tenure tenure() {
+        return ReadModels.tenureOf(delegate);
+    }
+
+    @Override
+    public List<Health.Reason> warnings() {
+        return ReadModels.warningsOf(delegate);
     }
 
     @Override

@@ -1,7 +1,10 @@
 package dev.casty.runtime.storage.readmodel;
 
+import dev.casty.Health;
 import dev.casty.journal.OpenJournal;
+import dev.casty.runtime.storage.commit.Tenure;
 import dev.casty.runtime.storage.request.RequestStore;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An open journal that may store {@link Attachments}. A decorator returns the stores of its delegate. */
@@ -18,6 +21,16 @@ public interface ReadModels {
     /** Returns the table of requests, or null if their ids always stay in the states. */
     default @Nullable RequestStore requestStore() {
         return null;
+    }
+
+    /** Returns null unless several processes take turns at the journal. */
+    default @Nullable Tenure tenure() {
+        return null;
+    }
+
+    /** Returns the conditions that slow the journal down without stopping it. Doesn't block. */
+    default List<Health.Reason> warnings() {
+        return List.of();
     }
 
     /** Returns what an erasure has to reach. */
@@ -39,5 +52,13 @@ public interface ReadModels {
 
     static @Nullable LogStore logOf(@Nullable OpenJournal journal) {
         return journal instanceof ReadModels models ? models.logStore() : null;
+    }
+
+    static @Nullable Tenure tenureOf(@Nullable OpenJournal journal) {
+        return journal instanceof ReadModels models ? models.tenure() : null;
+    }
+
+    static List<Health.Reason> warningsOf(@Nullable OpenJournal journal) {
+        return journal instanceof ReadModels models ? models.warnings() : List.of();
     }
 }

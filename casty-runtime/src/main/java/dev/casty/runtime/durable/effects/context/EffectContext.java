@@ -46,7 +46,7 @@ public final class EffectContext {
     public final Bookkeeping bookkeeping;
     public final String path;
     /** The journal generation in which the state was read. */
-    public final long generation;
+    private final long generation;
 
     /**
      * The reminders of a previous activation that this process has evicted between two attempts, and that would
@@ -78,6 +78,14 @@ public final class EffectContext {
         if (parts.hasOutbox()) {
             parts.outbox().storeRetries(List.of()); // with the next entry, after which they would be outdated
         }
+    }
+
+    /**
+     * Returns the number that a sender and a receiver must agree on. A tenure counts as a generation, because another
+     * process may have completed a delivery whose attempt is still on its way here.
+     */
+    public long generation() {
+        return host.persistence().tenureOr(generation);
     }
 
     /** Returns when an evicted actor must be reactivated for a retry that is due after the given time. */

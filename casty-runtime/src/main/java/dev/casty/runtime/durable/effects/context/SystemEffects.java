@@ -67,6 +67,7 @@ public final class SystemEffects {
     private final StateLocks stateLocks = new StateLocks();
     private final Cancellable holdCheck;
     private volatile @Nullable Instant heldTooLongSince;
+    private volatile Runnable logListener = () -> {};
     private final ClockCorrectionWatch clockWatch = new ClockCorrectionWatch();
 
     public SystemEffects(Platform platform, EventBus events, WakeUpGate wakeControl, EventWatches eventWatches) {
@@ -146,6 +147,15 @@ public final class SystemEffects {
                         .computeIfAbsent(actorClass, any -> new RateLimit(1, Duration.ofMinutes(10)))
                         .take(clock().nanoTime())
                 >= 0;
+    }
+
+    /** Sets the task that runs when a handler adds an event to the event log, before its commit. It must be cheap. */
+    public void onEventLogged(Runnable task) {
+        logListener = task;
+    }
+
+    public void eventLogged() {
+        logListener.run();
     }
 
     // ---- the wall clock

@@ -35,7 +35,7 @@ public record CallPeer(EffectContext activation, ActorEndpoint endpoint, ActorTy
     }
 
     public void signal(CallSignal signal, Callback callback) {
-        send(signal, DeliveryPosition.closing(0, activation.generation), null, callback);
+        send(signal, DeliveryPosition.closing(0, activation.generation()), null, callback);
     }
 
     /** Sends a message after reactivating its receiver. One that has deleted its state stays dormant. */

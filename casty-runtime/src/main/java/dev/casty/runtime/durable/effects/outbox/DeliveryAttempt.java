@@ -45,7 +45,7 @@ final class DeliveryAttempt implements DeferredEffect, DeliveredMessage.Sender, 
                 entry.sequence().id(),
                 entry.number(),
                 destination.channel.predecessorOf(delivery),
-                activation.generation,
+                activation.generation(),
                 sender.terms().ofAttempt(destination, delivery, content),
                 delivery.givingUpFor != null,
                 delivery.isLimited ? sender.parking().offerFor(delivery) : null);

@@ -105,7 +105,7 @@ final class Destination {
         boolean isInProcess = (receiver instanceof HostedActor || receiver instanceof HostedPath)
                 && receiver.path().startsWith("/")
                 && sender.path.startsWith("/");
-        return unconfirmedAttempts > 0 || sender.generation < 0 && !isInProcess;
+        return unconfirmedAttempts > 0 || sender.generation() < 0 && !isInProcess;
     }
 
     /** Whether nothing is pending, and no delivery has been added for the given time. */

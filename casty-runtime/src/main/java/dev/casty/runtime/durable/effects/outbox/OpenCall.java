@@ -287,7 +287,7 @@ final class OpenCall {
             var tag = isPolling
                     ? RequestTag.INQUIRY
                     : new RequestTag(RequestTag.Kind.INQUIRY, sender.nameFor(receiver.endpoint()), 0);
-            var position = new DeliveryPosition(call.sequence(), call.number(), 0, activation.generation);
+            var position = new DeliveryPosition(call.sequence(), call.number(), 0, activation.generation());
             inquiry = current;
             receiver.send(message, position, tag, (reply, failure) -> {
                 if (inquiry == current) {

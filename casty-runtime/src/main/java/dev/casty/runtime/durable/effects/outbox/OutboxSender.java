@@ -586,6 +586,6 @@ public final class OutboxSender {
      * An outcome holds only in its journal generation, because the receiver's commit may be among those that were lost.
      */
     private String handoverKey(PendingDelivery delivery) {
-        return activation.generation + "/" + delivery.entry.id();
+        return activation.generation() + "/" + delivery.entry.id();
     }
 }

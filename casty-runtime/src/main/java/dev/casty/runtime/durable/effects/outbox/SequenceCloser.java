@@ -150,7 +150,7 @@ final class SequenceCloser {
                 return;
             }
             var position = DeliveryPosition.closing(
-                    sequence.id(), activation.generation, !isUrgent, destination.mayHaveCopies(activation));
+                    sequence.id(), activation.generation(), !isUrgent, destination.mayHaveCopies(activation));
             inFlight = new DeliveredMessage(
                             carrier,
                             receiver,

@@ -1,0 +1,249 @@
+package dev.casty.postgres.journal.lease;
+
+import dev.casty.Health;
+import dev.casty.journal.JournalException;
+import dev.casty.postgres.database.DatabaseConnection;
+import dev.casty.postgres.database.RetryDelays;
+import dev.casty.postgres.journal.lease.Instances.Instance;
+import dev.casty.runtime.storage.commit.Tenure;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Passes the exclusive {@link WriterLease} between the instances of an application while they overlap.
+ *
+ * <p>A platform sends requests to both instances for a while, and neither knows when that ends. A single handover would
+ * therefore strand the requests of one side. Instead, the lease goes to whichever process has work: that process asks in
+ * its row of {@link Instances}, and the holder lets its running turns end and writes the asker into the lease. If the
+ * holder exits or dies, any instance takes over without being asked. The batch counter continues across holders, so
+ * it shows both lost commits and whether another process has written.
+ *
+ * <p>Used by the writer thread and, while that has no connection, by the thread that reconnects.
+ */
+public final class Handover {
+    private static final Logger LOG = LoggerFactory.getLogger(Handover.class);
+    private static final long POLL_MILLIS = 20;
+    private static final long DRAIN_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    /** Gives the actors that have asked for the lease time to use it. */
+    private static final long MIN_TENURE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** A handler that runs for longer fails if the next holder changes its actor meanwhile. */
+    private static final long MAX_DRAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final Duration MAX_QUIET_OVERLAP = Duration.ofMinutes(10);
+
+    private final WriterLease lease;
+    private final Instances instances;
+    private final Tenure tenure = new Tenure();
+    private final CompetingWriters.Watch holderWatch = new CompetingWriters.Watch();
+    private final long heartbeatNanos;
+    private Runnable onInherited = () -> {};
+
+    private Phase phase = Phase.WAITING;
+    private long phaseSince = System.nanoTime();
+    private long lastHeartbeat = System.nanoTime();
+    private boolean isAsking;
+    private long heir;
+    private volatile @Nullable Instant overlapSince;
+
+    private enum Phase {
+        WAITING,
+        HOLDING,
+        YIELDING
+    }
+
+    public Handover(UUID holder, Duration duration, Duration heartbeat) {
+        lease = WriterLease.exclusive(holder, duration);
+        instances = new Instances(lease);
+        heartbeatNanos = heartbeat.toNanos();
+    }
+
+    public Tenure tenure() {
+        return tenure;
+    }
+
+    /** Sets the task that runs on the writer thread when the lease arrives after another process has written. */
+    public void onInherited(Runnable task) {
+        onInherited = task;
+    }
+
+    /**
+     * Joins the instances. Blocks until this process has the lease, or the holder has noticed it and will answer a
+     * request promptly.
+     *
+     * @throws JournalException if the tables are in use by a process that doesn't take part
+     */
+    public WriterSession join(DatabaseConnection connection, Collection<String> classes) throws SQLException {
+        new CompetingWriters(connection, WriterLease.NODE_ROWS).awaitAbsence(lease.duration());
+        new CompetingWriters(connection, Instances.OTHER_HOLDER).awaitAbsence(lease.duration());
+        instances.join(connection, classes);
+        try {
+            for (tick(connection, false, () -> true);
+                    phase == Phase.WAITING && !holderWatch.hasSeenLife();
+                    tick(connection, false, () -> true)) {
+                RetryDelays.sleep(POLL_MILLIS);
+            }
+        } catch (JournalException e) {
+            leave(connection);
+            throw e;
+        }
+        return lease.sessionOn(connection);
+    }
+
+    /** Like {@link WriterLease#renew}, whether or not this process has the lease. */
+    public WriterSession renew(DatabaseConnection connection) throws SQLException {
+        var session = phase == Phase.WAITING ? lease.sessionOn(connection) : lease.renew(connection);
+        instances.heartbeat(connection, isAsking);
+        holderWatch.reset();
+        return session;
+    }
+
+    /** Returns the time until {@link #tick} is due. */
+    public long pauseNanos() {
+        if (phase == Phase.YIELDING) {
+            return DRAIN_POLL_NANOS;
+        }
+        return phase == Phase.WAITING || overlapSince != null
+                ? TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS)
+                : heartbeatNanos;
+    }
+
+    /**
+     * Blocks until this process has the lease.
+     *
+     * @param deadline in {@link System#nanoTime}
+     */
+    public void require(DatabaseConnection connection, long deadline) throws SQLException {
+        while (phase == Phase.WAITING && tick(connection, true, () -> false) && phase == Phase.WAITING) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new SQLException("another instance has the journal, and doesn't hand it over", "08001");
+            }
+            RetryDelays.sleep(POLL_MILLIS);
+        }
+    }
+
+    /**
+     * Sends the heartbeats that are due, and moves the lease if necessary. No batch may be in doubt.
+     *
+     * @param hasWork whether the writer needs the lease
+     * @param isWritten whether every entry so far has its outcome
+     * @return false if the lease has changed unexpectedly
+     */
+    public boolean tick(DatabaseConnection connection, boolean hasWork, BooleanSupplier isWritten) throws SQLException {
+        if (!heartbeatIfDue(connection, phase == Phase.WAITING && (hasWork || tenure.isWanted()))) {
+            return false;
+        }
+        switch (phase) {
+            case WAITING -> takeIfOffered(connection);
+            case HOLDING -> beginYieldIfAsked(connection);
+            case YIELDING -> yieldIfDrained(connection, isWritten);
+        }
+        return true;
+    }
+
+    private boolean heartbeatIfDue(DatabaseConnection connection, boolean asks) throws SQLException {
+        long interval = asks ? Math.min(heartbeatNanos, Instances.REQUEST_VALIDITY.toNanos() / 4) : heartbeatNanos;
+        if (asks == isAsking
+                && System.nanoTime() - lastHeartbeat < interval
+                && (phase != Phase.HOLDING || overlapSince != null)) {
+            return true;
+        }
+        if (phase != Phase.WAITING && !lease.heartbeat(connection)) {
+            return false;
+        }
+        instances.heartbeat(connection, asks);
+        isAsking = asks;
+        lastHeartbeat = System.nanoTime();
+        return true;
+    }
+
+    private void takeIfOffered(DatabaseConnection connection) throws SQLException {
+        if (!lease.isOffered(connection)
+                && !holderWatch.evictIfSilent(
+                        new CompetingWriters(connection, WriterLease.EXCLUSIVE_ROW), lease.duration())) {
+            return;
+        }
+        long before = lease.confirmedBatches();
+        if (lease.takeIfOffered(connection, own -> instances.heartbeat(own, false))) {
+            isAsking = false;
+            holderWatch.reset();
+            boolean othersHaveWritten = lease.confirmedBatches() != before;
+            if (othersHaveWritten) {
+                onInherited.run();
+            }
+            enter(Phase.HOLDING);
+            tenure.begin(othersHaveWritten);
+            observeOthers(connection);
+        }
+    }
+
+    private void beginYieldIfAsked(DatabaseConnection connection) throws SQLException {
+        var asker = observeOthers(connection).stream()
+                .filter(each -> each.isAsking() && each.mayBeConnected())
+                .findFirst();
+        if (asker.isPresent() && System.nanoTime() - phaseSince >= MIN_TENURE_NANOS) {
+            heir = asker.get().id();
+            tenure.beginYield();
+            enter(Phase.YIELDING);
+        }
+    }
+
+    private List<Instance> observeOthers(DatabaseConnection connection) throws SQLException {
+        var others = instances.others(connection);
+        if (others.isEmpty() && overlapSince != null) {
+            LOG.info(
+                    "This process is the only instance on the journal {} again",
+                    connection.tables().describe());
+            overlapSince = null;
+        } else if (!others.isEmpty() && overlapSince == null) {
+            LOG.info(
+                    "This process takes turns at the journal {} with {}",
+                    connection.tables().describe(),
+                    others.stream().map(Instance::name).toList());
+            overlapSince = Instant.now();
+        }
+        return others;
+    }
+
+    /** The tenure ends first, because the lease may move although the statement seems to fail. */
+    private void yieldIfDrained(DatabaseConnection connection, BooleanSupplier isWritten) throws SQLException {
+        if (!tenure.hasTurns() && isWritten.getAsBoolean() || System.nanoTime() - phaseSince > MAX_DRAIN_NANOS) {
+            tenure.end();
+            enter(Phase.WAITING);
+            lease.offerTo(connection, heir);
+        }
+    }
+
+    private void enter(Phase next) {
+        phase = next;
+        phaseSince = System.nanoTime();
+    }
+
+    /** Returns a warning if the instances have overlapped for longer than a deployment takes. Any thread. */
+    public Optional<Health.Reason> warning() {
+        return Optional.ofNullable(overlapSince)
+                .filter(since -> since.plus(MAX_QUIET_OVERLAP).isBefore(Instant.now()))
+                .map(since -> Health.Reason.warning(
+                        "several instances take turns at the journal, which slows them down; the log names them. Stop"
+                                + " all but one, or run them as a cluster",
+                        since));
+    }
+
+    /** Leaves the instances, and frees the lease if this process has it or is being offered it. */
+    public void leave(DatabaseConnection connection) throws SQLException {
+        tenure.end();
+        instances.leave(connection);
+        lease.free(connection);
+    }
+}
