@@ -56,8 +56,24 @@ final class NodeHealth {
         }
         reasons.addAll(localHealth.reasons());
         reasons.addAll(node.wiring().versions().warnings());
+        reasons.addAll(missingClasses());
         handover().ifPresent(reasons::add);
         return new Health(reasons);
+    }
+
+    private List<Reason> missingClasses() {
+        var reasons = new ArrayList<Reason>();
+        for (var member : node.members()) {
+            var missing = node.wiring().match().missingOn(member);
+            if (!missing.isEmpty()) {
+                reasons.add(Reason.warning(
+                        member.address() + " lacks the actor classes " + missing
+                                + ", so asks to the actors that are placed"
+                                + " there fail without being processed. Finish the rollout",
+                        startTime));
+            }
+        }
+        return reasons;
     }
 
     private Optional<Reason> handover() {

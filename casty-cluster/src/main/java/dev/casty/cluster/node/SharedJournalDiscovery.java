@@ -43,7 +43,7 @@ final class SharedJournalDiscovery implements PeerDiscovery, Discovery.Membershi
         discovery = new Discovery(
                 self,
                 wiring.transport(),
-                new ProcessMarkers(self.uid(), registers, journal::generation),
+                new ProcessMarkers(self.uid(), wiring.match().classes(), registers, journal::generation),
                 this,
                 wiring.periodNanos(),
                 wiring.settings().leaseNanos());
@@ -79,7 +79,7 @@ final class SharedJournalDiscovery implements PeerDiscovery, Discovery.Membershi
 
     @Override
     public Optional<String> foreignJournal() {
-        return clusterId.refusal();
+        return clusterId.refusal().or(discovery::refusal);
     }
 
     @Override

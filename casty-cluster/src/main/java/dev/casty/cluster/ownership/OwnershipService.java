@@ -54,10 +54,13 @@ public final class OwnershipService {
         lease = owned.lease();
         roster = owned.roster();
         monitor = new LeaseMonitor(context.registers(), loop, settings.leaseNanos());
-        resolver = new ShardOwnerResolver(protocol, monitor);
+        var peers = new RunningPeers();
+        var admission = new OwnershipAdmission(context.self(), network, peers, protocol.sharesJournal());
+        roster.admitIf(admission::admits);
+        resolver = new ShardOwnerResolver(protocol, monitor, admission);
         rebalancer = new Rebalancer(protocol);
         drain = new ShardDrain(loop, roster, rebalancer, protocol.drain());
-        unreachable = new UnreachableOwners(owned, protocol.sharesJournal());
+        unreachable = new UnreachableOwners(owned, peers, protocol.sharesJournal());
     }
 
     // ---- lifecycle

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
  */
 public final class RosterTracker {
     private static final int CHECKS_BETWEEN_READS = 8;
+    private static final int QUIET_FACTOR = 4;
     /** The number of checks for which a new node waits to be added by another new node. */
     private static final int MAX_WAITS = 8;
     /** The number of nodes that monitor the lease of an unresponsive node. */
@@ -49,6 +51,8 @@ public final class RosterTracker {
     /** Caches the ring's results, because an owner checks hundreds of shards several times a second. */
     private final Map<Shard, List<Long>> placements = new HashMap<>();
 
+    private Predicate<StorageRoster> admission = any -> true;
+    private boolean hasBeenRead;
     private Set<Long> retained = Set.of();
     private boolean busy;
     /** The callbacks that wait for the next read of the roster. */
@@ -83,6 +87,15 @@ public final class RosterTracker {
         if (roster.stores().isEmpty()) {
             adopt(initialRoster);
         }
+    }
+
+    /** Sets the condition under which this node adds itself to the roster. */
+    void admitIf(Predicate<StorageRoster> condition) {
+        admission = condition;
+    }
+
+    boolean hasBeenRead() {
+        return hasBeenRead;
     }
 
     public StorageRoster roster() {
@@ -126,15 +139,16 @@ public final class RosterTracker {
         if (leaving) {
             change(now -> now.without(self));
         } else if (needsAdding()) {
-            change(
-                    shouldWait()
-                            ? UnaryOperator.identity()
-                            : now -> now.with(Set.of(self)).with(network.newStores()));
-        } else if (checks++ % CHECKS_BETWEEN_READS == 0 || shouldReread()) {
+            change(shouldWait() ? UnaryOperator.identity() : this::withNewStores);
+        } else if (checks++ % checksBetweenReads() == 0 || shouldReread()) {
             change(UnaryOperator.identity());
         } else {
             removeUnreachable();
         }
+    }
+
+    private StorageRoster withNewStores(StorageRoster now) {
+        return admission.test(now) ? now.with(Set.of(self)).with(network.newStores()) : now;
     }
 
     /**
@@ -154,6 +168,16 @@ public final class RosterTracker {
     private boolean shouldReread() {
         checksWithUnlisted = roster.stores().containsAll(network.liveStores()) ? 0 : checksWithUnlisted + 1;
         return Integer.bitCount(checksWithUnlisted) == 1;
+    }
+
+    /** A node that joins or leaves shows in the membership, so a roster that matches it rarely needs a read. */
+    private int checksBetweenReads() {
+        var live = network.liveStores();
+        boolean matches = !network.hasFounders()
+                && roster.stores().contains(self)
+                && roster.stores().size() == live.size() + (live.contains(self) ? 0 : 1)
+                && roster.stores().containsAll(live);
+        return matches ? QUIET_FACTOR * CHECKS_BETWEEN_READS : CHECKS_BETWEEN_READS;
     }
 
     private void removeUnreachable() {
@@ -244,6 +268,7 @@ public final class RosterTracker {
     }
 
     private void adopt(Register register) {
+        hasBeenRead = true;
         adopt(register.version() == 0 ? initialRoster : StorageRoster.of(register));
     }
 

@@ -19,6 +19,7 @@ final class ShardOwnerResolver {
     private final RegisterClient registers;
     private final LocalLease lease;
     private final LeaseMonitor monitor;
+    private final OwnershipAdmission admission;
     private final OwnershipProtocol protocol;
     private final NextOwnerPolicy policy;
     private final StoreNetwork network;
@@ -27,7 +28,8 @@ final class ShardOwnerResolver {
     /** Whether this node is leaving, and therefore claims no shards. */
     private boolean leaving;
 
-    ShardOwnerResolver(OwnershipProtocol protocol, LeaseMonitor monitor) {
+    ShardOwnerResolver(OwnershipProtocol protocol, LeaseMonitor monitor, OwnershipAdmission admission) {
+        this.admission = admission;
         this.protocol = protocol;
         this.monitor = monitor;
         owned = protocol.shards();
@@ -85,14 +87,23 @@ final class ShardOwnerResolver {
                 fail(shard, "no other node is alive");
             } else if (candidate != self) {
                 lookups.complete(shard, new ShardOwner.Remote(candidate));
-            } else if (isOwnedElsewhere(assignment)) {
-                monitor.revokeIfExpired(
-                        assignment.owner(),
-                        assignment.leaseTerm(),
-                        status -> onLeaseChecked(shard, assignment, status, tries));
             } else {
-                claim(shard, register.version(), assignment, tries);
+                take(shard, register.version(), assignment, tries);
             }
+        }
+    }
+
+    private void take(Shard shard, long version, ShardAssignment assignment, int tries) {
+        var obstacle = admission.obstacle(owned.roster(), assignment.owner());
+        if (obstacle.isPresent()) {
+            fail(shard, obstacle.get());
+        } else if (isOwnedElsewhere(assignment)) {
+            monitor.revokeIfExpired(
+                    assignment.owner(),
+                    assignment.leaseTerm(),
+                    status -> onLeaseChecked(shard, assignment, status, tries));
+        } else {
+            claim(shard, version, assignment, tries);
         }
     }
 

@@ -33,6 +33,7 @@ final class UnreachableOwners {
     private final RosterTracker roster;
     private final StoreNetwork network;
     private final OwnedShardTable owned;
+    private final RunningPeers peers;
     private final boolean sharesJournal;
     /** Half a lease, in which its holder renews it twice. */
     private final long intervalNanos;
@@ -47,7 +48,8 @@ final class UnreachableOwners {
     private boolean decided;
     private volatile @Nullable ServiceGap gap;
 
-    UnreachableOwners(ShardLifecycle shards, boolean sharesJournal) {
+    UnreachableOwners(ShardLifecycle shards, RunningPeers peers, boolean sharesJournal) {
+        this.peers = peers;
         var context = shards.context();
         self = context.self();
         registers = context.registers();
@@ -66,6 +68,7 @@ final class UnreachableOwners {
         absent.removeIf(each -> each == self || network.isLive(each));
         if (absent.isEmpty()) {
             leases = Map.of();
+            peers.observe(leases);
             setRenewing(Set.of());
             gap = null;
         } else if (!surveying && (leases.isEmpty() || loop.nanoTime() - surveyedAt >= intervalNanos)) {
@@ -84,6 +87,7 @@ final class UnreachableOwners {
         var now = new HashMap<Long, Lease>();
         read.forEach((store, register) -> now.put(store, Lease.of(register)));
         leases = now;
+        peers.observe(now);
         surveyedAt = loop.nanoTime();
         var renewed = new TreeSet<>(now.keySet());
         now.forEach((store, lease) -> {

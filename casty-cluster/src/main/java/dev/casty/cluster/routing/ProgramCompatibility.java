@@ -9,9 +9,11 @@ import dev.casty.spi.ActorType;
 import io.netty.buffer.ByteBuf;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,13 +21,50 @@ import org.jspecify.annotations.Nullable;
  * node announces the constructors that it has used, except for nodes on older Casty versions. Thread-safe.
  */
 public final class ProgramCompatibility {
+    /** Announced like a class, with the names of all classes in place of signatures. Older versions ignore it. */
+    private static final String CLASSES = "@classes";
+
+    private static final int CLASSES_PER_SIGNATURE = 100;
+
     private final TypeIndex types;
+    private final List<String> classes;
+
+    /** The classes of the peers whose release announces them. */
+    private final Map<Peer, Set<String>> peerClasses = new ConcurrentHashMap<>();
+
     private final ConstructorsInUse own = new ConstructorsInUse();
     private final Set<Peer> announced = ConcurrentHashMap.newKeySet();
     private volatile @Nullable String incompatibility;
 
     public ProgramCompatibility(TypeIndex types) {
         this.types = types;
+        classes = types.applicationClasses();
+        for (int from = 0; from < classes.size(); from += CLASSES_PER_SIGNATURE) {
+            own.add(
+                    CLASSES,
+                    String.join("\n", classes.subList(from, Math.min(classes.size(), from + CLASSES_PER_SIGNATURE))));
+        }
+    }
+
+    /** Returns the stable names of the application's actor classes. */
+    public List<String> classes() {
+        return classes;
+    }
+
+    /** Returns the classes that a peer lacks, among those whose actors this node may ask it to run. */
+    public List<String> missingOn(Peer peer) {
+        var theirs = peerClasses.get(peer);
+        return theirs == null
+                ? List.of()
+                : classes.stream()
+                        .filter(each -> !theirs.contains(each))
+                        .filter(each -> own.all().containsKey(each) || isKeyed(each))
+                        .toList();
+    }
+
+    private boolean isKeyed(String name) {
+        var type = findType(name);
+        return type != null && type.key() != null;
     }
 
     /** Records the constructor of an actor that was created here. */
@@ -41,6 +80,11 @@ public final class ProgramCompatibility {
     /** Checks another node's announcement. */
     public void onAnnouncement(Peer from, ConstructorsInUse announcement) {
         announcement.all().forEach((name, signatures) -> {
+            if (name.equals(CLASSES)) {
+                peerClasses.put(
+                        from, signatures.stream().flatMap(String::lines).collect(Collectors.toUnmodifiableSet()));
+                return;
+            }
             var type = findType(name);
             if (type != null && !type.constructors().isEmpty() && incompatibility == null) {
                 incompatibility = incompatibility(type, signatures);
@@ -93,6 +137,7 @@ public final class ProgramCompatibility {
     /** Forgets a process that is permanently gone. */
     public void forget(Peer peer) {
         announced.remove(peer);
+        peerClasses.remove(peer);
     }
 
     /** Returns a description of the first incompatibility found, and how to fix it. */

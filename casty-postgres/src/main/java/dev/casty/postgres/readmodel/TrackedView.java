@@ -14,6 +14,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -120,8 +121,9 @@ final class TrackedView implements Upkeep.Derived {
     }
 
     private Set<Upkeep.Need> check(DatabaseConnection connection) throws SQLException {
-        var status = registry.check(connection, parts.subject(), "");
-        var omitted = ViewBackfill.omitted(connection, table);
+        var checked = registry.checkView(connection, parts.subject());
+        var status = checked.parts();
+        var omitted = checked.hasOmittedActors() ? ViewBackfill.omitted(connection, table) : List.<String>of();
         boolean isComplete = parts.isComplete(status);
         if (isComplete && omitted.size() > Omissions.MAX_ACTORS) {
             registry.invalidate(connection, parts.subject());

@@ -127,6 +127,22 @@ public final class ViewRegistry {
         return check(connection, subject, foreign + " OR " + gap, settings);
     }
 
+    /** The result of a view's check. */
+    record Status(List<Part> parts, boolean hasOmittedActors) {}
+
+    /** Like {@link #check}, and also looks for the marks of a {@link ViewBackfill}, which saves an idle view a statement. */
+    Status checkView(DatabaseConnection connection, Subject subject) throws SQLException {
+        var marks = ", EXISTS (SELECT FROM {view} m WHERE m.name = v.name AND m.part > '!' AND m.part < '#')";
+        var rows = connection.query(
+                CHECK.formatted(foreign + " OR " + gap, foreign + marks),
+                row -> Map.entry(part(row), row.getBoolean(5)),
+                subject.name(),
+                subject.sorted(),
+                holder);
+        return new Status(
+                rows.stream().map(Map.Entry::getKey).toList(), rows.getFirst().getValue());
+    }
+
     private List<Part> check(DatabaseConnection connection, Subject subject, String missed, String settings)
             throws SQLException {
         return connection.query(

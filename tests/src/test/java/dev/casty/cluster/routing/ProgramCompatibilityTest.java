@@ -71,4 +71,21 @@ class ProgramCompatibilityTest {
         assertThat(match.incompatibility()).isEmpty();
         assertThat(match.hasHeardFrom(List.of(OTHER))).isTrue();
     }
+
+    @Test
+    void aKeyedClassIsMissingOnlyOnAPeerThatListsItsClassesWithoutIt() {
+        var told = Unpooled.buffer();
+        match.write(told, List.of());
+        match.onAnnouncement(OTHER, ConstructorsInUse.read(told));
+        assertThat(match.missingOn(OTHER)).isEmpty();
+
+        var older = new ConstructorsInUse();
+        older.add("@classes", Trough.class.getName());
+        match.onAnnouncement(OTHER, older);
+        assertThat(match.missingOn(OTHER)).contains(Stall.class.getName()).doesNotContain(Trough.class.getName());
+
+        match.forget(OTHER);
+        match.onAnnouncement(OTHER, new ConstructorsInUse());
+        assertThat(match.missingOn(OTHER)).isEmpty();
+    }
 }

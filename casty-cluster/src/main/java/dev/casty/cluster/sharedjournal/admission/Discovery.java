@@ -8,8 +8,11 @@ import dev.casty.cluster.sharedjournal.admission.LeaseActivity.Status;
 import dev.casty.cluster.transport.Lane;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.transport.Transport;
+import dev.casty.runtime.time.IdleBackoff;
 import io.netty.buffer.ByteBuf;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -25,6 +28,9 @@ public final class Discovery {
     /** The polling rate until this node is listed, and while a proof is unfinished. */
     private static final int FAST_POLLS_PER_PERIOD = 2;
 
+    /** A node that starts contacts the others itself, so they poll less often while they know every listed node. */
+    private static final int QUIET_FACTOR = 4;
+
     private final Peer self;
     private final Loop loop;
     private final ProcessMarkers markers;
@@ -32,7 +38,9 @@ public final class Discovery {
     private final long periodNanos;
     private final PeerGate gate;
     private final LeaseActivity leases;
+    private final IdleBackoff quiet;
     private volatile @Nullable Set<NodeAddress> active;
+    private volatile @Nullable String refusal;
     /** The next poll, if it is a slow one. */
     private @Nullable Cancellable slowPoll;
 
@@ -72,6 +80,8 @@ public final class Discovery {
         long timeoutNanos = leaseNanos + PERIODS_BETWEEN_POLLS * periodNanos;
         gate = new PeerGate(self, transport, markers, membership, timeoutNanos, this::pollSoon);
         leases = new LeaseActivity(leaseNanos);
+        var interval = Duration.ofNanos(PERIODS_BETWEEN_POLLS * periodNanos);
+        quiet = new IdleBackoff(interval, interval.multipliedBy(QUIET_FACTOR), loop::nanoTime);
     }
 
     /** Starts polling. Call once. */
@@ -90,6 +100,11 @@ public final class Discovery {
         return known != null && !known.contains(address);
     }
 
+    /** Returns why this node must not join, if the running nodes belong to another application. Thread-safe. */
+    public Optional<String> refusal() {
+        return Optional.ofNullable(refusal);
+    }
+
     private void poll() {
         slowPoll = null;
         boolean wasListed = membership.isListed();
@@ -106,12 +121,15 @@ public final class Discovery {
         active = candidates.stream().map(Listing::address).collect(Collectors.toUnmodifiableSet());
         candidates.forEach(each -> contact(each, leases.of(each.store(), now)));
         gate.retry();
+        if (!listings.isEmpty()) {
+            quiet.reset();
+        }
         if (!wasListed
                 || gate.hasApplicants()
                 || candidates.stream().anyMatch(each -> !gate.isAdmitted(peerOf(each)))) {
             loop.schedule(periodNanos / FAST_POLLS_PER_PERIOD, this::poll);
         } else {
-            slowPoll = loop.schedule(PERIODS_BETWEEN_POLLS * periodNanos, this::poll);
+            slowPoll = loop.schedule(quiet.pauseNanos(), this::poll);
         }
     }
 
@@ -126,8 +144,15 @@ public final class Discovery {
             membership.introduceTo(peer.address());
             return;
         }
-        markers.find(peer.uid(), found -> {
-            if (found) {
+        markers.read(peer.uid(), marker -> {
+            var difference = marker.flatMap(markers::describeOtherApplication);
+            if (difference.isPresent()) {
+                if (lease == Status.RENEWED && !membership.isListed()) {
+                    refusal = "The shared journal of " + self.address() + " belongs to another application: the node "
+                            + peer.address() + " " + difference.get()
+                            + ". Give each application its own schema or prefix";
+                }
+            } else if (marker.isPresent()) {
                 gate.challenge(peer);
             } else if (lease == Status.RENEWED) {
                 gate.vouchFor(peer.address());

@@ -65,9 +65,10 @@ class DiscoveryTest {
         private final List<Peer> heard = new ArrayList<>();
         private final List<NodeAddress> introduced = new ArrayList<>();
 
-        TestNode(Database database, boolean isEarlierVersion, long nanosUntilListed) {
+        TestNode(Database database, boolean isEarlierVersion, long nanosUntilListed, String... classes) {
             this.database = database;
-            var markers = new ProcessMarkers(self.uid(), new RegisterClient(database, transport.loop()), () -> 0);
+            var markers = new ProcessMarkers(
+                    self.uid(), List.of(classes), new RegisterClient(database, transport.loop()), () -> 0);
             discovery = isEarlierVersion ? null : new Discovery(self, transport, markers, this, PERIOD, LEASE);
             transport.start(self, this);
             if (nanosUntilListed == 0) {
@@ -220,5 +221,19 @@ class DiscoveryTest {
         advance(10 * LEASE);
 
         assertThat(copy.heard).isEmpty();
+    }
+
+    @Test
+    void aNodeWithoutAClassInCommonIsRefusedBeforeItContactsAnyone() {
+        var shop = new TestNode(original, false, 0, "Cart", "Wallet");
+        var tickets = new TestNode(original, false, 100 * LEASE, "Ticket");
+        var newerShop = new TestNode(original, false, 100 * LEASE, "Ticket", "Wallet");
+        advance(LEASE);
+
+        assertThat(tickets.discovery.refusal().orElseThrow())
+                .contains("another application", "[Cart, Wallet]", "[Ticket]");
+        assertThat(tickets.introduced).isEmpty();
+        assertThat(newerShop.discovery.refusal()).isEmpty();
+        assertThat(newerShop.introduced).contains(shop.self.address());
     }
 }
