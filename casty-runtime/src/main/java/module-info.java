@@ -6,6 +6,7 @@ module dev.casty {
     requires transitive io.netty.buffer;
     requires transitive io.netty.common;
     requires org.slf4j;
+    requires static java.management;
     requires static transitive java.sql;
     requires static jdk.httpserver;
     requires static jdk.jfr;

@@ -20,6 +20,7 @@ import org.slf4j.LoggerFactory;
  *   <li>lets idle workers retry stealing where it was paused;
  *   <li>asks workers to yield to other virtual threads;
  *   <li>compensates for workers that occupy all carrier threads: {@link StarvationMonitor};
+ *   <li>ends a deadlock of the carrier threads: {@link CarrierRescue};
  *   <li>periodically scans for slow handlers: {@link SlowHandlerDetector}.
  * </ul>
  *
@@ -49,6 +50,7 @@ final class WorkerMonitor implements Runnable {
     private final long[] lastRuns;
     private final StarvationMonitor starvation;
     private final SlowHandlerDetector slowHandlers;
+    private final CarrierRescue rescue;
     /** The workers replaced since the last tick, including by the sentinel. They are rechecked one tick later. */
     private final Queue<Worker> recentlyReplaced = new ConcurrentLinkedQueue<>();
 
@@ -63,6 +65,7 @@ final class WorkerMonitor implements Runnable {
         lastRuns = new long[pool.parallelism()];
         starvation = new StarvationMonitor(pool, this::replace);
         slowHandlers = new SlowHandlerDetector(workers);
+        rescue = new CarrierRescue(workers);
         thread = Thread.ofPlatform().name(name + "-monitor").daemon(false).unstarted(this);
     }
 
@@ -114,6 +117,7 @@ final class WorkerMonitor implements Runnable {
                 Worker.report(e);
             }
         }
+        rescue.end();
     }
 
     /**
@@ -129,7 +133,8 @@ final class WorkerMonitor implements Runnable {
         asleep = true;
         while (asleep && isQuiet() && !stopped) {
             // Handlers whose worker was replaced may still be running.
-            if (slowHandlers.scan(System.nanoTime())) {
+            rescue.check();
+            if (slowHandlers.scan(System.nanoTime()) || rescue.isActive()) {
                 LockSupport.parkNanos(this, SlowHandlerDetector.SCAN_INTERVAL_NANOS);
             } else {
                 LockSupport.park(this);
@@ -160,6 +165,7 @@ final class WorkerMonitor implements Runnable {
         recheckReplaced();
         starvation.tick();
         slowHandlers.tick();
+        rescue.check();
         if (replaced && pool.hasWork() && sentinel.compareAndSet(false, true)) {
             Thread.ofVirtual().name(name + "-sentinel").start(this::runSentinel);
         }
