@@ -4,6 +4,7 @@ module dev.casty.micrometer {
     requires transitive context.propagation;
     requires transitive micrometer.core;
     requires static org.jspecify;
+    requires org.slf4j;
 
     exports dev.casty.micrometer;
 }

@@ -17,6 +17,8 @@ final class SpringActor extends SpringBase {
 
     record Refund() {}
 
+    record Withdraw() {}
+
     @Transactional
     @UseCase
     @interface UseCase {}
@@ -54,6 +56,9 @@ final class SpringActor extends SpringBase {
     @On
     @jakarta.transaction.Transactional // CASTY-0416 TransactionTemplate
     void place(Place msg) {}
+
+    @On
+    void withdraw(@jakarta.validation.Valid Withdraw msg) {} // CASTY-0416 the parameter msg of SpringActor.withdraw
 
     @On
     @Command // CASTY-0416 @Command (@Transactional) has no effect

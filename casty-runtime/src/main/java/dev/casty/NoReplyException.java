@@ -1,12 +1,13 @@
 package dev.casty;
 
 import dev.casty.runtime.actor.delivery.RequestStatus;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown when a handler returns without the reply that the ask requires. This happens if a {@code void} fallback
  * handler for several message types calls neither {@link ActorContext#reply} nor {@link ActorContext#refuse}. It
  * indicates a bug in that handler, which the exception's message names. It is also thrown for a repeated {@code once}
- * request whose reply is no longer stored.
+ * request whose reply is no longer stored. If that request was refused or failed, the cause is its exception.
  *
  * <p>Don't retry: the message has been handled, so a retry would repeat the work and fail again.
  *
@@ -18,6 +19,15 @@ public final class NoReplyException extends AskException {
     /** Creates an exception whose message names the actor, the handler and the message type. */
     public NoReplyException(String message) {
         super(message, null);
+    }
+
+    /**
+     * Creates an exception for the repetition of a request that did not succeed.
+     *
+     * @param cause the exception with which the handler refused or failed the request, or null if that is unknown
+     */
+    public NoReplyException(String message, @Nullable Throwable cause) {
+        super(message, cause);
     }
 
     /** Returns whether this was a repeated request whose reply has been {@linkplain ActorContext#erase erased}. */

@@ -5,7 +5,9 @@ import dev.casty.telemetry.MessageListener;
 import io.micrometer.context.ContextSnapshot;
 import io.micrometer.context.ContextSnapshotFactory;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * A listener that propagates thread-local values, such as the logged-in user, the tenant or MDC entries, from the
@@ -28,6 +30,8 @@ public final class ThreadContext implements MessageListener {
     private final ContextSnapshotFactory snapshots;
     /** For messages without a local sender, which must not see values that are already bound to the thread. */
     private final ContextSnapshot emptySnapshot;
+
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
 
     /**
      * Creates a listener that propagates all values with a registered accessor. A value that the sender doesn't have is
@@ -58,6 +62,17 @@ public final class ThreadContext implements MessageListener {
     public void ended(MessageInfo message, @Nullable Object running, @Nullable Throwable failure) {
         if (running instanceof ContextSnapshot.Scope scope) {
             scope.close();
+        }
+    }
+
+    /** Warns once that the values stay behind when a message goes to another node. */
+    @Override
+    public void linkUp(String node) {
+        if (hasWarned.compareAndSet(false, true)) {
+            LoggerFactory.getLogger(ThreadContext.class)
+                    .warn("ThreadContext doesn't reach other nodes of the cluster, so a handler sees the sender's"
+                            + " values only if both run on the same node. Put the user or the tenant into the"
+                            + " message");
         }
     }
 }

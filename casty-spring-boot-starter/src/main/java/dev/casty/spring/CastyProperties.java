@@ -29,8 +29,9 @@ import org.springframework.util.unit.DataSize;
  * @param requireProvided Whether to fail at startup if any actor class has a provided constructor parameter for which
  *     there is no bean, or a view or an event log that the journal doesn't support.
  * @param strict Whether an unknown property that begins with "casty." fails startup instead of causing a warning.
- * @param destroyCallersFirst Whether beans that depend on the actor system, and that no actor receives in its
- *     constructor, are destroyed before the system closes, so that their destroy methods can call actors.
+ * @param destroyCallersFirst Whether beans whose destroy methods may call actors, and that no actor receives in its
+ *     constructor, are destroyed before the system closes.
+ * @param propagateMdc Whether a handler gets the logging context (MDC) of the message's sender, on any node.
  * @param limits Numbers that replace those of the Limit annotations, by the name of the limit. Each entry may set
  *     concurrent, starts and per.
  */
@@ -45,6 +46,7 @@ record CastyProperties(
         @DefaultValue("false") boolean requireProvided,
         @DefaultValue("false") boolean strict,
         @DefaultValue("true") boolean destroyCallersFirst,
+        @DefaultValue("true") boolean propagateMdc,
         @DefaultValue Map<String, Limit> limits,
         @DefaultValue Cluster cluster,
         @DefaultValue Postgres postgres,

@@ -10,10 +10,12 @@ import dev.casty.journal.FileJournal;
 import dev.casty.journal.Journal;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.postgres.PostgresJournal;
+import dev.casty.spring.database.RollbackWarning;
 import dev.casty.spring.injection.BeanProvider;
 import dev.casty.spring.injection.EmptyCollections;
 import dev.casty.spring.lifecycle.TrainingRun;
 import dev.casty.spring.testcontext.CachedContextEvictor;
+import dev.casty.telemetry.MdcPropagation;
 import dev.casty.telemetry.SystemListener;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -23,6 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.util.ClassUtils;
 
 /** Starts the actor system from the properties and the application's beans. */
 final class SystemFactory {
@@ -56,7 +59,7 @@ final class SystemFactory {
             settings.requireProvided();
         }
         all(SystemCustomizer.class).forEach(each -> each.customize(settings));
-        all(SystemListener.class).forEach(settings::listener);
+        listeners().forEach(settings::listener);
         settings.provide(new EmptyCollections());
         if (TrainingRun.isActive()) {
             settings.journal(new MemoryJournal());
@@ -86,8 +89,7 @@ final class SystemFactory {
         var config = TrainingRun.isActive() ? TrainingRun.isolate(configured) : configured;
         journalDescription = describe(config.journal());
         evictor.claim(config.journal(), config);
-        return ClusterSystem.startHoldingBackgroundWork(
-                config, all(SystemListener.class).toArray(SystemListener[]::new));
+        return ClusterSystem.startHoldingBackgroundWork(config, listeners().toArray(SystemListener[]::new));
     }
 
     /** Describes the system's journal. Empty if this factory has started no system. */
@@ -111,6 +113,20 @@ final class SystemFactory {
         }
         var directory = properties.journal();
         return bean != null || directory == null ? bean : FileJournal.at(directory);
+    }
+
+    /** The starter's own listeners are not beans, which would make an application's injection of its listener ambiguous. */
+    private Stream<SystemListener> listeners() {
+        var own = Stream.<SystemListener>builder();
+        if (properties.propagateMdc()) {
+            own.add(new MdcPropagation());
+        }
+        if (ClassUtils.isPresent(
+                "org.springframework.transaction.support.TransactionSynchronization",
+                SystemFactory.class.getClassLoader())) {
+            own.add(new RollbackWarning());
+        }
+        return Stream.concat(own.build(), all(SystemListener.class));
     }
 
     private Stream<LimitOverride> limits() {

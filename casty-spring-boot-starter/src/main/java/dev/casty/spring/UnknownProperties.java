@@ -2,6 +2,7 @@ package dev.casty.spring;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -11,6 +12,7 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;
 import org.springframework.boot.context.properties.bind.handler.NoUnboundElementsBindHandler;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
@@ -25,6 +27,14 @@ import org.springframework.core.env.Environment;
  */
 final class UnknownProperties {
     private static final Logger LOG = LoggerFactory.getLogger(UnknownProperties.class);
+
+    private static final Map<String, String> DEFAULTS = Map.of(
+            "casty.cluster.enabled", "false",
+            "casty.cluster.id", "casty",
+            "casty.cluster.keyed-replicas", "3",
+            "casty.cluster.keyed-consistency", "quorum",
+            "casty.postgres.enabled", "false",
+            "casty.postgres.migrate", "true");
 
     private final CastyProperties properties;
     private final Environment environment;
@@ -42,14 +52,17 @@ final class UnknownProperties {
      */
     void check(boolean choosesJournal, boolean createsSystem) {
         var critical = createsSystem ? criticalProperties(choosesJournal) : List.<String>of();
-        for (var name : unbound(source -> true)) {
+        for (var property : unbound(source -> true)) {
+            var name = property.getName().toString();
             critical.stream()
-                    .filter(each -> Spelling.isNearMiss(name, each) && !isSet(each))
+                    .filter(each -> Spelling.isNearMiss(name, each) && !isSet(each) && !hasDefault(property, each))
                     .findFirst()
                     .ifPresent(intended -> reject(name, intended));
         }
         // Without environment variables and system properties: Kubernetes, for one, sets CASTY_PORT for a service.
-        var unknown = unbound(new UnboundElementsSourceFilter());
+        var unknown = unbound(new UnboundElementsSourceFilter()).stream()
+                .map(each -> each.getName().toString())
+                .toList();
         if (unknown.isEmpty()) {
             return;
         } else if (properties.strict()) {
@@ -57,6 +70,14 @@ final class UnknownProperties {
                     + " true. Correct their spelling, or move the application's own properties to another prefix");
         }
         LOG.warn("Casty ignores the unknown properties {}. Check their spelling", unknown);
+    }
+
+    /** A misspelling does no harm if it asks for what happens anyway. */
+    private boolean hasDefault(ConfigurationProperty misspelled, String intended) {
+        var value = environment
+                .resolvePlaceholders(String.valueOf(misspelled.getValue()))
+                .strip();
+        return value.isEmpty() || value.equalsIgnoreCase(DEFAULTS.get(intended));
     }
 
     private static void reject(String name, String intended) {
@@ -104,7 +125,7 @@ final class UnknownProperties {
         return false;
     }
 
-    private List<String> unbound(Function<ConfigurationPropertySource, Boolean> sources) {
+    private List<ConfigurationProperty> unbound(Function<ConfigurationPropertySource, Boolean> sources) {
         var handler = new NoUnboundElementsBindHandler(BindHandler.DEFAULT, sources);
         try {
             Binder.get(environment).bind("casty", Bindable.of(CastyProperties.class), handler);
@@ -112,9 +133,7 @@ final class UnknownProperties {
         } catch (BindException e) {
             // Any other failure is due to a converter that this binder lacks, since the properties were bound before.
             return e.getCause() instanceof UnboundConfigurationPropertiesException unbound
-                    ? unbound.getUnboundProperties().stream()
-                            .map(each -> each.getName().toString())
-                            .toList()
+                    ? List.copyOf(unbound.getUnboundProperties())
                     : List.of();
         }
     }

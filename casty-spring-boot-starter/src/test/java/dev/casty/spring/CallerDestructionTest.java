@@ -117,4 +117,54 @@ class CallerDestructionTest {
                 .containsExactly(
                         "collector before", "batch paid", "connections", "bank after", "client of the bank after");
     }
+
+    /** Collects what actors report in some way that the starter can't see. */
+    static final class Collector implements DisposableBean {
+        private final Events events;
+
+        Collector(Events events, ActorSystem system) {
+            this.events = events;
+        }
+
+        @Override
+        public void destroy() {
+            List.of("collector").forEach(each -> events.all.add(each));
+        }
+    }
+
+    /** Asks an actor from a lambda in a helper method. */
+    static final class Flusher implements DisposableBean {
+        private final Events events;
+        private final TillRef till;
+
+        Flusher(Events events, ActorSystem system) {
+            this.events = events;
+            till = system.actor(TillRef.spec("ada"));
+        }
+
+        @Override
+        public void destroy() {
+            flush();
+        }
+
+        private void flush() {
+            List.of(1).forEach(cents -> events.all.add(till.ask(new Till.Charge(cents))));
+        }
+    }
+
+    @Test
+    void aBeanWhoseDestroyMethodCallsNoActorOutlivesTheSystem() {
+        var events = new Events();
+
+        new ApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(CastyAutoConfiguration.class))
+                .withBean(Events.class, () -> events)
+                .withBean(Till.Bank.class, () -> (customer, cents) -> "paid")
+                .withBean(Connections.class, () -> new Connections(() -> events.all.add("connections")))
+                .withBean(Flusher.class)
+                .withBean(Collector.class)
+                .run(context -> assertThat(context).hasNotFailed());
+
+        assertThat(events.all).containsExactly("paid", "connections", "collector");
+    }
 }

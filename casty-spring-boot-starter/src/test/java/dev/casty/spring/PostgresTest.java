@@ -22,6 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.env.RandomValuePropertySource;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -83,6 +84,18 @@ class PostgresTest {
                 assertThat(connection.getClientInfo("ApplicationName")).isEqualTo("casty");
             }
             assertThat(pool.getDataSourceProperties()).isEmpty();
+        }
+    }
+
+    @Test
+    void aRandomSchemaGivesEachContextActorsOfItsOwn() {
+        for (int i = 0; i < 2; i++) {
+            contexts.withInitializer(context -> RandomValuePropertySource.addToEnvironment(context.getEnvironment()))
+                    .withPropertyValues("casty.postgres.schema=test_${random.value}")
+                    .run(context -> assertThat(context.getBean(ActorSystem.class)
+                                    .actor("counter", CounterRef.spec())
+                                    .ask(new Counter.Add(1), Duration.ofMinutes(1)))
+                            .isOne());
         }
     }
 

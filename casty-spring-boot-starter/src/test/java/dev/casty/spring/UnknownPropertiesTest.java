@@ -56,6 +56,7 @@ class UnknownPropertiesTest {
             strings = {
                 "casty.ask-timeuot=1s",
                 "casty.region=eu",
+                "casty.cluster.enable=false",
                 "casty.postgres.enabled=false casty.postgres.shema=shop",
                 "casty.postgres.enabled=false casty.postgres.enable=true",
                 CLUSTER + " casty.cluster.ip=127.0.0.1"

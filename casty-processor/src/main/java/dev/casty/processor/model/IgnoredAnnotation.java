@@ -20,6 +20,7 @@ public record IgnoredAnnotation(String name, String meaning, Purpose purpose, St
         AUTHORIZATION,
         /** Any other behavior that a proxy adds, such as caching. */
         INTERCEPTOR,
+        VALIDATION,
         START,
         STOP,
         COMPONENT,

@@ -37,6 +37,7 @@ final class ContainerAnnotations {
                     spring(Purpose.INTERCEPTOR, "resilience.annotation", "Retryable", "ConcurrencyLimit"),
                     named(Purpose.INTERCEPTOR, "io.micrometer.core.annotation", "Timed", "Counted"),
                     named(Purpose.INTERCEPTOR, "io.micrometer.observation.annotation", "Observed"),
+                    jakarta(Purpose.VALIDATION, "validation", "Valid"),
                     jakarta(Purpose.START, "annotation", "PostConstruct"),
                     jakarta(Purpose.STOP, "annotation", "PreDestroy"),
                     spring(Purpose.COMPONENT, "stereotype", "Component"),

@@ -50,7 +50,11 @@ public final class IgnoredAnnotationReader {
         return switch (member.getKind()) {
             case FIELD ->
                 Stream.of(member).filter(each -> !isSetFromParameter(compilation, type, (VariableElement) each));
-            case METHOD -> Stream.of(member);
+            case METHOD ->
+                Stream.concat(
+                        Stream.of(member),
+                        ((ExecutableElement) member)
+                                .getParameters().stream().filter(IgnoredAnnotationReader::asksForValidation));
             case CONSTRUCTOR ->
                 ((ExecutableElement) member)
                         .getParameters().stream()
@@ -58,6 +62,12 @@ public final class IgnoredAnnotationReader {
                                         && !Annotations.has(each, KnownTypes.annotation("Provided")));
             default -> Stream.empty();
         };
+    }
+
+    private static boolean asksForValidation(Element parameter) {
+        return parameter.getAnnotationMirrors().stream()
+                .flatMap(each -> ContainerAnnotations.matching(each).stream())
+                .anyMatch(each -> each.name().startsWith("Valid"));
     }
 
     /**
@@ -99,7 +109,10 @@ public final class IgnoredAnnotationReader {
     private static String label(Element element) {
         var name = element.getSimpleName().toString();
         if (element.getKind() == ElementKind.PARAMETER) {
-            return "the constructor parameter " + name;
+            var method = element.getEnclosingElement();
+            return method != null && method.getKind() == ElementKind.METHOD
+                    ? "the parameter " + name + " of " + label(method)
+                    : "the constructor parameter " + name;
         }
         return !(element instanceof TypeElement) && element.getEnclosingElement() instanceof TypeElement owner
                 ? owner.getSimpleName() + "." + name

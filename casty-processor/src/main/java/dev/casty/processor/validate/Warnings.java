@@ -41,6 +41,9 @@ public final class Warnings {
             case LISTENER -> "move the listener to a bean that sends the actor a message";
             case AUTHORIZATION -> "check access in the controller or bean that sends the message; no check runs here";
             case INTERCEPTOR -> "move the annotated code to a bean, and inject that bean with @Provided";
+            case VALIDATION ->
+                "check the values in the message's constructor, or call a @Provided Validator; no constraint is"
+                        + " checked here";
             case START -> "use @OnStart instead";
             case STOP -> "use @OnStop instead";
             case COMPONENT -> "remove it, and return the actor's ref from a @Bean method instead";

@@ -5,9 +5,11 @@ import dev.casty.spring.injection.ActorIndex;
 import dev.casty.telemetry.SystemListener;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,10 +19,11 @@ import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.Lifecycle;
 import org.springframework.core.ResolvableType;
+import org.springframework.util.ClassUtils;
 
 /**
- * Destroys the application's beans that depend on the system before it closes, so that their {@code @PreDestroy}
- * methods can still ask actors.
+ * Destroys the application's beans whose {@code @PreDestroy} methods may call actors before the system closes. All other
+ * beans are destroyed afterward, because an actor may reach them in ways that no constructor shows, such as an event.
  *
  * <p>Closing the system in Spring's own order of destruction would be simpler, but by then connection factories have
  * stopped, and the beans that handlers use may be gone. For the same reason, a bean is left for later if an actor may
@@ -51,7 +54,7 @@ public final class CallerDestruction extends ShutdownStep {
         }
         var callers =
                 withDependents(beans, List.of(beans.getBeanNamesForType(ActorSystem.class, false, false))).stream()
-                        .filter(name -> hasOwnDestroyMethod(beans, name))
+                        .filter(name -> hasOwnDestroyMethod(beans, name) && mayCallActors(beans, name))
                         .toList();
         if (callers.isEmpty()) {
             return;
@@ -90,6 +93,25 @@ public final class CallerDestruction extends ShutdownStep {
                 || beans.getMergedBeanDefinition(name) instanceof RootBeanDefinition definition
                         && (!definition.getExternallyManagedDestroyMethods().isEmpty()
                                 || namesDestroyMethod(definition));
+    }
+
+    private static boolean mayCallActors(DefaultListableBeanFactory beans, String name) {
+        var methods = new HashSet<>(List.of("destroy", "close", "shutdown"));
+        if (beans.getMergedBeanDefinition(name) instanceof RootBeanDefinition definition) {
+            // A private method is qualified by its class.
+            definition
+                    .getExternallyManagedDestroyMethods()
+                    .forEach(each -> methods.add(each.substring(each.lastIndexOf('.') + 1)));
+            Stream.ofNullable(definition.getDestroyMethodNames())
+                    .flatMap(Arrays::stream)
+                    .forEach(methods::add);
+        }
+        var beanClasses = Stream.of(beans.getSingletonNames())
+                .flatMap(each -> Stream.ofNullable(beans.getSingleton(each)))
+                .<Class<?>>map(ClassUtils::getUserClass)
+                .toList();
+        var type = ClassUtils.getUserClass(Objects.requireNonNull(beans.getSingleton(name), name));
+        return new CallGraph(beanClasses).mayReachActors(type, methods);
     }
 
     private static boolean namesDestroyMethod(RootBeanDefinition definition) {

@@ -188,6 +188,10 @@ class OnceTest {
                     .isInstanceOf(NoReplyException.class)
                     .hasMessageContaining("never succeeded");
         }
+        assertThatThrownBy(() -> wallet().once("orders", 2).ask(new Wallet.Flaky(1)))
+                .hasRootCauseMessage("flaky");
+        assertThatThrownBy(() -> wallet().once("orders", 3).ask(new Wallet.Debit(9)))
+                .hasRootCauseMessage("short by 8");
         List.of(1L, 4L, 98L).forEach(number -> wallet().once("orders", number).ask(new Wallet.Debit(1)));
         assertThat(balance()).isEqualTo(50);
     }

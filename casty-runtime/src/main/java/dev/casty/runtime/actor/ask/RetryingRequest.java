@@ -11,6 +11,7 @@ import dev.casty.codec.CodecException;
 import dev.casty.journal.JournalException;
 import dev.casty.runtime.actor.delivery.RequestStatus;
 import dev.casty.runtime.actor.delivery.RequestTag;
+import dev.casty.runtime.actor.failure.DeclaredRefusal;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
@@ -112,7 +113,9 @@ public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Call
         } else if (status.kind() == RequestStatus.Kind.CONFLICT) {
             ask().fail(() -> new RequestConflictException(status.text()));
         } else {
-            ask().fail(() -> new NoReplyException(status.text()));
+            var refusal = status.refusal();
+            ask().fail(() ->
+                    new NoReplyException(status.text(), refusal == null ? null : DeclaredRefusal.unwrap(refusal)));
         }
     }
 

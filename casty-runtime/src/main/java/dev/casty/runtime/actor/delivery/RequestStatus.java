@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * The answer to an ask with a {@link RequestTag}, if it is not the handler's reply.
  *
  * @param text the reason of a refusal, or the message of the caller's exception
- * @param refusal the exception of a refused call if it is known, marked if it is a declared refusal
+ * @param refusal the exception of a refused call or a skipped number if it is known, marked if it is a declared refusal
  */
 public record RequestStatus(
         Kind kind, String text, @Nullable Throwable refusal) {

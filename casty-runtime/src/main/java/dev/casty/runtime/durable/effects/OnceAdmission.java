@@ -95,11 +95,17 @@ final class OnceAdmission {
     /** Answers a number below the mark of its source. */
     private void skip(RequestMessage request) {
         activation.count(Count.REQUESTS_REPEATED);
-        if (new SkippedNumbers(table, request.tag.name()).contains(request.tag.number())) {
-            receiver.replyWithNone(
-                    request,
-                    "this number never succeeded, and a later number of its source has been handled since;"
-                            + " send the request with once(id) if it is still needed");
+        var skipped = new SkippedNumbers(table, request.tag.name());
+        if (skipped.contains(request.tag.number())) {
+            var text = receiver.noReply(
+                            request.message(),
+                            "this number never succeeded, and a later number of its source has been handled since;"
+                                    + " send the request with once(id) if it is still needed")
+                    .text();
+            var cause = skipped.causeOf(request.tag.number())
+                    .map(each -> each.exception(activation.type().codecs(), activation.host.surroundings()))
+                    .orElse(null);
+            receiver.whenDurable(request.ask.replyEffect(new RequestStatus(RequestStatus.Kind.NO_REPLY, text, cause)));
         } else if (activation.type().messages().replyOf(receiver.numberOf(request.message())) == void.class) {
             receiver.whenDurable(request.ask.replyEffect(null));
         } else {
@@ -113,16 +119,20 @@ final class OnceAdmission {
         var skipped = new SkippedNumbers(table, request.tag.name());
         skipped.advance(mark == null ? -1 : mark.number(), request.tag.number());
         if (mark != null && mark.reply().state() == StoredReply.State.REFUSED) {
-            skipped.addFailure(mark.number());
+            skipped.addFailure(mark.number(), mark.reply());
         }
     }
 
     /** Records a number of a source whose handler has thrown. */
-    void failed(RequestMessage request) {
+    void failed(RequestMessage request, Throwable cause) {
         if (request.tag.kind() == RequestTag.Kind.SOURCE
                 && activation.isCurrent()
                 && activation.host.persistence().exists()) {
-            new SkippedNumbers(table, request.tag.name()).addFailure(request.tag.number());
+            var refusal = StoredReply.refused(
+                    cause,
+                    activation.type().codecs(),
+                    activation.host.persistence().state()::encode);
+            new SkippedNumbers(table, request.tag.name()).addFailure(request.tag.number(), refusal);
             activation.commit();
         }
     }

@@ -254,7 +254,7 @@ public final class RequestMessage extends EffectMessage {
     @Override
     public void failed(Throwable cause) {
         isHandling = false;
-        receiver.failed(this);
+        receiver.failed(this, cause);
         if (ask instanceof DeliveredMessage && !ask.isDone() && activation.isCurrent() && aborts(cause)) {
             // The refusal is committed, or another copy of the call could succeed after its sender was told otherwise.
             store(new Answer(null, cause));

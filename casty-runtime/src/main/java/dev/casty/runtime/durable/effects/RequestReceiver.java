@@ -300,10 +300,10 @@ final class RequestReceiver {
         }
     }
 
-    void failed(RequestMessage request) {
+    void failed(RequestMessage request, Throwable cause) {
         current = null;
         stashed.remove(request);
-        once.failed(request);
+        once.failed(request, cause);
     }
 
     void stashed(RequestMessage request) {

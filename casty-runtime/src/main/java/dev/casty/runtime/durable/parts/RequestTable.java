@@ -224,8 +224,10 @@ public final class RequestTable extends KeyedPart<RequestTable.Request> {
 
     /** Removes the replies to {@code once} requests, and the hashes of their messages. A snapshot must follow. */
     public void eraseReplies() {
-        for (var each : all()) {
-            if (each.prefix().equals(ID) || each.prefix().equals(SOURCE)) {
+        for (var each : List.copyOf(all())) {
+            if (each.key().startsWith(SkippedNumbers.CAUSES)) {
+                note(each.key(), null);
+            } else if (each.prefix().equals(ID) || each.prefix().equals(SOURCE)) {
                 note(
                         each.key(),
                         new Request(

@@ -8,6 +8,9 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 /**
  * Remembers which numbers below the mark of an ordered source have not succeeded, so that their repetition isn't reported
@@ -20,9 +23,18 @@ public final class SkippedNumbers {
 
     private static final int MAX_FAILURES = 100;
 
+    /** The newest causes are kept up to this size, and the last one in any case. */
+    private static final int MAX_CAUSE_BYTES = 16 << 10;
+
+    /** The prefix of the entries with exceptions, which an erasure removes. */
+    static final String CAUSES = RequestTable.SKIPPED + "causes:";
+
     private final RequestTable table;
     private final String gaps;
     private final String failures;
+    private final String causes;
+
+    private record Cause(long number, StoredReply refusal) {}
 
     /** Both ends are included. */
     private record Range(long first, long last) {
@@ -35,6 +47,7 @@ public final class SkippedNumbers {
         this.table = table;
         gaps = RequestTable.SKIPPED + "gaps:" + source;
         failures = RequestTable.SKIPPED + "failures:" + source;
+        causes = CAUSES + source;
     }
 
     public boolean contains(long number) {
@@ -45,16 +58,55 @@ public final class SkippedNumbers {
     public void advance(long from, long to) {
         remove(gaps, to);
         remove(failures, to);
+        var known = readCauses();
+        if (known.removeIf(each -> each.number() == to)) {
+            writeCauses(known);
+        }
         if (to > from + 1) {
             add(gaps, new Range(from + 1, to - 1), MAX_GAPS);
         }
     }
 
     /** Records a number whose handler has failed or refused it. */
-    public void addFailure(long number) {
+    public void addFailure(long number, StoredReply refusal) {
         if (!contains(failures, number)) {
             add(failures, new Range(number, number), MAX_FAILURES);
         }
+        var known = readCauses();
+        if (known.stream()
+                .noneMatch(each ->
+                        each.number() == number && each.refusal().reason().equals(refusal.reason()))) {
+            known.removeIf(each -> each.number() == number);
+            known.add(new Cause(number, refusal));
+            while (known.size() > MAX_FAILURES
+                    || known.size() > 1
+                            && known.stream()
+                                            .mapToInt(each -> each.refusal().bytes())
+                                            .sum()
+                                    > MAX_CAUSE_BYTES) {
+                known.removeFirst();
+            }
+            writeCauses(known);
+        }
+    }
+
+    /** Returns the exception of a number that has failed, if it is still stored. */
+    public Optional<StoredReply> causeOf(long number) {
+        return readCauses().stream()
+                .filter(each -> each.number() == number)
+                .map(Cause::refusal)
+                .findFirst();
+    }
+
+    private List<Cause> readCauses() {
+        return read(causes, in -> new Cause(in.unpackLong(), StoredReply.read(in)));
+    }
+
+    private void writeCauses(List<Cause> all) {
+        write(causes, all, (each, out) -> {
+            out.packLong(each.number());
+            each.refusal().write(out);
+        });
     }
 
     private boolean contains(String key, long number) {
@@ -75,31 +127,41 @@ public final class SkippedNumbers {
     }
 
     private List<Range> read(String key) {
-        var ranges = new ArrayList<Range>();
+        return read(key, in -> {
+            long first = in.unpackLong();
+            return new Range(first, first + in.unpackLong());
+        });
+    }
+
+    private void write(String key, List<Range> ranges) {
+        write(key, ranges, (each, out) -> {
+            out.packLong(each.first());
+            out.packLong(each.last() - each.first());
+        });
+    }
+
+    private <T> List<T> read(String key, Function<Unpacker, T> reader) {
+        var elements = new ArrayList<T>();
         var entry = table.get(key);
         if (entry != null) {
             var in = new Unpacker(Unpooled.wrappedBuffer(entry.reply().value().bytes()));
             while (in.hasRemaining()) {
-                long first = in.unpackLong();
-                ranges.add(new Range(first, first + in.unpackLong()));
+                elements.add(reader.apply(in));
             }
         }
-        return ranges;
+        return elements;
     }
 
-    private void write(String key, List<Range> ranges) {
-        if (ranges.isEmpty()) {
+    private <T> void write(String key, List<T> elements, BiConsumer<T, Packer> writer) {
+        if (elements.isEmpty()) {
             table.edit(key, null);
             return;
         }
         var out = new Packer(Unpooled.buffer());
-        for (var each : ranges) {
-            out.packLong(each.first());
-            out.packLong(each.last() - each.first());
-        }
+        elements.forEach(each -> writer.accept(each, out));
         var value = new StoredMessage("", "", ByteBufUtil.getBytes(out.buffer()));
         var content = new StoredReply(StoredReply.State.DONE, value, "");
         table.put(
-                new Request(key, 0, 0, WakeTime.NEVER, Fingerprint.ofType(""), content), 2 * RequestTable.MAX_SOURCES);
+                new Request(key, 0, 0, WakeTime.NEVER, Fingerprint.ofType(""), content), 3 * RequestTable.MAX_SOURCES);
     }
 }

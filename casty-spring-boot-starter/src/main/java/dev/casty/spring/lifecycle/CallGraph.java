@@ -1,0 +1,149 @@
+package dev.casty.spring.lifecycle;
+
+import dev.casty.ActorRef;
+import java.io.IOException;
+import java.lang.reflect.Modifier;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.asm.ClassReader;
+import org.springframework.asm.ClassVisitor;
+import org.springframework.asm.Handle;
+import org.springframework.asm.MethodVisitor;
+import org.springframework.asm.SpringAsmInfo;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Follows the calls of a bean's methods through their bytecode, to find out whether they may reach an actor. The answer
+ * is yes whenever the code can't be read, or may run code that this class can't see.
+ */
+final class CallGraph {
+    private static final int MAX_METHODS = 2_000;
+
+    /** Casty's API, and the library classes that run or await other code. */
+    private static final Pattern MAY_REACH_ACTORS = Pattern.compile(
+            "dev\\.casty\\.(\\w+|(cluster|postgres|query|stream|inspect)\\.\\w+|spring\\.TransactionalOutbox)"
+                    + "|java\\.lang\\.(Runnable|Thread.*|AutoCloseable|reflect\\..*|invoke\\..*)|java\\.io\\.Closeable"
+                    + "|java\\.util\\.(function\\..*|concurrent\\.(?!atomic|locks|Concurrent|CopyOnWrite|TimeUnit).*)"
+                    + "|org\\.springframework\\.(context|beans|scheduling|core\\.task|aop)\\..*");
+
+    private static final Pattern LIBRARY =
+            Pattern.compile("(javax?|jakarta|org\\.(springframework|slf4j|apache\\.commons\\.logging))\\..*");
+
+    /** All beans, because a call may be dispatched to any of them. */
+    private final List<Class<?>> beanClasses;
+
+    private record Call(Class<?> owner, String name) {}
+
+    private record Reference(String owner, String name) {}
+
+    CallGraph(List<Class<?>> beanClasses) {
+        this.beanClasses = beanClasses;
+    }
+
+    /** Returns whether any of a class's methods with these names may call an actor. */
+    boolean mayReachActors(Class<?> type, Collection<String> methods) {
+        var seen = new HashSet<Call>();
+        var next = new ArrayDeque<Call>();
+        methods.forEach(each -> next.add(new Call(type, each)));
+        try {
+            while (!next.isEmpty()) {
+                var call = next.remove();
+                if (seen.add(call) && (seen.size() > MAX_METHODS || !follow(call, next))) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (IOException | ClassNotFoundException | LinkageError | IllegalArgumentException unreadable) {
+            return true;
+        }
+    }
+
+    /** Adds the calls that a method makes, or returns false if it may reach an actor. */
+    private boolean follow(Call call, Collection<Call> next) throws IOException, ClassNotFoundException {
+        var owner = call.owner();
+        if (ActorRef.class.isAssignableFrom(owner)
+                || MAY_REACH_ACTORS.matcher(owner.getName()).matches()) {
+            return false;
+        } else if (owner.isArray() || LIBRARY.matcher(owner.getName()).matches()) {
+            return true;
+        }
+        var implementations = beanClasses.stream()
+                .filter(each -> each != owner && owner.isAssignableFrom(each))
+                .toList();
+        if (implementations.isEmpty() && isAbstract(call)) {
+            return false;
+        }
+        implementations.forEach(each -> next.add(new Call(each, call.name())));
+        for (var type : withSupertypes(owner)) {
+            for (var each : referencesOf(type, call.name())) {
+                next.add(new Call(
+                        ClassUtils.forName(each.owner().replace('/', '.'), type.getClassLoader()), each.name()));
+            }
+        }
+        return true;
+    }
+
+    private static boolean isAbstract(Call call) {
+        return (call.owner().isInterface() || Modifier.isAbstract(call.owner().getModifiers()))
+                && withSupertypes(call.owner()).stream()
+                        .flatMap(each -> List.of(each.getDeclaredMethods()).stream())
+                        .filter(each -> each.getName().equals(call.name()))
+                        .allMatch(each -> Modifier.isAbstract(each.getModifiers()));
+    }
+
+    private static List<Class<?>> withSupertypes(Class<?> type) {
+        var all = new ArrayList<Class<?>>();
+        for (Class<?> each = type; each != null; each = each.getSuperclass()) {
+            all.add(each);
+        }
+        all.addAll(ClassUtils.getAllInterfacesForClassAsSet(type));
+        all.removeIf(each -> LIBRARY.matcher(each.getName()).matches());
+        return all;
+    }
+
+    /** Returns the methods that a class's own methods with a name call or refer to, including their lambdas. */
+    private static Set<Reference> referencesOf(Class<?> type, String method) throws IOException {
+        var references = new HashSet<Reference>();
+        var collector = new MethodVisitor(SpringAsmInfo.ASM_VERSION) {
+            @Override
+            public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
+                references.add(new Reference(owner, name));
+            }
+
+            @Override
+            public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
+                for (var each : arguments) {
+                    if (each instanceof Handle target) {
+                        references.add(new Reference(target.getOwner(), target.getName()));
+                    }
+                }
+            }
+        };
+        try (var code = type.getResourceAsStream(ClassUtils.getClassFileName(type))) {
+            if (code == null) {
+                throw new IOException(type + " has no class file");
+            }
+            new ClassReader(code)
+                    .accept(
+                            new ClassVisitor(SpringAsmInfo.ASM_VERSION) {
+                                @Override
+                                public @Nullable MethodVisitor visitMethod(
+                                        int access,
+                                        String name,
+                                        String descriptor,
+                                        @Nullable String signature,
+                                        String @Nullable [] exceptions) {
+                                    return name.equals(method) ? collector : null;
+                                }
+                            },
+                            ClassReader.SKIP_DEBUG);
+        }
+        return references;
+    }
+}
