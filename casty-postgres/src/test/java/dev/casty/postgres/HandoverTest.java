@@ -100,6 +100,7 @@ class HandoverTest {
             sql.run("UPDATE $.casty_writer SET name = 'shop.Ticket' WHERE id BETWEEN -2147483647 AND -1073741824");
 
             assertThatThrownBy(this::start).hasMessageContainingAll("another application", "shop.Ticket");
+            assertThatThrownBy(() -> sql.journal().openShared()).hasMessageContaining("another application");
             credit(old, 1, 1);
         }
     }

@@ -3,10 +3,12 @@ package dev.casty.cluster.wakeup;
 import dev.casty.cluster.hosting.CoordinatedHosting;
 import dev.casty.cluster.ownership.ShardOwner;
 import dev.casty.cluster.shard.Shard;
+import dev.casty.cluster.shard.ShardPrimary;
 import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.transport.Loop;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps cluster singletons running even if they receive no messages. Each node that has access to a singleton's state
@@ -14,10 +16,17 @@ import java.util.function.Consumer;
  * The owner activates the singletons that are not running. Confined to the event loop.
  */
 public final class SingletonMonitor {
+    private static final int CHECKS_PER_EMPTY_SCAN = 5;
+
     private final Loop loop;
     private final CoordinatedHosting coordinated;
     private final BooleanSupplier closing;
     private final Consumer<Consumer<Shard>> findShards;
+
+    /** The primary whose last scan found no singleton, or null. */
+    private @Nullable ShardPrimary emptyPrimary;
+
+    private int checksWhileEmpty;
 
     /**
      * Creates a monitor that has not started.
@@ -50,12 +59,18 @@ public final class SingletonMonitor {
             return;
         }
         owners.find(shard, owner -> {
-            if (owner instanceof ShardOwner.Local(var here)) {
-                here.findKeys(keys -> keys.stream()
-                        .filter(SingletonMonitor::isTopLevel)
-                        .forEach(key -> coordinated.activate(here, key)));
+            if (owner instanceof ShardOwner.Local(var here) && !skipsScan(here)) {
+                here.findKeys(keys -> {
+                    emptyPrimary = keys.isEmpty() && shard.isShared() ? here : null;
+                    keys.stream().filter(SingletonMonitor::isTopLevel).forEach(key -> coordinated.activate(here, key));
+                });
             }
         });
+    }
+
+    /** Most applications have no singleton, and a scan of a shared journal is a query. A spawn starts one without a scan. */
+    private boolean skipsScan(ShardPrimary primary) {
+        return primary == emptyPrimary && ++checksWhileEmpty % CHECKS_PER_EMPTY_SCAN != 0;
     }
 
     private static boolean isTopLevel(String key) {

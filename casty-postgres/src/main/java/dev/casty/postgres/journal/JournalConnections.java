@@ -15,6 +15,7 @@ import dev.casty.postgres.database.SearchPath;
 import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.database.ViewTable;
 import dev.casty.postgres.journal.batch.KeyColumn;
+import dev.casty.postgres.journal.lease.Applications;
 import dev.casty.postgres.journal.lease.Generations;
 import dev.casty.postgres.journal.lease.Handover;
 import dev.casty.postgres.journal.lease.WriterLease;
@@ -48,6 +49,7 @@ final class JournalConnections implements AutoCloseable {
     private final OpenOptions options;
     private final Connector connector;
     private final boolean isShared;
+    private final List<String> classes;
     private final ReadModelTables readModels;
     private final UUID holder = WriterLease.newHolder();
     private final ViewRegistry registry;
@@ -66,8 +68,9 @@ final class JournalConnections implements AutoCloseable {
         this.database = database;
         this.options = options;
         this.isShared = isShared;
-        readModels = new ReadModelTables(
-                options.isTool() ? List.of() : TypeIndex.load().all().values(), database.tables());
+        var types = options.isTool() ? null : TypeIndex.load();
+        classes = types == null ? List.of() : types.applicationClasses();
+        readModels = new ReadModelTables(types == null ? List.of() : types.all().values(), database.tables());
         handover = options.handsOver() && !isShared ? new Handover(holder, options.lease(), options.heartbeat()) : null;
         registry = new ViewRegistry(holder, mayHavePeers(), options.lease());
         loggedClasses = new LoggedClasses(readModels);
@@ -166,6 +169,9 @@ final class JournalConnections implements AutoCloseable {
     }
 
     private WriterSession acquire(DatabaseConnection connection) throws SQLException {
+        if (mayHavePeers()) {
+            Applications.requireSame(connection, classes, options.lease());
+        }
         reconcileLog(connection);
         if (loggedClasses.register(connection) && mayHavePeers()) {
             LoggedClasses.awaitOtherNodes(connection, options.lease());
@@ -175,9 +181,9 @@ final class JournalConnections implements AutoCloseable {
             registry.register(connection, each);
         }
         var session = isShared
-                ? WriterLease.acquireShared(connection, holder, options.lease(), generations)
+                ? WriterLease.acquireShared(connection, holder, options.lease(), generations, classes)
                 : handover != null
-                        ? handover.join(connection, TypeIndex.load().applicationClasses())
+                        ? handover.join(connection, classes)
                         : WriterLease.acquireExclusive(connection, holder, options.lease());
         loggedClasses.refresh(connection, true);
         if (!options.isTool()) {

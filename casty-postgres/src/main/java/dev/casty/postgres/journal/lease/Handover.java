@@ -9,7 +9,6 @@ import dev.casty.runtime.storage.commit.Tenure;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -84,7 +83,7 @@ public final class Handover {
      *
      * @throws JournalException if the tables are in use by a process that doesn't take part
      */
-    public WriterSession join(DatabaseConnection connection, Collection<String> classes) throws SQLException {
+    public WriterSession join(DatabaseConnection connection, List<String> classes) throws SQLException {
         new CompetingWriters(connection, WriterLease.NODE_ROWS).awaitAbsence(lease.duration());
         new CompetingWriters(connection, Instances.OTHER_HOLDER).awaitAbsence(lease.duration());
         instances.join(connection, classes);

@@ -1,21 +1,19 @@
 package dev.casty.postgres.journal.lease;
 
-import dev.casty.journal.JournalException;
 import dev.casty.postgres.database.DatabaseConnection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * The rows of the writer table with which the processes of a {@link Handover} announce themselves. Their ids are above
  * those of cluster nodes, and {@code session} is 1 while a process asks for the lease. A process without the setting sees
- * them as competing writers. The row with the negated id lists the process's actor classes.
+ * them as competing writers.
  */
 final class Instances {
     static final long MIN_ID = 1L << 30;
+    static final long MAX_ID = 2 * MIN_ID;
 
     /** The condition for row 0 if its holder doesn't take part. */
     static final String OTHER_HOLDER =
@@ -24,12 +22,7 @@ final class Instances {
     /** A request is repeated several times within this period, so one of a paused process soon stops counting. */
     static final Duration REQUEST_VALIDITY = Duration.ofSeconds(1);
 
-    private static final String ADD =
-            "INSERT INTO {writer} (id, holder, name, seen_at) VALUES (?, ?, ?, now()), (?, NULL, ?, NULL)";
-
-    private static final String REMOVE_ORPHANS = """
-        DELETE FROM {writer} c WHERE id BETWEEN ? AND ? AND NOT EXISTS (SELECT FROM {writer} WHERE id = -c.id)
-        """;
+    private static final String ADD = "INSERT INTO {writer} (id, holder, name, seen_at) VALUES (?, ?, ?, now())";
 
     private static final String HEARTBEAT = """
         UPDATE {writer} SET session = ?, batch = batch + 1, seen_at = now(), backend = nullif(?, 0),
@@ -38,41 +31,24 @@ final class Instances {
         """;
 
     private static final String OTHERS = """
-        SELECT w.id, w.name, w.session = 1 AND w.seen_at > now() - ? * interval '1 ms', %s,
-            (SELECT name FROM {writer} WHERE id = -w.id)
+        SELECT w.id, w.name, w.session = 1 AND w.seen_at > now() - ? * interval '1 ms', %s
         FROM {writer} w
         WHERE w.id >= ? AND w.holder <> ? AND w.seen_at > now() - ? * interval '1 ms' ORDER BY w.id
         """.formatted(CompetingWriters.MAY_BE_CONNECTED);
 
-    private final long id = ThreadLocalRandom.current().nextLong(MIN_ID, 2 * MIN_ID);
+    private final long id = ThreadLocalRandom.current().nextLong(MIN_ID, MAX_ID);
     private final WriterLease lease;
 
     /** A process that has sent a heartbeat within the last lease. */
-    record Instance(long id, String name, boolean isAsking, boolean mayBeConnected, List<String> classes) {}
+    record Instance(long id, String name, boolean isAsking, boolean mayBeConnected) {}
 
     Instances(WriterLease lease) {
         this.lease = lease;
     }
 
-    /**
-     * Adds this process.
-     *
-     * @param classes the stable names of the application's actors
-     * @throws JournalException if a running process has none of them
-     */
-    void join(DatabaseConnection connection, Collection<String> classes) throws SQLException {
-        for (var other : others(connection)) {
-            if (other.mayBeConnected()
-                    && !classes.isEmpty()
-                    && !other.classes().isEmpty()
-                    && Collections.disjoint(classes, other.classes())) {
-                throw new JournalException("the journal " + connection.tables().describe() + " belongs to another"
-                        + " application: " + other.name() + " has the actors " + other.classes() + ", and this"
-                        + " process has " + classes + ". Give each application its own schema or prefix");
-            }
-        }
-        connection.update(REMOVE_ORPHANS, 1 - 2 * MIN_ID, -MIN_ID);
-        connection.update(ADD, id, lease.holder(), lease.name(), -id, String.join("\n", classes));
+    void join(DatabaseConnection connection, List<String> classes) throws SQLException {
+        connection.update(ADD, id, lease.holder(), lease.name());
+        Applications.record(connection, id, classes);
         heartbeat(connection, false);
     }
 
@@ -91,14 +67,7 @@ final class Instances {
     List<Instance> others(DatabaseConnection connection) throws SQLException {
         return connection.query(
                 OTHERS,
-                row -> new Instance(
-                        row.getLong(1),
-                        row.getString(2),
-                        row.getBoolean(3),
-                        row.getBoolean(4),
-                        row.getString(5) == null
-                                ? List.of()
-                                : row.getString(5).lines().toList()),
+                row -> new Instance(row.getLong(1), row.getString(2), row.getBoolean(3), row.getBoolean(4)),
                 REQUEST_VALIDITY.toMillis(),
                 MIN_ID,
                 lease.holder(),
@@ -106,6 +75,7 @@ final class Instances {
     }
 
     void leave(DatabaseConnection connection) throws SQLException {
-        connection.update("DELETE FROM {writer} WHERE id IN (?, ?)", id, -id);
+        connection.update("DELETE FROM {writer} WHERE id = ?", id);
+        Applications.remove(connection, id);
     }
 }

@@ -39,7 +39,7 @@ public final class WriterLease {
     private static final String WITHOUT_REQUESTS = "substr(holder::text, 20, 1) IN ('8', '9', 'a', 'b')";
 
     /** Node ids are random, because a sequence would repeat them after a restore or after logical replication. */
-    private static final long MIN_NODE_ID = 1 << 24;
+    static final long MIN_NODE_ID = 1 << 24;
 
     private static final long MAX_NODE_ID = Instances.MIN_ID;
 
@@ -161,7 +161,11 @@ public final class WriterLease {
 
     /** Acquires a lease for one node of a cluster. */
     public static WriterSession acquireShared(
-            DatabaseConnection connection, UUID holder, Duration duration, Generations generations)
+            DatabaseConnection connection,
+            UUID holder,
+            Duration duration,
+            Generations generations,
+            List<String> classes)
             throws SQLException {
         long id;
         do {
@@ -173,6 +177,7 @@ public final class WriterLease {
             throw new JournalException("another process has taken the new row " + id + " of the writer table");
         }
         lease.requireNoExclusiveWriter(connection);
+        Applications.record(connection, id, classes);
         return session;
     }
 
@@ -421,6 +426,9 @@ public final class WriterLease {
         boolean isOwn = connection.update(sql, id, holder) == 1;
         if (isOwn) {
             counter.delete(connection);
+        }
+        if (isShared()) {
+            Applications.remove(connection, id);
         }
         return isOwn;
     }
