@@ -8,12 +8,22 @@ import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.depth.Slow;
 import dev.casty.journal.JournalException;
+import dev.casty.saga.GetResult;
+import dev.casty.saga.GetStatus;
+import dev.casty.stream.Emitted;
+import dev.casty.stream.EventPosition;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Flow;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -74,6 +84,115 @@ class HandoverTest {
             Eventually.holds(() -> assertThat(sql.value("SELECT count(wake_at) FROM $.casty_actor"))
                     .isEqualTo("0"));
             assertThat(balance(next, 1)).isEqualTo(7);
+        }
+    }
+
+    @Test
+    @Slow
+    void callersAndReadersThatWaitInOneInstanceSeeWhatTheOtherDoes() throws InterruptedException {
+        try (var old = start();
+                var next = start()) {
+            ApprovalRef.of(next, 1).ask(new Approval.Request());
+            var result = ApprovalRef.of(next, 1).askAsync(new GetResult());
+            ApprovalRef.of(next, 1).ask(new GetStatus());
+            var funds = PurseRef.of(next, 1).askAsync(new Purse.AwaitFunds());
+            balance(next, 1);
+            var events = new LinkedBlockingQueue<Purse.Credit>();
+
+            PurseRef.of(next, 2).events(EventPosition.START).subscribe(collectingInto(events));
+            credit(next, 2, 1);
+            assertThat(events.poll(1, TimeUnit.MINUTES)).isEqualTo(new Purse.Credit(1));
+
+            ApprovalRef.of(old, 1).ask(new Approval.Approve());
+            credit(old, 1, 5);
+            credit(old, 2, 7);
+
+            assertThat(result.join()).isEqualTo("approved");
+            assertThat(funds.join()).isEqualTo(5);
+            assertThat(events.poll(1, TimeUnit.MINUTES)).isEqualTo(new Purse.Credit(7));
+        }
+    }
+
+    private static <T> Flow.Subscriber<Emitted<T>> collectingInto(Collection<T> events) {
+        return new Flow.Subscriber<>() {
+            @Override
+            public void onSubscribe(Flow.Subscription subscription) {
+                subscription.request(Long.MAX_VALUE);
+            }
+
+            @Override
+            public void onNext(Emitted<T> item) {
+                events.add(item.event());
+            }
+
+            @Override
+            public void onError(Throwable cause) {}
+
+            @Override
+            public void onComplete() {}
+        };
+    }
+
+    @Test
+    @Slow
+    void aSlowHandlerKeepsOnlyItsOwnActorFromTheOtherInstance() {
+        try (var old = start();
+                var next = start()) {
+            var hasBegun = new CompletableFuture<Boolean>();
+            var mayEnd = new CompletableFuture<Boolean>();
+            var slow = PurseRef.of(old, 1).askAsync(new Purse.Run(() -> {
+                hasBegun.complete(true);
+                mayEnd.join();
+            }));
+            hasBegun.join();
+
+            var same = PurseRef.of(next, 1).askAsync(new Purse.Run(() -> {}));
+            credit(next, 2, 1);
+            credit(next, 2, 1);
+            mayEnd.complete(true);
+
+            assertThat(slow.join()).isOne();
+            assertThat(same.join()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    @Slow
+    void aChildHandlesItsMessagesBeforeItsOutdatedParentRestarts() {
+        try (var old = start();
+                var next = start()) {
+            var mayEnd = new CompletableFuture<Boolean>();
+            var handled = new AtomicInteger();
+            PurseRef.of(next, 1).ask(new Purse.PassOn(mayEnd::join));
+            PurseRef.of(next, 1).ask(new Purse.PassOn(handled::incrementAndGet));
+            credit(old, 1, 5);
+
+            var balance = PurseRef.of(next, 1).askAsync(new Purse.Balance());
+            credit(next, 2, 1);
+            mayEnd.complete(true);
+
+            assertThat(balance.join()).isEqualTo(5);
+            assertThat(handled).hasValue(1);
+        }
+    }
+
+    @Test
+    @Slow
+    void anInstanceThatWasEvictedDuringAnOutageRejoins() {
+        sql.run("CREATE ROLE $ SUPERUSER LOGIN PASSWORD 'x'");
+        var url = sql.url().replaceFirst("user=[^&]*", "user=" + sql.schema()) + "&password=x";
+        try (var old = start();
+                var next = start(PostgresJournal.at(url).schema(sql.schema()).handover(true))) {
+            credit(next, 1, 1);
+            sql.run("ALTER ROLE $ NOLOGIN");
+            sql.run("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = '$'");
+            credit(old, 1, 10);
+
+            sql.run("ALTER ROLE $ LOGIN");
+
+            Eventually.holds(() -> assertThat(next.health().ready()).isTrue());
+            credit(next, 1, 100);
+            assertThat(balance(old, 1)).isEqualTo(111);
         }
     }
 

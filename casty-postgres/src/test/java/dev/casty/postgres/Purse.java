@@ -2,14 +2,18 @@ package dev.casty.postgres;
 
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
+import dev.casty.annotation.Emits;
 import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
+import dev.casty.annotation.Prefix;
 import java.time.Duration;
 
 /** Moves money in each way that involves a second turn: a delivery, a blocking ask and a reminder. */
+@SuppressWarnings("CASTY-0706") // never runs in a cluster
 @Actor
 @Durable
 @Keyed("purse")
+@Emits(Purse.Credit.class)
 final class Purse {
     record Credit(long cents) {}
 
@@ -19,9 +23,24 @@ final class Purse {
 
     record CreditLater(long cents) {}
 
+    record Run(Runnable task) {}
+
+    record AwaitFunds() {}
+
+    record PassOn(Runnable task) {}
+
     record Balance() {}
 
     record Reads() {}
+
+    @Actor
+    @Prefix("PurseClerk")
+    static final class Clerk {
+        @On
+        void run(Run order) {
+            order.task().run();
+        }
+    }
 
     long balance;
     transient int reads;
@@ -29,8 +48,29 @@ final class Purse {
     Purse(int number) {}
 
     @On
-    void credit(Credit credit) {
+    void credit(Credit credit, PurseContext ctx) {
         balance += credit.cents();
+        ctx.emit(credit);
+        ctx.unstashAll();
+    }
+
+    @On
+    long run(Run order) {
+        order.task().run();
+        return ++balance;
+    }
+
+    @On
+    long awaitFunds(AwaitFunds query, PurseContext ctx) {
+        if (balance == 0) {
+            ctx.stash();
+        }
+        return balance;
+    }
+
+    @On
+    void passOn(PassOn order, PurseContext ctx) {
+        ctx.actor("clerk", PurseClerkRef.spec()).send(new Run(order.task()));
     }
 
     @On

@@ -3,9 +3,10 @@ package dev.casty.cluster.wakeup;
 import dev.casty.cluster.hosting.CoordinatedHosting;
 import dev.casty.cluster.ownership.ShardOwner;
 import dev.casty.cluster.shard.Shard;
-import dev.casty.cluster.shard.ShardPrimary;
 import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.transport.Loop;
+import dev.casty.runtime.time.IdleBackoff;
+import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -16,17 +17,14 @@ import org.jspecify.annotations.Nullable;
  * The owner activates the singletons that are not running. Confined to the event loop.
  */
 public final class SingletonMonitor {
-    private static final int CHECKS_PER_EMPTY_SCAN = 5;
+    /** Most applications have no singleton, and looking for one in a shared journal is a query. */
+    private static final int QUIET_FACTOR = 5;
 
     private final Loop loop;
     private final CoordinatedHosting coordinated;
     private final BooleanSupplier closing;
     private final Consumer<Consumer<Shard>> findShards;
-
-    /** The primary whose last scan found no singleton, or null. */
-    private @Nullable ShardPrimary emptyPrimary;
-
-    private int checksWhileEmpty;
+    private @Nullable IdleBackoff quiet;
 
     /**
      * Creates a monitor that has not started.
@@ -42,9 +40,16 @@ public final class SingletonMonitor {
     }
     /** Starts the periodic check. */
     public void start(long periodNanos) {
+        var period = Duration.ofNanos(periodNanos);
+        var backoff = new IdleBackoff(period, period.multipliedBy(QUIET_FACTOR), loop::nanoTime);
+        quiet = backoff;
+        checkPeriodically(backoff);
+    }
+
+    private void checkPeriodically(IdleBackoff backoff) {
         if (!closing.getAsBoolean()) {
             checkAll();
-            loop.schedule(periodNanos, () -> start(periodNanos));
+            loop.schedule(backoff.pauseNanos(), () -> checkPeriodically(backoff));
         }
     }
 
@@ -54,23 +59,20 @@ public final class SingletonMonitor {
 
     /** Finds the shard's owner, and activates its singletons if that is this node. */
     public void check(Shard shard) {
+        if (quiet != null) {
+            quiet.reset();
+        }
         var owners = coordinated.owners();
         if (owners == null || owners.isHeld()) {
             return;
         }
         owners.find(shard, owner -> {
-            if (owner instanceof ShardOwner.Local(var here) && !skipsScan(here)) {
-                here.findKeys(keys -> {
-                    emptyPrimary = keys.isEmpty() && shard.isShared() ? here : null;
-                    keys.stream().filter(SingletonMonitor::isTopLevel).forEach(key -> coordinated.activate(here, key));
-                });
+            if (owner instanceof ShardOwner.Local(var here)) {
+                here.findKeys(keys -> keys.stream()
+                        .filter(SingletonMonitor::isTopLevel)
+                        .forEach(key -> coordinated.activate(here, key)));
             }
         });
-    }
-
-    /** Most applications have no singleton, and a scan of a shared journal is a query. A spawn starts one without a scan. */
-    private boolean skipsScan(ShardPrimary primary) {
-        return primary == emptyPrimary && ++checksWhileEmpty % CHECKS_PER_EMPTY_SCAN != 0;
     }
 
     private static boolean isTopLevel(String key) {

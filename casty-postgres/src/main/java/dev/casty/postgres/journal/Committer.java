@@ -237,7 +237,7 @@ final class Committer implements AutoCloseable {
             // Lost commits also make entries look misplaced, so the counter is checked before any is refused.
             throw leaseChanged();
         }
-        outcome.outOfSequence().forEach(EntryRun::refuseAsOutOfSequence);
+        outcome.outOfSequence().forEach(each -> each.refuseAsOutOfSequence(handover != null));
         outcome.superseded().forEach(EntryRun::refuseAsSuperseded);
         return runs.stream().filter(EntryRun::isAccepted).toList();
     }
@@ -341,6 +341,9 @@ final class Committer implements AutoCloseable {
 
     private void beginOutage(SQLException error, long startNanos) {
         isAvailable = false;
+        if (handover != null) {
+            handover.connectionLost();
+        }
         sessions.drop(error);
         if (outageSince == 0) {
             outageSince = startNanos;

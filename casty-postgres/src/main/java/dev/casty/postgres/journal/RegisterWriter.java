@@ -124,7 +124,9 @@ final class RegisterWriter implements AutoCloseable {
             var runs = EntryRun.of(ofCurrentGeneration(writes));
             var written = RegisterWrite.execute(connection, runs);
             connections.succeeded();
-            runs.stream().filter(each -> !written.contains(each.key())).forEach(EntryRun::refuseAsOutOfSequence);
+            runs.stream()
+                    .filter(each -> !written.contains(each.key()))
+                    .forEach(each -> each.refuseAsOutOfSequence(false));
         } catch (SQLException e) {
             var cause = failure(e);
             writes.forEach(each -> each.entry().refuse(cause));

@@ -73,6 +73,7 @@ public final class OutboxCensus {
     private long lastPosition = Long.MIN_VALUE;
     private int pageRows = MIN_PAGE_ROWS;
     private long dueNanos;
+    private long intervalNanos = INTERVAL_NANOS;
 
     OutboxCensus(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
@@ -111,6 +112,13 @@ public final class OutboxCensus {
         return Optional.ofNullable(result.failure());
     }
 
+    /** Spaces the following counts at least this far apart. A shorter time than before makes the next one due. */
+    void pace(long nanos) {
+        long next = Math.max(INTERVAL_NANOS, nanos);
+        dueNanos -= Math.max(0, intervalNanos - next);
+        intervalNanos = next;
+    }
+
     /** Reads the next page, if it is due. A failure makes the contents unknown, and may have broken the connection. */
     void advance(DatabaseConnection connection) {
         long start = nanoTime.getAsLong();
@@ -129,7 +137,7 @@ public final class OutboxCensus {
         long elapsed = nanoTime.getAsLong() - start;
         dueNanos = start
                 + elapsed
-                + Math.max(isFinished ? INTERVAL_NANOS : 0, Math.min(PAUSE_PER_PAGE * elapsed, MAX_PAUSE_NANOS));
+                + Math.max(isFinished ? intervalNanos : 0, Math.min(PAUSE_PER_PAGE * elapsed, MAX_PAUSE_NANOS));
         if (elapsed > 2 * PAGE_NANOS) {
             pageRows = Math.max(MIN_PAGE_ROWS, pageRows / 2);
         } else if (elapsed < PAGE_NANOS && !isFinished) {

@@ -27,7 +27,7 @@ public final class OutboxPoller implements AutoCloseable {
             .requiring("writer", Privilege.SELECT)
             .wanting("outbox", "an unreadable outbox message delays other receivers", Privilege.UPDATE);
 
-    /** Well below the time for which a count stays valid. */
+    /** Two of these pauses are well within the time for which a count stays valid. */
     private static final Duration MAX_IDLE_PAUSE = Duration.ofSeconds(5);
 
     private final ActorSystem system;
@@ -134,9 +134,12 @@ public final class OutboxPoller implements AutoCloseable {
         long pauseMillis = pacer.pauseMillis(outcome, System.nanoTime() - start);
         if (outcome == OutboxTransfer.Outcome.IDLE
                 && census.current().filter(each -> each.rows() == 0).isPresent()) {
-            return TimeUnit.NANOSECONDS.toMillis(idle.pauseNanos());
+            long idleNanos = idle.pauseNanos();
+            census.pace(idleNanos * 3 / 2); // after every second poll
+            return TimeUnit.NANOSECONDS.toMillis(idleNanos);
         }
         idle.reset();
+        census.pace(0);
         return pauseMillis;
     }
 

@@ -17,12 +17,12 @@ import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.runtime.actor.host.ForwardingAddress;
 import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.host.MarkedFeature;
-import dev.casty.runtime.actor.host.MessageWait;
 import dev.casty.runtime.actor.host.StateMergeRequest;
 import dev.casty.runtime.actor.host.Watchable;
 import dev.casty.runtime.actor.host.Watcher;
 import dev.casty.runtime.actor.mailbox.Envelope;
 import dev.casty.runtime.actor.mailbox.LinkedQueue;
+import dev.casty.runtime.actor.mailbox.Marks;
 import dev.casty.runtime.actor.mailbox.QueueNode;
 import dev.casty.runtime.actor.send.ReceivingCell;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
@@ -146,13 +146,18 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
     }
 
     @Override
+    void afterSharedTurn() {
+        environment().revalidation().afterTurn(this);
+    }
+
+    @Override
     void beforeSuspension() {
         LifecycleWaits.beforeSuspension(this);
     }
 
     @Override
     void handle(Object element) {
-        if (hasCold() && !Lifecycle.revalidate(this, element)) {
+        if (hasCold() && !Revalidation.admits(this, element)) {
             return;
         }
         if (instance == null) {
@@ -177,18 +182,12 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
 
     @Override
     void handleSystem(SystemMessage message) {
-        // A stop doesn't wait for the journal. If its hook changes an outdated state, the journal refuses that.
-        if (message instanceof SystemMessage.Run
-                || message instanceof SystemMessage.Remind
-                || message instanceof SystemMessage.ChildFailed) {
-            Lifecycle.revalidate(this, null);
-        }
         switch (message) {
             case SystemMessage.Settled settled -> Lifecycle.journalSettled(this);
             case SystemMessage.Run(var task) -> task.run();
             case SystemMessage.Stop stop -> Lifecycle.stop(this);
             case SystemMessage.ChildStopped(var child) -> Lifecycle.childStopped(this, child);
-            case SystemMessage.Remind due -> CellEffects.ifPresent(this, ActorEffects::wake);
+            case SystemMessage.Remind due -> CellEffects.remind(this);
             case SystemMessage.Retire(var forwarding) -> Lifecycle.retire(this, forwarding);
             case SystemMessage.LaunchAfter(var successor) -> Lifecycle.launchAfterStop(this, successor);
             case SystemMessage.Passivate idle -> Passivation.passivateIfIdle(this);
@@ -584,14 +583,6 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
         return plan().durable()
                 && (recovered instanceof SagaActor<?>
                         || !type().standsFor().codecs().refusals().isEmpty());
-    }
-
-    @Override
-    public boolean isAwaitedByDurableActor() {
-        return environment().dispatcher().running().stream()
-                .anyMatch(task -> task instanceof Cell other
-                        && other.persistence() != null
-                        && MessageWait.leadsTo(other.currentWait(), path()));
     }
 
     @Override

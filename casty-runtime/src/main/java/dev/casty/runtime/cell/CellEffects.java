@@ -61,6 +61,12 @@ final class CellEffects implements EffectHost {
         return effects;
     }
 
+    /** Runs the work that is due. */
+    static void remind(Cell cell) {
+        Revalidation.requestIfInDoubt(cell);
+        ifPresent(cell, ActorEffects::wake);
+    }
+
     static void ifPresent(Cell cell, Consumer<ActorEffects> action) {
         var cold = cell.coldIfAny();
         if (cold != null && cold.effects != null) {
@@ -346,6 +352,11 @@ final class CellEffects implements EffectHost {
     @Override
     public void runInTurn(Runnable task) {
         cell.runInTurn(task);
+    }
+
+    @Override
+    public void revalidateSoon() {
+        Revalidation.requestIfInDoubt(cell);
     }
 
     @Override

@@ -155,4 +155,6 @@ public interface Environment extends SenderSystem, SpawnRules.Resources {
     default Limits limits() {
         throw new UnsupportedOperationException("this environment does not support @Limit");
     }
+
+    Revalidation revalidation();
 }

@@ -13,6 +13,7 @@ import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.runtime.actor.host.CallResult;
 import dev.casty.runtime.actor.host.StateMergeRequest;
 import dev.casty.runtime.actor.mailbox.Envelope;
+import dev.casty.runtime.actor.mailbox.Marks;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.MessageCounterTable;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;

@@ -2,11 +2,11 @@ package dev.casty.runtime.cell;
 
 import dev.casty.SystemEvent;
 import dev.casty.journal.Entry;
-import dev.casty.journal.JournalException;
 import dev.casty.runtime.actor.behavior.BehaviorStack;
 import dev.casty.runtime.actor.host.ForwardingAddress;
 import dev.casty.runtime.actor.host.StateMergeRequest;
 import dev.casty.runtime.actor.jfr.JfrEvents;
+import dev.casty.runtime.actor.mailbox.Marks;
 import dev.casty.runtime.actor.timer.TimerMessage;
 import dev.casty.runtime.durable.EmptyStateType;
 import dev.casty.runtime.durable.Persistence;
@@ -134,37 +134,6 @@ final class Lifecycle {
             Supervisor.fail(cell, lost);
             cell.leaveHook();
         }
-    }
-
-    /**
-     * Waits until this process has the journal, and restarts a running actor that another process has changed meanwhile.
-     *
-     * @param element the element of the mailbox that is about to be handled, which a restart keeps first in line, or null
-     * @return whether the instance is current
-     */
-    static boolean revalidate(Cell cell, @Nullable Object element) {
-        var persistence = cell.persistence();
-        JournalException failure = null;
-        try {
-            if (persistence == null || !cell.isRunning() || persistence.revalidate()) {
-                return true;
-            }
-        } catch (JournalException e) {
-            failure = e;
-        }
-        if (element != null) {
-            cell.ensureStash().putBack(element);
-            cell.enterHook();
-        }
-        if (failure == null) {
-            Supervisor.of(cell).replaceOutdatedInstance();
-        } else {
-            Supervisor.fail(cell, failure);
-        }
-        if (element != null) {
-            cell.leaveHook();
-        }
-        return false;
     }
 
     // ---- running user code

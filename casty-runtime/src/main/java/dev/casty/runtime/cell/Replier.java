@@ -17,6 +17,7 @@ import dev.casty.runtime.actor.failure.DeclaredRefusal;
 import dev.casty.runtime.actor.failure.Refusals;
 import dev.casty.runtime.actor.host.AskFailure;
 import dev.casty.runtime.actor.host.CallResult;
+import dev.casty.runtime.actor.mailbox.Marks;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.durable.effects.RequestMessage;
 import dev.casty.spi.Handlers;

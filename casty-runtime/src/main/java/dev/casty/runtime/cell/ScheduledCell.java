@@ -109,6 +109,9 @@ abstract class ScheduledCell extends NamedCell implements Task {
 
     abstract void beforeSuspension();
 
+    /** Called after each turn if processes take turns at the journal. */
+    abstract void afterSharedTurn();
+
     abstract void completePassivation();
 
     /** Relaunches a passivated cell that the caller has woken. Returns false if the system's shutdown stopped it. */
@@ -369,8 +372,8 @@ abstract class ScheduledCell extends NamedCell implements Task {
 
     private void endTurn(boolean awaitsLookup) {
         var persistence = persistence();
-        if (persistence != null) {
-            persistence.endTurn();
+        if (persistence != null && persistence.endTurn()) {
+            afterSharedTurn();
         }
         if (state == CellState.RUNNING && !awaitsLookup || isStopped()) {
             if (needsAnotherTurn()) {

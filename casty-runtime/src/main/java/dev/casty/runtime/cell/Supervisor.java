@@ -9,10 +9,13 @@ import dev.casty.journal.JournalFullException;
 import dev.casty.journal.JournalUnavailableException;
 import dev.casty.runtime.actor.event.RepeatedFailure;
 import dev.casty.runtime.actor.host.StateLostException;
+import dev.casty.runtime.actor.mailbox.Marks;
 import dev.casty.runtime.actor.supervision.FailureHistory;
 import dev.casty.runtime.actor.supervision.SupervisionDecision;
 import dev.casty.runtime.durable.effects.RequestMessage;
+import dev.casty.runtime.storage.commit.SequenceConflictException;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 final class Supervisor {
     /** Paces the unlimited restarts while the journal is blocked, since the start hook itself may write. */
     static final long BLOCKED_JOURNAL_DELAY_NANOS = 100_000_000;
+
+    /** A child that hangs, or that waits for its parent, must not keep the parent from restarting. */
+    private static final long MAX_CHILD_DRAIN_NANOS = 10_000_000_000L;
 
     private final Cell cell;
     private final FailureHistory history = new FailureHistory();
@@ -151,11 +157,24 @@ final class Supervisor {
      */
     static void writeFailed(Cell cell, JournalException cause) {
         var reported = lastFailure(cell);
-        if (cell.isRunning()) {
+        if (isHarmlessConflict(cell, cause)) {
+            if (cell.isRunning()) {
+                Revalidation.replaceInstance(cell);
+            }
+        } else if (cell.isRunning()) {
             fail(cell, cause);
         } else if (!(cause instanceof StateLostException) && (reported == null || reported.cause() != cause)) {
             of(cell).report(new ActorFailure(cause, null, false), false);
         }
+    }
+
+    /** Whether only bookkeeping was refused, because another process has changed the actor. That process repeats it. */
+    private static boolean isHarmlessConflict(Cell cell, JournalException cause) {
+        var persistence = cell.persistence();
+        return cause instanceof SequenceConflictException
+                && persistence != null
+                && persistence.hasLostOnlyBookkeeping()
+                && (cell.isRunning() || !cell.type().hasStopHook());
     }
 
     // ---- the actor's own decision
@@ -186,7 +205,8 @@ final class Supervisor {
     }
 
     private static boolean isJournalBlocked(ActorFailure failure) {
-        return failure.cause() instanceof JournalFullException
+        return failure.cause() instanceof SequenceConflictException
+                || failure.cause() instanceof JournalFullException
                 || failure.cause() instanceof JournalUnavailableException;
     }
 
@@ -317,12 +337,31 @@ final class Supervisor {
         }
     }
 
-    /** Restarts an actor whose state another process has changed, whatever its policy is. */
+    /**
+     * Restarts an actor whose state another process has changed, whatever its policy is. Nothing has failed, so its
+     * children first handle the messages that they have.
+     */
     void replaceOutdatedInstance() {
-        CellEffects.close(cell, true);
-        cell.environment().effects().eventWatches().end(cell.path());
         var cause = new IllegalStateException("another instance of the application has changed the state");
-        beginRestart(new Restart(new ActorFailure(cause, null, false), 0, 0, false));
+        var next = new Restart(new ActorFailure(cause, null, false), 0, 0, false);
+        if (Children.list(cell).isEmpty()) {
+            beginRestart(next);
+            return;
+        }
+        cell.enter(CellState.RESTARTING);
+        restart = next;
+        var isBegun = new AtomicBoolean();
+        Runnable begin = () -> {
+            if (isBegun.compareAndSet(false, true)) {
+                cell.runInTurn(() -> {
+                    if (cell.is(CellState.RESTARTING) && restart == next) {
+                        beginRestart(next);
+                    }
+                });
+            }
+        };
+        cell.environment().scheduler().schedule(MAX_CHILD_DRAIN_NANOS, begin);
+        Drain.of(Children.list(cell), begin);
     }
 
     private void beginRestart(Restart next) {

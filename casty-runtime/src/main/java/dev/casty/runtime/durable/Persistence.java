@@ -99,7 +99,7 @@ public final class Persistence {
         effects = new DeferredEffects(key, journal, appender, request);
         lookups = requests == null ? null : new RequestLookups(requests, actor.storedPath(), appender);
         var turns = ReadModels.tenureOf(journal);
-        tenure = turns == null ? null : new TenureGuard(turns, actor, journal, dispatcher);
+        tenure = turns == null ? null : new TenureGuard(turns, key, journal, dispatcher);
         EffectHolder.enable();
     }
 
@@ -161,11 +161,11 @@ public final class Persistence {
             return true;
         }
         appender.await();
-        if (appender.failure() != null) {
-            return true; // nothing is released or written until the actor has restarted
-        }
         // Effects whose changes are durable belong to the state that is about to be checked.
-        effects.settle();
+        var failure = settle();
+        if (failure != null) {
+            throw failure;
+        }
         if (new StateRead(journal, key).await(appender).sequence() == appender.lastAppended()) {
             tenure.validated();
             return true;
@@ -174,11 +174,22 @@ public final class Persistence {
         return false;
     }
 
-    /** Called at the end of each turn. */
-    public void endTurn() {
+    /** Called at the end of each turn. Returns whether processes take turns at the journal. */
+    public boolean endTurn() {
         if (tenure != null) {
-            tenure.leave();
+            tenure.endTurn(appender.lastChange());
         }
+        return tenure != null;
+    }
+
+    /** Whether another process may have changed the state since it was last compared with the journal. */
+    public boolean isInDoubt() {
+        return tenure != null && tenure.isInDoubt();
+    }
+
+    /** Whether a refused write has lost only what this actor did outside of its handlers, with a state that was in doubt. */
+    public boolean hasLostOnlyBookkeeping() {
+        return tenure != null && tenure.isInDoubt() && tenure.areUnguardedAfter(appender.lastDurable());
     }
 
     /** Restores the state into a new instance, and returns its behavior stack, bottom first. */
@@ -314,7 +325,7 @@ public final class Persistence {
         // The stop hook after a failed handler sees that handler's changes, which must not be written.
         if (current != null && !rolledBack && state.hasDurableState()) {
             writer.write(current, instance, effects, avoidsCreation());
-            if (passivating && (tenure == null || !tenure.isInDoubt())) {
+            if (passivating && !isInDoubt()) {
                 writer.compact(current, instance);
             }
             if (stopping) {

@@ -45,11 +45,6 @@ public interface PersistentActor {
         return false;
     }
 
-    /** Whether a durable actor's handler is blocked, directly or through other actors, until this one has answered. */
-    default boolean isAwaitedByDurableActor() {
-        return false;
-    }
-
     /** Returns the simple class name of the message that is being handled, or an empty string. */
     String messageName();
 

@@ -11,19 +11,20 @@ import java.util.concurrent.TimeUnit;
  * current. Confined to the actor's thread.
  */
 final class TenureGuard {
-    /** How soon a waiting actor notices that another one has begun to wait for it. */
-    private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    /** How soon a waiting actor notices that the journal has stopped. */
+    private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Tenure tenure;
-    private final PersistentActor actor;
+    private final String path;
     private final OpenJournal journal;
     private final Dispatcher dispatcher;
     private long entered = Tenure.NONE;
     private long validIn = Tenure.NONE;
+    private long lastGuardedChange;
 
-    TenureGuard(Tenure tenure, PersistentActor actor, OpenJournal journal, Dispatcher dispatcher) {
+    TenureGuard(Tenure tenure, String path, OpenJournal journal, Dispatcher dispatcher) {
         this.tenure = tenure;
-        this.actor = actor;
+        this.path = path;
         this.journal = journal;
         this.dispatcher = dispatcher;
     }
@@ -53,9 +54,9 @@ final class TenureGuard {
      * @throws dev.casty.journal.JournalException if the journal has stopped, or the thread is interrupted
      */
     boolean enter() {
-        if (entered == Tenure.NONE || !tenure.isOpen(entered)) {
+        if (entered == Tenure.NONE || !tenure.isOpen(entered, path)) {
             leave();
-            entered = tenure.tryEnter(false);
+            entered = tenure.tryEnter(this, path);
         }
         if (entered == Tenure.NONE) {
             await();
@@ -65,32 +66,45 @@ final class TenureGuard {
 
     private void await() {
         var thread = Thread.currentThread();
-        tenure.beginWait(() -> dispatcher.unpark(thread));
+        Runnable wakeUp = () -> dispatcher.unpark(thread);
+        tenure.beginWait(wakeUp);
         try {
-            while ((entered = tenure.tryEnter(tenure.current() != Tenure.NONE && actor.isAwaitedByDurableActor()))
-                    == Tenure.NONE) {
+            while ((entered = tenure.tryEnter(this, path)) == Tenure.NONE) {
                 checkCanWait(thread);
                 dispatcher.park(CHECK_NANOS);
             }
         } finally {
-            tenure.endWait();
+            tenure.endWait(wakeUp);
         }
     }
 
     private void checkCanWait(Thread thread) {
-        var lost = journal.lost(actor.path());
+        var lost = journal.lost(path);
         if (lost != null) {
             throw lost;
         } else if (thread.isInterrupted()) {
             throw new JournalUnavailableException(
-                    actor.path() + " was interrupted while another instance had the journal", null);
+                    path + " was interrupted while another instance had the journal", null);
         }
     }
 
-    void leave() {
+    /** Ends a turn, given the number of the actor's last change. */
+    void endTurn(long lastChange) {
+        if (entered != Tenure.NONE) {
+            lastGuardedChange = lastChange;
+            leave();
+        }
+    }
+
+    /** Whether the entries after this number were all written without entering, as bookkeeping is. */
+    boolean areUnguardedAfter(long entry) {
+        return lastGuardedChange <= entry;
+    }
+
+    private void leave() {
         if (entered != Tenure.NONE) {
             entered = Tenure.NONE;
-            tenure.leave();
+            tenure.leave(this);
         }
     }
 }

@@ -17,6 +17,7 @@ import dev.casty.runtime.cell.ActorTree;
 import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.cell.Environment;
 import dev.casty.runtime.cell.LocalReceivers;
+import dev.casty.runtime.cell.Revalidation;
 import dev.casty.runtime.cell.TopLevelActors;
 import dev.casty.runtime.cell.budget.HeapShare;
 import dev.casty.runtime.cell.budget.MemoryBudget;
@@ -82,6 +83,7 @@ final class CellEnvironment implements Environment {
     private final Limits limits;
     private final MemoryBudget memoryBudget;
     private final @Nullable WakeUpPoller wakeUpPoller;
+    private final Revalidation revalidation = new Revalidation(this);
     private final AtomicLong lastNumber = new AtomicLong();
 
     /**
@@ -159,6 +161,11 @@ final class CellEnvironment implements Environment {
     @Override
     public MemoryBudget memoryBudget() {
         return memoryBudget;
+    }
+
+    @Override
+    public Revalidation revalidation() {
+        return revalidation;
     }
 
     SystemShutdown shutdown() {

@@ -146,7 +146,8 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
             poller.start();
             var tenure = ReadModels.tenureOf(journal);
             if (tenure != null) {
-                tenure.onChange(() -> poller.expect(Long.MIN_VALUE)); // the other process may have left work
+                // The other process may have left work that is due.
+                tenure.listen(() -> poller.expect(Long.MIN_VALUE), environment.revalidation()::sweepSoon);
             }
         }
         environment.startReadModels();

@@ -7,6 +7,7 @@ import dev.casty.journal.QueryableState;
 import dev.casty.journal.SharedJournal;
 import dev.casty.journal.SupersededException;
 import dev.casty.journal.WakeTime;
+import dev.casty.runtime.storage.commit.SequenceConflictException;
 import dev.casty.runtime.storage.readmodel.Attachments;
 import dev.casty.runtime.storage.request.RequestRow;
 import java.util.ArrayList;
@@ -290,10 +291,12 @@ public final class EntryRun {
         return Math.clamp(millis, 1, LATEST_MILLIS);
     }
 
-    public void refuseAsOutOfSequence() {
-        refuse(new JournalException("entry " + (expected + 1) + " of " + key
+    /** {@code isExpected} says whether processes take turns at the journal, so that this is no reason to give the actor up. */
+    public void refuseAsOutOfSequence(boolean isExpected) {
+        var text = "entry " + (expected + 1) + " of " + key
                 + " does not follow the last one that the database has: an earlier entry was refused, or another"
-                + " process writes this key"));
+                + " process writes this key";
+        refuse(isExpected ? new SequenceConflictException(text) : new JournalException(text));
     }
 
     public void refuseAsSuperseded() {

@@ -30,8 +30,9 @@ final class CompetingWriters {
             WHERE a.pid = w.backend AND coalesce(a.backend_start = w.backend_start, true))
         """;
 
-    private static final String OBSERVE = "SELECT w.id, w.name, w.session, w.batch, w.seen_at::text, "
-            + MAY_BE_CONNECTED + " FROM {writer} w WHERE w.holder IS NOT NULL AND ";
+    private static final String OBSERVE =
+            "SELECT w.id, split_part(w.name, chr(10), 1), w.session, w.batch, w.seen_at::text, " + MAY_BE_CONNECTED
+                    + " FROM {writer} w WHERE w.holder IS NOT NULL AND ";
 
     private static final String EVICT = """
         UPDATE {writer} SET holder = NULL, session = session + 1 WHERE id = ? AND session = ? AND batch = ?

@@ -11,9 +11,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,8 +40,10 @@ public final class Handover {
     /** Gives the actors that have asked for the lease time to use it. */
     private static final long MIN_TENURE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** A handler that runs for longer fails if the next holder changes its actor meanwhile. */
-    private static final long MAX_DRAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** A turn that takes longer is announced to the next holder, which then leaves that actor alone. */
+    private static final long MAX_TURN_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private static final long MAX_WRITE_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final Duration MAX_QUIET_OVERLAP = Duration.ofMinutes(10);
 
@@ -53,7 +58,16 @@ public final class Handover {
     private long phaseSince = System.nanoTime();
     private long lastHeartbeat = System.nanoTime();
     private boolean isAsking;
+
+    /** Whether another process has written since the last tenure. */
+    private boolean mustRevalidate;
+
+    private Set<Integer> busy = Set.of();
+    /** The actors that were busy at the last yield. They begin no turn while another instance asks, so that it gets its share. */
+    private Set<Integer> resting = Set.of();
+
     private long heir;
+    private long batchesAtEviction;
     private volatile @Nullable Instant overlapSince;
 
     private enum Phase {
@@ -97,15 +111,35 @@ public final class Handover {
             leave(connection);
             throw e;
         }
-        return lease.sessionOn(connection);
+        return lease.sessionOn(connection, 0);
     }
 
     /** Like {@link WriterLease#renew}, whether or not this process has the lease. */
     public WriterSession renew(DatabaseConnection connection) throws SQLException {
-        var session = phase == Phase.WAITING ? lease.sessionOn(connection) : lease.renew(connection);
-        instances.heartbeat(connection, isAsking);
+        if (phase != Phase.WAITING) {
+            lease.batchesIfEvicted(connection, instances).ifPresent(batches -> {
+                batchesAtEviction = batches;
+                tenure.end();
+                enter(Phase.WAITING);
+            });
+        }
+        instances.heartbeat(connection, isAsking, busy);
         holderWatch.reset();
+        if (phase == Phase.WAITING) {
+            return lease.sessionOn(connection, batchesAtEviction);
+        }
+        var session = lease.renew(connection);
+        enter(Phase.HOLDING);
+        observeOthers(connection);
+        beginTenure();
         return session;
+    }
+
+    /** Keeps actors from answering from memory, because another instance may evict this one before it has reconnected. */
+    public void connectionLost() {
+        if (overlapSince != null) {
+            tenure.end();
+        }
     }
 
     /** Returns the time until {@link #tick} is due. */
@@ -140,6 +174,10 @@ public final class Handover {
      * @return false if the lease has changed unexpectedly
      */
     public boolean tick(DatabaseConnection connection, boolean hasWork, BooleanSupplier isWritten) throws SQLException {
+        if (phase == Phase.WAITING && !busy.isEmpty() && tenure.busy().isEmpty() && isWritten.getAsBoolean()) {
+            instances.heartbeat(connection, isAsking, Set.of());
+            busy = Set.of();
+        }
         if (!heartbeatIfDue(connection, phase == Phase.WAITING && (hasWork || tenure.isWanted()))) {
             return false;
         }
@@ -161,7 +199,7 @@ public final class Handover {
         if (phase != Phase.WAITING && !lease.heartbeat(connection)) {
             return false;
         }
-        instances.heartbeat(connection, asks);
+        instances.heartbeat(connection, asks, busy);
         isAsking = asks;
         lastHeartbeat = System.nanoTime();
         return true;
@@ -174,17 +212,25 @@ public final class Handover {
             return;
         }
         long before = lease.confirmedBatches();
-        if (lease.takeIfOffered(connection, own -> instances.heartbeat(own, false))) {
+        if (lease.takeIfOffered(connection, instances)) {
             isAsking = false;
+            resting = busy;
+            busy = Set.of();
             holderWatch.reset();
             boolean othersHaveWritten = lease.confirmedBatches() != before;
             if (othersHaveWritten) {
                 onInherited.run();
             }
+            mustRevalidate |= othersHaveWritten;
             enter(Phase.HOLDING);
-            tenure.begin(othersHaveWritten);
             observeOthers(connection);
+            beginTenure();
         }
+    }
+
+    private void beginTenure() {
+        tenure.begin(mustRevalidate);
+        mustRevalidate = false;
     }
 
     private void beginYieldIfAsked(DatabaseConnection connection) throws SQLException {
@@ -200,6 +246,11 @@ public final class Handover {
 
     private List<Instance> observeOthers(DatabaseConnection connection) throws SQLException {
         var others = instances.others(connection);
+        if (others.stream().noneMatch(Instance::isAsking) && System.nanoTime() - phaseSince >= MIN_TENURE_NANOS) {
+            resting = Set.of();
+        }
+        var busyElsewhere = others.stream().filter(Instance::mayBeConnected).flatMap(each -> each.busy().stream());
+        tenure.exclude(Stream.concat(resting.stream(), busyElsewhere).collect(Collectors.toSet()));
         if (others.isEmpty() && overlapSince != null) {
             LOG.info(
                     "This process is the only instance on the journal {} again",
@@ -217,7 +268,14 @@ public final class Handover {
 
     /** The tenure ends first, because the lease may move although the statement seems to fail. */
     private void yieldIfDrained(DatabaseConnection connection, BooleanSupplier isWritten) throws SQLException {
-        if (!tenure.hasTurns() && isWritten.getAsBoolean() || System.nanoTime() - phaseSince > MAX_DRAIN_NANOS) {
+        long waitedNanos = System.nanoTime() - phaseSince;
+        var running = tenure.busy(); // first, because a turn that ends leaves entries to write
+        if ((running.isEmpty() || waitedNanos > MAX_TURN_WAIT_NANOS)
+                && (isWritten.getAsBoolean() || waitedNanos > MAX_WRITE_WAIT_NANOS)) {
+            if (!running.isEmpty()) {
+                busy = running;
+                instances.heartbeat(connection, false, busy);
+            }
             tenure.end();
             enter(Phase.WAITING);
             lease.offerTo(connection, heir);

@@ -1,14 +1,18 @@
 package dev.casty.postgres.journal.lease;
 
 import dev.casty.postgres.database.DatabaseConnection;
+import dev.casty.runtime.storage.commit.Tenure;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
 
 /**
  * The rows of the writer table with which the processes of a {@link Handover} announce themselves. Their ids are above
- * those of cluster nodes, and {@code session} is 1 while a process asks for the lease. A process without the setting sees
+ * those of cluster nodes, and {@code session} is 1 while a process asks for the lease. Further lines of {@code name} list its {@linkplain Tenure#busy busy} actors. A process without the setting sees
  * them as competing writers.
  */
 final class Instances {
@@ -25,9 +29,14 @@ final class Instances {
     private static final String ADD = "INSERT INTO {writer} (id, holder, name, seen_at) VALUES (?, ?, ?, now())";
 
     private static final String HEARTBEAT = """
-        UPDATE {writer} SET session = ?, batch = batch + 1, seen_at = now(), backend = nullif(?, 0),
+        UPDATE {writer} SET name = ?, session = ?, batch = batch + 1, seen_at = now(), backend = nullif(?, 0),
             backend_start = (SELECT backend_start FROM pg_stat_get_activity(pg_backend_pid()))
         WHERE id = ? AND holder = ?
+        """;
+
+    /** Uses the rows of {@link Applications}, in which 0 means that no other process has taken the lease. */
+    private static final String RECORD_TAKEOVER = """
+        UPDATE {writer} SET batch = CASE WHEN id = ? THEN 0 ELSE ? END WHERE id BETWEEN ? AND ? AND (id = ? OR batch = 0)
         """;
 
     private static final String OTHERS = """
@@ -40,7 +49,7 @@ final class Instances {
     private final WriterLease lease;
 
     /** A process that has sent a heartbeat within the last lease. */
-    record Instance(long id, String name, boolean isAsking, boolean mayBeConnected) {}
+    record Instance(long id, String name, boolean isAsking, boolean mayBeConnected, Set<Integer> busy) {}
 
     Instances(WriterLease lease) {
         this.lease = lease;
@@ -49,16 +58,19 @@ final class Instances {
     void join(DatabaseConnection connection, List<String> classes) throws SQLException {
         connection.update(ADD, id, lease.holder(), lease.name());
         Applications.record(connection, id, classes);
-        heartbeat(connection, false);
+        heartbeat(connection, false, Set.of());
     }
 
     /**
-     * Shows that this process is alive, and whether it asks for the lease.
+     * Shows that this process is alive, whether it asks for the lease, and which of its actors are still in a turn.
      *
      * @throws LeaseLostException if its row is gone
      */
-    void heartbeat(DatabaseConnection connection, boolean isAsking) throws SQLException {
-        if (connection.update(HEARTBEAT, isAsking ? 1 : 0, connection.backend().pid(), id, lease.holder()) == 0) {
+    void heartbeat(DatabaseConnection connection, boolean isAsking, Set<Integer> busy) throws SQLException {
+        var name = busy.stream().map(each -> "\n" + each).collect(Collectors.joining("", lease.name(), ""));
+        if (connection.update(
+                        HEARTBEAT, name, isAsking ? 1 : 0, connection.backend().pid(), id, lease.holder())
+                == 0) {
             throw new LeaseLostException("the journal " + connection.tables().describe() + " no longer lists this"
                     + " process, because it was restored or another process has taken over. Restart this process");
         }
@@ -67,11 +79,33 @@ final class Instances {
     List<Instance> others(DatabaseConnection connection) throws SQLException {
         return connection.query(
                 OTHERS,
-                row -> new Instance(row.getLong(1), row.getString(2), row.getBoolean(3), row.getBoolean(4)),
+                row -> new Instance(
+                        row.getLong(1),
+                        row.getString(2).lines().findFirst().orElse(""),
+                        row.getBoolean(3),
+                        row.getBoolean(4),
+                        row.getString(2).lines().skip(1).map(Integer::valueOf).collect(Collectors.toSet())),
                 REQUEST_VALIDITY.toMillis(),
                 MIN_ID,
                 lease.holder(),
                 lease.duration().toMillis());
+    }
+
+    /**
+     * Called by the process that takes the lease. A holder that was evicted may have a batch in doubt, and the counter
+     * will soon include those of others, so each instance gets the value that it had when its own last tenure was over.
+     */
+    void recordTakeover(DatabaseConnection connection, long batches) throws SQLException {
+        connection.update(RECORD_TAKEOVER, -id, batches + 1, 1 - MAX_ID, -MIN_ID, -id);
+    }
+
+    /** Returns the batch counter at the first takeover since this process last took the lease, if there was one. */
+    OptionalLong batchesAtTakeover(DatabaseConnection connection) throws SQLException {
+        return connection
+                .query("SELECT batch - 1 FROM {writer} WHERE id = ? AND batch > 0", row -> row.getLong(1), -id)
+                .stream()
+                .mapToLong(Long::longValue)
+                .findFirst();
     }
 
     void leave(DatabaseConnection connection) throws SQLException {

@@ -1,7 +1,6 @@
 package dev.casty.postgres.journal.lease;
 
 import dev.casty.journal.JournalException;
-import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.database.TableFormat;
@@ -12,6 +11,8 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +66,7 @@ public final class WriterLease {
     /** The share lock makes a process that is leaving wait, so that it finds the offer and frees the lease. */
     private static final String OFFER = """
         UPDATE {writer} l SET (holder, name, session, seen_at, backend, backend_start) =
-            (heir.holder, heir.name, l.session + 1, now(), heir.backend, heir.backend_start)
+            (heir.holder, split_part(heir.name, chr(10), 1), l.session + 1, now(), heir.backend, heir.backend_start)
         FROM (SELECT * FROM {writer} WHERE id = ? AND holder IS NOT NULL FOR SHARE) heir
         WHERE l.id = 0 AND l.holder = ? AND l.session = ?
         """;
@@ -251,9 +252,28 @@ public final class WriterLease {
         return new WriterLease(EXCLUSIVE, holder, duration, null);
     }
 
-    /** Returns a session that can write whenever this process has the lease. */
-    WriterSession sessionOn(DatabaseConnection connection) {
-        return new WriterSession(connection, this, confirmedBatches, 0);
+    /** Returns a session that can write whenever this process has the lease, given the batches that are known to be its own. */
+    WriterSession sessionOn(DatabaseConnection connection, long batches) {
+        return new WriterSession(connection, this, Math.max(batches, confirmedBatches), 0);
+    }
+
+    /**
+     * Returns the batch counter at the end of this process's tenure, if another process has evicted it.
+     *
+     * @throws LeaseLostException if commits of this process were lost
+     */
+    OptionalLong batchesIfEvicted(DatabaseConnection connection, Instances instances) throws SQLException {
+        return connection.inTransaction(() -> {
+            var row = lock(connection);
+            if (row == null || row.isOwn() || row.session() <= session) {
+                return OptionalLong.empty();
+            }
+            long batches = instances.batchesAtTakeover(connection).orElse(counter.read(connection));
+            if (batches < confirmedBatches) {
+                throw lostCommits(connection, batches);
+            }
+            return OptionalLong.of(batches);
+        });
     }
 
     /** Returns whether the lease is free or was offered to this process. */
@@ -265,22 +285,23 @@ public final class WriterLease {
     /**
      * Takes the lease if it {@link #isOffered}, and continues the batch counter of its last holder.
      *
-     * @param check runs within the transaction
+     *
      * @throws LeaseLostException if commits of this process were lost, or a cluster has started meanwhile
      */
-    boolean takeIfOffered(DatabaseConnection connection, Connector.Step check) throws SQLException {
+    boolean takeIfOffered(DatabaseConnection connection, Instances instances) throws SQLException {
         var renewal = connection.<Optional<Renewal>>inTransaction(() -> {
             var row = lock(connection);
             if (row == null || !row.isFree() && !row.isOwn()) {
                 return Optional.empty();
             }
-            check.run(connection);
+            instances.heartbeat(connection, false, Set.of());
             long batches = counter.read(connection);
             if (Math.max(0, batches) < confirmedBatches) {
                 throw lostCommits(connection, batches);
             } else if (batches == BatchCounter.MISSING) {
                 counter.reset(connection, 0);
             }
+            instances.recordTakeover(connection, Math.max(0, batches));
             return Optional.of(new Renewal(take(connection, row.session()), Math.max(0, batches), 0, false));
         });
         if (renewal.isEmpty()) {

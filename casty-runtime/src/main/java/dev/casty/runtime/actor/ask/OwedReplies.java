@@ -2,6 +2,7 @@ package dev.casty.runtime.actor.ask;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Tracks the asks that an actor will answer after their handlers have returned. Thread-safe. */
 public final class OwedReplies {
@@ -28,6 +29,14 @@ public final class OwedReplies {
     public synchronized boolean hasRemoteCaller() {
         purge();
         return unanswered.stream().anyMatch(ReceivedAsk.class::isInstance);
+    }
+
+    /** Removes and returns the unanswered asks that match. */
+    public synchronized List<Ask> take(Predicate<Ask> filter) {
+        purge();
+        var taken = unanswered.stream().filter(filter).toList();
+        unanswered.removeIf(filter);
+        return taken;
     }
 
     private void purge() {

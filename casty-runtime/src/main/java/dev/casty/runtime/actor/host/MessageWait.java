@@ -1,7 +1,6 @@
 package dev.casty.runtime.actor.host;
 
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The wait of an actor whose thread is blocked until another actor takes or answers a message. Every deadlock contains
@@ -21,18 +20,6 @@ public interface MessageWait extends WaitEdge {
     default List<WaitEdge> blockers() {
         var blocker = receiver().currentWait();
         return blocker == null ? List.of() : List.of(blocker);
-    }
-
-    /** Whether a wait is for the actor at a path, directly or through a few others. The limit ends a cycle. */
-    static boolean leadsTo(@Nullable WaitEdge first, String path) {
-        var wait = first;
-        for (int i = 0; i < 16 && wait instanceof MessageWait message; i++) {
-            if (message.receiver().path().equals(path)) {
-                return true;
-            }
-            wait = message.receiver().currentWait();
-        }
-        return false;
     }
 
     /** Returns the description of a deadlock, given that of its cycle. */

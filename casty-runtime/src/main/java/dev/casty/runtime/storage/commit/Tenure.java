@@ -1,27 +1,31 @@
 package dev.casty.runtime.storage.commit;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Tells durable actors whether their process may use a journal that several processes take turns at, as the old and the
  * new instance do during a deployment. Thread-safe.
  *
  * <p>A tenure is a period in which no other process has written. An actor {@linkplain #tryEnter enters} it before it runs
- * any code, and compares its state with the journal if the number has changed. The journal lets the running turns end
- * before it yields, so that their changes don't conflict with those of the next process. Safety doesn't depend on that
- * wait: the journal refuses an entry whose actor another process has changed.
+ * any code, and compares its state with the journal if the number has changed. A turn may outlast the tenure, in which
+ * case the other processes keep their copies of that actor out until it has ended. Safety doesn't depend on that: the
+ * journal refuses an entry whose actor another process has changed.
+ *
+ * <p>Actors are identified by a hash of their path. A collision only makes an actor wait.
  */
 public final class Tenure {
     /** Stands for the time in which another process may write. */
     public static final long NONE = 0;
 
-    private final AtomicInteger turns = new AtomicInteger();
-    private final AtomicInteger waiters = new AtomicInteger();
+    private final Map<Object, Integer> turns = new ConcurrentHashMap<>();
+    private final Set<Runnable> waiters = ConcurrentHashMap.newKeySet();
+    private volatile Set<Integer> excluded = Set.of();
     private volatile long current = NONE;
     private volatile boolean isYielding;
-    private volatile CompletableFuture<Boolean> next = new CompletableFuture<>();
-    private volatile Runnable listener = () -> {};
+    private volatile Runnable onChange = () -> {};
+    private volatile Runnable onEnd = () -> {};
     private long last = NONE;
 
     // ---- for actors
@@ -32,47 +36,52 @@ public final class Tenure {
     }
 
     /** Whether an actor that has entered this tenure may begin another message. */
-    public boolean isOpen(long number) {
-        return !isYielding && current == number;
+    public boolean isOpen(long number, String path) {
+        return !isYielding && current == number && !excluded.contains(path.hashCode());
     }
 
-    /**
-     * Returns the current number, in which case {@link #leave} must follow, or {@link #NONE}.
-     *
-     * @param isAwaited whether a turn that has entered waits for the caller, which may then enter until the journal yields
-     */
-    public long tryEnter(boolean isAwaited) {
-        turns.incrementAndGet(); // first, so that either the journal sees this turn or the turn sees the flag
-        long number = isYielding && !isAwaited ? NONE : current;
-        if (number == NONE) {
-            leave();
+    /** Returns the current number, in which case {@link #leave} must follow with the same key, or {@link #NONE}. */
+    public long tryEnter(Object key, String path) {
+        turns.put(key, path.hashCode()); // first, so that either the journal sees this turn or the turn sees the flag
+        long number = isYielding ? NONE : current;
+        if (number == NONE || excluded.contains(path.hashCode())) {
+            leave(key);
+            return NONE;
         }
         return number;
     }
 
-    public void leave() {
-        turns.decrementAndGet();
+    public void leave(Object key) {
+        turns.remove(key);
     }
 
-    /** Asks for the journal until {@link #endWait}. The callback runs when this process next gets it. */
-    public void beginWait(Runnable whenHeld) {
-        waiters.incrementAndGet();
-        var unused = next.thenRun(whenHeld);
+    /** Asks for the journal until {@link #endWait}. The callback runs whenever another attempt to enter may succeed. */
+    public void beginWait(Runnable wakeUp) {
+        waiters.add(wakeUp);
     }
 
-    public void endWait() {
-        waiters.decrementAndGet();
+    public void endWait(Runnable wakeUp) {
+        waiters.remove(wakeUp);
     }
 
-    /** Sets the task that runs when a tenure with a new number begins. It must not block. */
-    public void onChange(Runnable task) {
-        listener = task;
+    /** Sets the tasks that run when a tenure with a new number begins, and when any ends. They must not block. */
+    public void listen(Runnable whenChanged, Runnable whenEnded) {
+        onChange = whenChanged;
+        onEnd = whenEnded;
     }
 
     // ---- for the journal, on one thread at a time
 
     public boolean isWanted() {
-        return waiters.get() > 0;
+        return !waiters.isEmpty();
+    }
+
+    /** Sets the actors that must not begin a message, such as those whose turn in another process has yet to end. */
+    public void exclude(Set<Integer> actors) {
+        if (!actors.equals(excluded)) {
+            excluded = actors;
+            waiters.forEach(Runnable::run);
+        }
     }
 
     /** Begins a tenure, or resumes the last one if no other process has written since. */
@@ -81,11 +90,9 @@ public final class Tenure {
         last += isNew ? 1 : 0;
         current = last;
         isYielding = false;
-        var waiting = next;
-        next = new CompletableFuture<>();
-        waiting.complete(true);
+        waiters.forEach(Runnable::run);
         if (isNew) {
-            listener.run();
+            onChange.run();
         }
     }
 
@@ -94,12 +101,16 @@ public final class Tenure {
         isYielding = true;
     }
 
-    public boolean hasTurns() {
-        return turns.get() > 0;
+    /** Returns the actors that are in a turn. */
+    public Set<Integer> busy() {
+        return Set.copyOf(turns.values());
     }
 
     /** Must be called before another process can write. */
     public void end() {
-        current = NONE;
+        if (current != NONE) {
+            current = NONE;
+            onEnd.run();
+        }
     }
 }

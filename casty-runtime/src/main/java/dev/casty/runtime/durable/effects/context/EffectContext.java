@@ -146,6 +146,7 @@ public final class EffectContext {
         }
         host.runInTurn(() -> {
             if (isCurrent()) {
+                host.revalidateSoon();
                 task.run();
             }
         });

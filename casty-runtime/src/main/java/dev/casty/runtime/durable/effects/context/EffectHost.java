@@ -107,4 +107,7 @@ public interface EffectHost {
 
     /** Returns the message, wrapped in an {@code ObservedMessage} if there are message listeners. */
     Object observe(MessageInfo.Kind kind, Object message);
+
+    /** Has the state compared with the journal before long, if another process may have changed it. */
+    void revalidateSoon();
 }

@@ -88,6 +88,11 @@ public final class EventWatches implements ActorEndpoint {
         return isWatched;
     }
 
+    /** Tells all waiting readers to read again, because another process may have added events. */
+    public void endAll() {
+        List.copyOf(watches.keySet()).forEach(this::remove);
+    }
+
     private synchronized void remove(String path) {
         var watch = watches.remove(path);
         if (watch != null) {
@@ -148,7 +153,7 @@ public final class EventWatches implements ActorEndpoint {
 
     synchronized void close() {
         isClosed = true;
-        List.copyOf(watches.keySet()).forEach(this::remove);
+        endAll();
         if (sweep != null) {
             sweep.cancel();
         }

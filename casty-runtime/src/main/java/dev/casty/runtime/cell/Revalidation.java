@@ -1,0 +1,115 @@
+package dev.casty.runtime.cell;
+
+import dev.casty.journal.JournalException;
+import dev.casty.runtime.actor.host.Barrier;
+import dev.casty.saga.GetResult;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Keeps the durable actors of one system current while it takes turns at the journal with another process.
+ *
+ * <p>An actor compares its state with the journal before it handles a message. Callers and readers that already wait for
+ * it send none, so a sweep sends a barrier on their behalf after each tenure. The sweep is thread-safe, and the static
+ * methods run on the actor's thread.
+ */
+public final class Revalidation {
+    /** Leaves the other process time to do what the callers wait for. */
+    private static final long SWEEP_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    private final Environment environment;
+    private final Set<Cell> awaited = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean isSweepScheduled = new AtomicBoolean();
+
+    public Revalidation(Environment environment) {
+        this.environment = environment;
+    }
+
+    /**
+     * Waits until this process has the journal, and returns whether the actor may handle an element of its mailbox. If not,
+     * it restarts, and the element stays first in line.
+     */
+    static boolean admits(Cell cell, Object element) {
+        var persistence = cell.persistence();
+        JournalException failure = null;
+        try {
+            if (persistence == null || persistence.revalidate()) {
+                return true;
+            }
+        } catch (JournalException e) {
+            failure = e;
+        }
+        cell.ensureStash().putBack(element);
+        cell.enterHook();
+        try {
+            if (failure == null) {
+                replaceInstance(cell);
+            } else {
+                Supervisor.writeFailed(cell, failure);
+            }
+        } finally {
+            cell.leaveHook();
+        }
+        return false;
+    }
+
+    /** Restarts a running actor whose state another process has changed. */
+    static void replaceInstance(Cell cell) {
+        CellEffects.close(cell, true);
+        cell.environment().effects().eventWatches().end(cell.path());
+        var owed = cell.cold().owedReplies;
+        if (owed != null) {
+            // The other process can't answer these, and unlike an application's messages they are known to change
+            // nothing.
+            owed.take(each -> each.message() instanceof GetResult).forEach(cell::enqueue);
+        }
+        Supervisor.of(cell).replaceOutdatedInstance();
+    }
+
+    static void requestIfInDoubt(Cell cell) {
+        var persistence = cell.persistence();
+        if (persistence != null && persistence.isInDoubt() && cell.isRunning() && !cell.hasMessages()) {
+            request(cell);
+        }
+    }
+
+    private static void request(Cell cell) {
+        cell.enqueue(new Barrier(() -> {}));
+    }
+
+    /** Notes whether anything waits for an actor. */
+    void afterTurn(Cell cell) {
+        var cold = cell.cold();
+        boolean isAwaited = cell.isRunning()
+                && (cold.hasOutstandingCalls()
+                        || cold.stash != null && !cold.stash.isEmpty()
+                        || cold.effects != null && !cold.effects.isIdle());
+        if (!isAwaited) {
+            awaited.remove(cell);
+            return;
+        }
+        awaited.add(cell);
+        if (cold.persistence != null && cold.persistence.isInDoubt()) {
+            sweepSoon(); // the turn has outlasted its tenure, and may have missed that sweep
+        }
+    }
+
+    /** Called when a tenure has ended. */
+    public void sweepSoon() {
+        if (isSweepScheduled.compareAndSet(false, true)) {
+            environment.scheduler().schedule(SWEEP_DELAY_NANOS, this::sweep);
+        }
+    }
+
+    private void sweep() {
+        isSweepScheduled.set(false);
+        environment.effects().eventWatches().endAll();
+        for (var each : awaited) {
+            if (awaited.remove(each)) {
+                each.runInTurn(() -> requestIfInDoubt(each));
+            }
+        }
+    }
+}

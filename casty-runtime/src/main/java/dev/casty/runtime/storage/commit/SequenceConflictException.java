@@ -1,0 +1,12 @@
+package dev.casty.runtime.storage.commit;
+
+import dev.casty.journal.JournalException;
+
+/** Refuses an entry that doesn't follow the last stored one, in a journal that processes take turns at. Nothing was written. */
+public final class SequenceConflictException extends JournalException {
+    private static final long serialVersionUID = 1;
+
+    public SequenceConflictException(String message) {
+        super(message);
+    }
+}
