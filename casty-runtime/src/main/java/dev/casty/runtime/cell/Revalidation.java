@@ -3,6 +3,7 @@ package dev.casty.runtime.cell;
 import dev.casty.journal.JournalException;
 import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.saga.GetResult;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -106,7 +107,7 @@ public final class Revalidation {
     private void sweep() {
         isSweepScheduled.set(false);
         environment.effects().eventWatches().endAll();
-        for (var each : awaited) {
+        for (var each : List.copyOf(awaited)) {
             if (awaited.remove(each)) {
                 each.runInTurn(() -> requestIfInDoubt(each));
             }
