@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Flow;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -193,6 +194,26 @@ class HandoverTest {
             Eventually.holds(() -> assertThat(next.health().ready()).isTrue());
             credit(next, 1, 100);
             assertThat(balance(old, 1)).isEqualTo(111);
+        }
+    }
+
+    @Test
+    @Slow
+    void aStopHookNeverGetsOutdatedFields() {
+        var exported = new CopyOnWriteArrayList<Long>();
+        var old = start();
+        try (var next = start()) {
+            for (int i = 1; i <= 3; i++) {
+                credit(old, i, i);
+                PurseRef.of(old, i).ask(new Purse.ObserveStop(exported::add));
+            }
+            credit(next, 1, 10);
+            credit(next, 2, 10);
+
+            assertThat(balance(old, 1)).isEqualTo(11);
+            old.close();
+
+            assertThat(exported).containsExactly(3L);
         }
     }
 

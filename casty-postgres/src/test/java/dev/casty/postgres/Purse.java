@@ -5,8 +5,10 @@ import dev.casty.annotation.Durable;
 import dev.casty.annotation.Emits;
 import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
+import dev.casty.annotation.OnStop;
 import dev.casty.annotation.Prefix;
 import java.time.Duration;
+import java.util.function.LongConsumer;
 
 /** Moves money in each way that involves a second turn: a delivery, a blocking ask and a reminder. */
 @SuppressWarnings("CASTY-0706") // never runs in a cluster
@@ -29,6 +31,8 @@ final class Purse {
 
     record PassOn(Runnable task) {}
 
+    record ObserveStop(LongConsumer observer) {}
+
     record Balance() {}
 
     record Reads() {}
@@ -44,6 +48,7 @@ final class Purse {
 
     long balance;
     transient int reads;
+    transient LongConsumer onStop = any -> {};
 
     Purse(int number) {}
 
@@ -88,6 +93,16 @@ final class Purse {
     @On
     void creditLater(CreditLater order, PurseContext ctx) {
         ctx.remind("credit", Duration.ofSeconds(1), new Credit(order.cents()));
+    }
+
+    @OnStop
+    void stop() {
+        onStop.accept(balance);
+    }
+
+    @On
+    void observeStop(ObserveStop order) {
+        onStop = order.observer();
     }
 
     @On

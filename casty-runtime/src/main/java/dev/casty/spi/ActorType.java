@@ -7,6 +7,7 @@ import dev.casty.Result;
 import dev.casty.Supervision;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Unpacker;
+import dev.casty.runtime.actor.failure.OutdatedInstanceException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -261,10 +262,15 @@ public abstract class ActorType<A, R extends ActorRef> {
         }
     }
 
-    /** Calls the {@code @PreRestart} hook, or the {@code @OnStop} hook if there is none. */
+    /**
+     * Calls the {@code @PreRestart} hook, or the {@code @OnStop} hook if there is none. The latter never gets outdated
+     * fields, because it might pay out or export what another process already has.
+     */
     public void preRestart(A actor, Throwable cause, @Nullable Object message, GeneratedContext<?> context)
             throws Throwable {
-        stop(actor, context);
+        if (!(cause instanceof OutdatedInstanceException)) {
+            stop(actor, context);
+        }
     }
 
     /** Calls the {@code @PostRestart} hook, or the {@code @OnStart} hook if there is none. */

@@ -47,7 +47,7 @@ final class NodeHealth {
         if (localHealth.live()) {
             var journalProblem = node.journalProblem().map(each -> new Reason(each, startTime, true));
             var lease = lease();
-            Stream.of(journalProblem, membership(), startup(), lease, missingMajority())
+            Stream.of(journalProblem, exclusion(), membership(), startup(), lease, missingMajority())
                     .flatMap(Optional::stream)
                     .forEach(reasons::add);
             if (lease.isEmpty()) {
@@ -59,6 +59,17 @@ final class NodeHealth {
         reasons.addAll(missingClasses());
         handover().ifPresent(reasons::add);
         return new Health(reasons);
+    }
+
+    private Optional<Reason> exclusion() {
+        var owners = node.wiring().sharding().owners();
+        return owners != null && owners.needsRestart()
+                ? Optional.of(new Reason(
+                        "this node never reached the nodes that were running, so it doesn't take over now that they"
+                                + " are gone. Restart it if it should start the cluster",
+                        startTime,
+                        true))
+                : Optional.empty();
     }
 
     private List<Reason> missingClasses() {

@@ -1,6 +1,8 @@
 package dev.casty.cluster.ownership;
 
+import dev.casty.cluster.transport.Loop;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Keeps a node that reaches none of the running members from taking their shards. Access to a shared journal is all that
@@ -8,15 +10,27 @@ import java.util.Optional;
  * Runs on the loop.
  */
 final class OwnershipAdmission {
+    private static final int LEASES_UNTIL_STRAY = 3;
+
     private final long self;
     private final StoreNetwork network;
+    private final Loop loop;
+    private final long strayAfterNanos;
     private final RunningPeers peers;
     private final boolean sharesJournal;
     private boolean isAdmitted;
+    private OptionalLong keptOutSince = OptionalLong.empty();
 
-    OwnershipAdmission(long self, StoreNetwork network, RunningPeers peers, boolean sharesJournal) {
-        this.self = self;
-        this.network = network;
+    /** A stray doesn't start the cluster alone, or it would lock the real nodes out when all of them restart. */
+    private boolean isStray;
+
+    private volatile boolean needsRestart;
+
+    OwnershipAdmission(OwnershipContext context, RunningPeers peers, boolean sharesJournal) {
+        self = context.self();
+        network = context.network();
+        loop = context.loop();
+        strayAfterNanos = LEASES_UNTIL_STRAY * context.settings().leaseNanos();
         this.peers = peers;
         this.sharesJournal = sharesJournal;
         isAdmitted = !sharesJournal;
@@ -27,10 +41,23 @@ final class OwnershipAdmission {
      * none of them is running. The answer never changes back to false.
      */
     boolean admits(StorageRoster roster) {
-        isAdmitted = isAdmitted
-                || roster.stores().stream().anyMatch(each -> each == self || network.isLive(each))
-                || roster.stores().stream().noneMatch(peers::mayBeRunning);
+        if (isAdmitted || roster.stores().stream().anyMatch(each -> each == self || network.isLive(each))) {
+            isAdmitted = true;
+        } else if (roster.stores().stream().anyMatch(peers::isRunning)) {
+            keptOutSince = keptOutSince.isPresent() ? keptOutSince : OptionalLong.of(loop.nanoTime());
+            isStray |= loop.nanoTime() - keptOutSince.getAsLong() > strayAfterNanos;
+        } else if (roster.stores().stream().noneMatch(peers::mayBeRunning)) {
+            isAdmitted = !isStray || !network.liveStores().isEmpty();
+            needsRestart = !isAdmitted;
+            return isAdmitted;
+        }
+        needsRestart = false;
         return isAdmitted;
+    }
+
+    /** Whether this node is a stray, and the nodes that it couldn't reach are gone. Thread-safe. */
+    boolean needsRestart() {
+        return needsRestart;
     }
 
     /** Returns why this node must not take a shard from its recorded owner, which is 0 if there is none. */

@@ -39,6 +39,7 @@ public final class OwnershipService {
     private final Rebalancer rebalancer;
     private final ShardDrain drain;
     private final UnreachableOwners unreachable;
+    private final OwnershipAdmission admission;
 
     /** Whether this node is leaving, and therefore takes no shards. */
     private boolean leaving;
@@ -55,7 +56,7 @@ public final class OwnershipService {
         roster = owned.roster();
         monitor = new LeaseMonitor(context.registers(), loop, settings.leaseNanos());
         var peers = new RunningPeers();
-        var admission = new OwnershipAdmission(context.self(), network, peers, protocol.sharesJournal());
+        admission = new OwnershipAdmission(context, peers, protocol.sharesJournal());
         roster.admitIf(admission::admits);
         resolver = new ShardOwnerResolver(protocol, monitor, admission);
         rebalancer = new Rebalancer(protocol);
@@ -163,6 +164,11 @@ public final class OwnershipService {
     public List<ServiceGap> serviceGaps() {
         return Stream.concat(unreachable.gap().stream(), owned.unavailable().gap().stream())
                 .toList();
+    }
+
+    /** See {@link OwnershipAdmission#needsRestart}. */
+    public boolean needsRestart() {
+        return admission.needsRestart();
     }
 
     /** Returns whether this node knows which of the nodes on the roster it can reach. */

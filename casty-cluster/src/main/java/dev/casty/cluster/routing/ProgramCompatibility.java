@@ -46,9 +46,9 @@ public final class ProgramCompatibility {
         }
     }
 
-    /** Returns the stable names of the application's actor classes. */
-    public List<String> classes() {
-        return classes;
+    /** See {@link TypeIndex#identifyingClasses}. */
+    public List<String> identifyingClasses() {
+        return types.identifyingClasses();
     }
 
     /** Returns the classes that a peer lacks, among those whose actors this node may ask it to run. */

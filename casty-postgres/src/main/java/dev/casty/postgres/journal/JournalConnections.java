@@ -69,7 +69,7 @@ final class JournalConnections implements AutoCloseable {
         this.options = options;
         this.isShared = isShared;
         var types = options.isTool() ? null : TypeIndex.load();
-        classes = types == null ? List.of() : types.applicationClasses();
+        classes = types == null ? List.of() : types.identifyingClasses();
         readModels = new ReadModelTables(types == null ? List.of() : types.all().values(), database.tables());
         handover = options.handsOver() && !isShared ? new Handover(holder, options.lease(), options.heartbeat()) : null;
         registry = new ViewRegistry(holder, mayHavePeers(), options.lease());

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
+import org.postgresql.jdbc.PgConnection;
 
 /** Casty's statements within one transaction of a projection, on a connection that the application may own. */
 final class ProjectionSession {
@@ -108,9 +109,14 @@ final class ProjectionSession {
     private String begin(@Nullable PGConnection driver) throws SQLException {
         boolean isReadOnly = driver instanceof Connection jdbc && jdbc.isReadOnly();
         try (var statement = connection.createStatement()) {
-            boolean hasRows = statement.execute(
-                    "SET TRANSACTION ISOLATION LEVEL " + (isParallel ? "REPEATABLE READ" : "READ COMMITTED")
-                            + (isReadOnly ? ", READ WRITE;" : ";") + BEGIN);
+            var mode = "SET TRANSACTION ISOLATION LEVEL " + (isParallel ? "REPEATABLE READ" : "READ COMMITTED")
+                    + (isReadOnly ? ", READ WRITE;" : ";");
+            // With prepareThreshold=-1 the driver describes a whole script first, which takes a snapshot.
+            boolean describesFirst = driver instanceof PgConnection own && own.getForceBinary();
+            if (describesFirst) {
+                statement.execute(mode);
+            }
+            boolean hasRows = statement.execute(describesFirst ? BEGIN : mode + BEGIN);
             while (!hasRows && statement.getUpdateCount() >= 0) {
                 hasRows = statement.getMoreResults();
             }

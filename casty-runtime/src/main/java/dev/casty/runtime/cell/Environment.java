@@ -156,5 +156,8 @@ public interface Environment extends SenderSystem, SpawnRules.Resources {
         throw new UnsupportedOperationException("this environment does not support @Limit");
     }
 
-    Revalidation revalidation();
+    /** Needed only if processes take turns at the journal. */
+    default Revalidation revalidation() {
+        throw new IllegalStateException("this system has its journal to itself");
+    }
 }

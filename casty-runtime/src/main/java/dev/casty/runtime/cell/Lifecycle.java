@@ -275,8 +275,8 @@ final class Lifecycle {
 
     /** Runs {@code OnStop} for a stop or a passivation. The actor has no children at this point. */
     static void stopInstance(Cell cell) {
-        var instance = cell.instanceIfAny();
         try {
+            var instance = Revalidation.mayRunStopHook(cell) ? cell.instanceIfAny() : null;
             boolean hadEffects = cell.hasCold() && cell.cold().effects != null;
             if (hadEffects) {
                 var cold = cell.cold();

@@ -1,5 +1,6 @@
 package dev.casty.runtime.cell;
 
+import dev.casty.SystemEvent;
 import dev.casty.journal.JournalException;
 import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.saga.GetResult;
@@ -67,6 +68,23 @@ public final class Revalidation {
             owed.take(each -> each.message() instanceof GetResult).forEach(cell::enqueue);
         }
         Supervisor.of(cell).replaceOutdatedInstance();
+    }
+
+    /** Returns false if the fields are outdated. The hook then runs in the process that has changed them, when the actor stops there. */
+    static boolean mayRunStopHook(Cell cell) {
+        var persistence = cell.persistence();
+        if (persistence == null
+                || !persistence.takesTurns()
+                || cell.instanceIfAny() == null
+                || !cell.type().hasStopHook()) {
+            return true;
+        }
+        try {
+            return persistence.revalidate();
+        } catch (JournalException e) {
+            cell.publish(new SystemEvent.HookFailed(cell.path(), "@OnStop", e));
+            return false;
+        }
     }
 
     static void requestIfInDoubt(Cell cell) {

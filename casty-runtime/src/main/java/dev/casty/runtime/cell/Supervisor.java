@@ -8,6 +8,7 @@ import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalFullException;
 import dev.casty.journal.JournalUnavailableException;
 import dev.casty.runtime.actor.event.RepeatedFailure;
+import dev.casty.runtime.actor.failure.OutdatedInstanceException;
 import dev.casty.runtime.actor.host.StateLostException;
 import dev.casty.runtime.actor.mailbox.Marks;
 import dev.casty.runtime.actor.supervision.FailureHistory;
@@ -173,8 +174,7 @@ final class Supervisor {
         var persistence = cell.persistence();
         return cause instanceof SequenceConflictException
                 && persistence != null
-                && persistence.hasLostOnlyBookkeeping()
-                && (cell.isRunning() || !cell.type().hasStopHook());
+                && persistence.hasLostOnlyBookkeeping();
     }
 
     // ---- the actor's own decision
@@ -342,7 +342,7 @@ final class Supervisor {
      * children first handle the messages that they have.
      */
     void replaceOutdatedInstance() {
-        var cause = new IllegalStateException("another instance of the application has changed the state");
+        var cause = new OutdatedInstanceException();
         var next = new Restart(new ActorFailure(cause, null, false), 0, 0, false);
         if (Children.list(cell).isEmpty()) {
             beginRestart(next);

@@ -174,12 +174,16 @@ public final class Persistence {
         return false;
     }
 
-    /** Called at the end of each turn. Returns whether processes take turns at the journal. */
-    public boolean endTurn() {
+    /** Whether processes take turns at the journal. */
+    public boolean takesTurns() {
+        return tenure != null;
+    }
+
+    /** Called at the end of each turn. */
+    public void endTurn() {
         if (tenure != null) {
             tenure.endTurn(appender.lastChange());
         }
-        return tenure != null;
     }
 
     /** Whether another process may have changed the state since it was last compared with the journal. */

@@ -144,6 +144,9 @@ public class TurnsModelTest {
         void beforeSuspension() {}
 
         @Override
+        void afterSharedTurn() {}
+
+        @Override
         void completePassivation() {}
 
         @Override

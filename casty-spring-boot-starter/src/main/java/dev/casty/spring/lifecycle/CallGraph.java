@@ -10,11 +10,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.asm.ClassReader;
 import org.springframework.asm.ClassVisitor;
 import org.springframework.asm.Handle;
 import org.springframework.asm.MethodVisitor;
+import org.springframework.asm.Opcodes;
 import org.springframework.asm.SpringAsmInfo;
 import org.springframework.util.ClassUtils;
 
@@ -24,6 +26,11 @@ import org.springframework.util.ClassUtils;
  */
 final class CallGraph {
     private static final int MAX_METHODS = 2_000;
+    private static final int NOT_OVERRIDABLE = Modifier.FINAL | Modifier.PRIVATE | Modifier.STATIC;
+    private static final String CONSTRUCTOR = "<init>";
+
+    /** Takes the place of a method's name if a value of that class is read from a field. */
+    private static final String FIELD_VALUE = "<field>";
 
     /** Casty's API, and the library classes that run or await other code. */
     private static final Pattern MAY_REACH_ACTORS = Pattern.compile(
@@ -70,13 +77,23 @@ final class CallGraph {
         if (ActorRef.class.isAssignableFrom(owner)
                 || MAY_REACH_ACTORS.matcher(owner.getName()).matches()) {
             return false;
+        } else if (call.name().equals(FIELD_VALUE)) {
+            return !isCallback(owner)
+                    || beanClasses.stream().anyMatch(owner::isAssignableFrom)
+                            && !LIBRARY.matcher(owner.getName()).matches();
         } else if (owner.isArray() || LIBRARY.matcher(owner.getName()).matches()) {
             return true;
+        }
+        if (call.name().equals(CONSTRUCTOR)) {
+            // A library may call any method of the new object, as it does for a callback.
+            withSupertypes(owner)
+                    .forEach(type -> Stream.of(type.getDeclaredMethods())
+                            .forEach(each -> next.add(new Call(type, each.getName()))));
         }
         var implementations = beanClasses.stream()
                 .filter(each -> each != owner && owner.isAssignableFrom(each))
                 .toList();
-        if (implementations.isEmpty() && isAbstract(call)) {
+        if (implementations.isEmpty() && !beanClasses.contains(owner) && isOverridable(call)) {
             return false;
         }
         implementations.forEach(each -> next.add(new Call(each, call.name())));
@@ -89,12 +106,22 @@ final class CallGraph {
         return true;
     }
 
-    private static boolean isAbstract(Call call) {
-        return (call.owner().isInterface() || Modifier.isAbstract(call.owner().getModifiers()))
+    private static boolean isOverridable(Call call) {
+        return !Modifier.isFinal(call.owner().getModifiers())
+                && !call.owner().isAnonymousClass()
                 && withSupertypes(call.owner()).stream()
-                        .flatMap(each -> List.of(each.getDeclaredMethods()).stream())
-                        .filter(each -> each.getName().equals(call.name()))
-                        .allMatch(each -> Modifier.isAbstract(each.getModifiers()));
+                        .flatMap(each -> Stream.of(each.getDeclaredMethods()))
+                        .anyMatch(each ->
+                                each.getName().equals(call.name()) && (each.getModifiers() & NOT_OVERRIDABLE) == 0);
+    }
+
+    /** Whether a library could be given this value to call it. */
+    private static boolean isCallback(Class<?> type) {
+        return type.isInterface()
+                && Stream.of(type.getMethods())
+                                .filter(each -> Modifier.isAbstract(each.getModifiers()))
+                                .count()
+                        == 1;
     }
 
     private static List<Class<?>> withSupertypes(Class<?> type) {
@@ -114,6 +141,13 @@ final class CallGraph {
             @Override
             public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
                 references.add(new Reference(owner, name));
+            }
+
+            @Override
+            public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
+                if (descriptor.startsWith("L") && (opcode == Opcodes.GETFIELD || opcode == Opcodes.GETSTATIC)) {
+                    references.add(new Reference(descriptor.substring(1, descriptor.length() - 1), FIELD_VALUE));
+                }
             }
 
             @Override

@@ -168,6 +168,18 @@ class OnceTest {
     }
 
     @Test
+    void theFailureOfAnActorsFirstNumberIsTheCauseOfItsReplay() {
+        faults.failures = 1;
+        assertThatThrownBy(() -> wallet().once("orders", 0).ask(new Wallet.Flaky(1)))
+                .hasRootCauseMessage("flaky");
+        wallet().once("orders", 1).ask(new Wallet.Credit(1));
+
+        assertThatThrownBy(() -> wallet().once("orders", 0).ask(new Wallet.Flaky(1)))
+                .isInstanceOf(NoReplyException.class)
+                .hasRootCauseMessage("flaky");
+    }
+
+    @Test
     void aLowerNumberThatNeverSucceededIsNotReportedAsASuccess() {
         var wallet = wallet();
         wallet.once("orders", 1).ask(new Wallet.Credit(1));

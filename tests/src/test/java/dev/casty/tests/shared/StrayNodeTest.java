@@ -53,7 +53,7 @@ class StrayNodeTest {
     }
 
     @Test
-    void itTakesOverWhenTheMembersAreGone() {
+    void itLeavesTheClusterToMembersThatRestart() {
         Seeds.forEach(
                 Depth.scaled(5),
                 seed -> ClusterSimulation.runWithSharedJournal(seed, 2, cluster -> {
@@ -62,8 +62,12 @@ class StrayNodeTest {
 
                     cluster.kill(0);
                     cluster.advance(SETTLE);
+                    assertThat(cluster.node(1).health().live()).isFalse();
+                    cluster.restart(0);
+                    cluster.advance(SETTLE);
 
-                    requireAllAnswer(cluster, 1);
+                    requireAllAnswer(cluster, 0);
+                    assertThat(cluster.node(1).health().ready()).isFalse();
                 }));
     }
 }

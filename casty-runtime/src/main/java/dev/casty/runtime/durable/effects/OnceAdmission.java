@@ -125,15 +125,13 @@ final class OnceAdmission {
 
     /** Records a number of a source whose handler has thrown. */
     void failed(RequestMessage request, Throwable cause) {
-        if (request.tag.kind() == RequestTag.Kind.SOURCE
-                && activation.isCurrent()
-                && activation.host.persistence().exists()) {
+        if (request.tag.kind() == RequestTag.Kind.SOURCE && activation.isCurrent()) {
             var refusal = StoredReply.refused(
                     cause,
                     activation.type().codecs(),
                     activation.host.persistence().state()::encode);
             new SkippedNumbers(table, request.tag.name()).addFailure(request.tag.number(), refusal);
-            activation.commit();
+            activation.commitRefusal(null); // gives no state to a keyed actor that has none
         }
     }
 }

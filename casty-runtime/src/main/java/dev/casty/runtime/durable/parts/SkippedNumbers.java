@@ -24,7 +24,7 @@ public final class SkippedNumbers {
     private static final int MAX_FAILURES = 100;
 
     /** The newest causes are kept up to this size, and the last one in any case. */
-    private static final int MAX_CAUSE_BYTES = 16 << 10;
+    private static final int MAX_CAUSE_BYTES = 64 << 10;
 
     /** The prefix of the entries with exceptions, which an erasure removes. */
     static final String CAUSES = RequestTable.SKIPPED + "causes:";

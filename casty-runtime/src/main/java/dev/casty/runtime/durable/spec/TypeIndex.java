@@ -195,11 +195,19 @@ public final class TypeIndex {
         return Map.copyOf(byName);
     }
 
-    /** Returns the stable names of the types found so far, without Casty's own. Two applications have none in common. */
+    /** Returns the stable names of the types found so far, without Casty's own. */
     public List<String> applicationClasses() {
         return byName.keySet().stream()
                 .filter(each -> !each.matches("casty\\.[A-Z]\\w*"))
                 .sorted()
+                .toList();
+    }
+
+    /** Returns the durable and the keyed ones of the {@link #applicationClasses}. Two applications have none in common. */
+    public List<String> identifyingClasses() {
+        return applicationClasses().stream()
+                .filter(each ->
+                        byName.get(each) instanceof ActorType<?, ?> type && (type.durable() || type.key() != null))
                 .toList();
     }
 

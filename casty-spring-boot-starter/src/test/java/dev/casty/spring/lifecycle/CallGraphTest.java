@@ -1,0 +1,75 @@
+package dev.casty.spring.lifecycle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.casty.ActorSystem;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.support.TransactionCallback;
+import org.springframework.transaction.support.TransactionTemplate;
+
+class CallGraphTest {
+    static class Helper {
+        void flush() {}
+    }
+
+    static class Bean {
+        final List<String> collected = new ArrayList<>();
+        ActorSystem system;
+        Consumer<String> consumer;
+        TransactionCallback<String> callback;
+        TransactionTemplate transactions;
+        Helper helper;
+
+        void onlyItsOwnData() {
+            transactions.executeWithoutResult(status -> clear());
+        }
+
+        void clear() {
+            collected.clear();
+        }
+
+        void lambda() {
+            collected.forEach(each -> system.health());
+        }
+
+        void storedFunction() {
+            collected.forEach(consumer);
+        }
+
+        void storedCallback() {
+            transactions.execute(callback);
+        }
+
+        void anonymousClass() {
+            transactions.execute(new TransactionCallback<String>() {
+                @Override
+                public String doInTransaction(TransactionStatus status) {
+                    return system.name();
+                }
+            });
+        }
+
+        void overridableMethod() {
+            helper.flush();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "onlyItsOwnData,false",
+        "lambda,true",
+        "storedFunction,true",
+        "storedCallback,true",
+        "anonymousClass,true",
+        "overridableMethod,true"
+    })
+    void aMethodMayReachActorsUnlessAllOfItsCodeIsKnown(String method, boolean expected) {
+        assertThat(new CallGraph(List.of(Bean.class)).mayReachActors(Bean.class, List.of(method)))
+                .isEqualTo(expected);
+    }
+}
