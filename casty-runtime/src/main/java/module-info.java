@@ -77,6 +77,10 @@ module dev.casty {
             dev.casty.journal.tool,
             dev.casty.postgres,
             dev.casty.testkit;
+    exports dev.casty.runtime.storage.tenure to
+            dev.casty.cluster,
+            dev.casty.postgres,
+            dev.casty.testkit;
     exports dev.casty.runtime.system to
             dev.casty.testkit;
     exports dev.casty.runtime.time to

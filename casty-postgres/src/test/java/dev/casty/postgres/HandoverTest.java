@@ -27,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Two instances of an application take turns at the journal while a deployment overlaps them. */
@@ -213,7 +214,52 @@ class HandoverTest {
             assertThat(balance(old, 1)).isEqualTo(11);
             old.close();
 
-            assertThat(exported).containsExactly(3L);
+            assertThat(exported).as("-1 stands for @PreRestart").containsExactlyInAnyOrder(-1L, -1L, 3L);
+        }
+    }
+
+    @Test
+    @Slow
+    void anActorWhoseReplyIsInProgressIsLeftAloneByTheOtherInstance() {
+        try (var old = start();
+                var next = start()) {
+            var quote = PurseRef.of(old, 1).once("a").askAsync(new Purse.Quote(sql.schema()));
+            Eventually.holds(() -> assertThat(Purse.QUOTES).containsKey(sql.schema()));
+            var change = PurseRef.of(next, 1).askAsync(new Purse.Run(() -> {}));
+            credit(next, 2, 1);
+            credit(old, 2, 1);
+            credit(next, 2, 1);
+
+            Purse.QUOTES.remove(sql.schema()).complete(42L);
+
+            assertThat(quote.join()).isEqualTo(42);
+            assertThat(change.join()).isOne();
+        }
+    }
+
+    @Test
+    @Slow
+    void eachOfThreeInstancesGetsItsTurn() {
+        try (var first = start();
+                var second = start();
+                var third = start();
+                var clients = Executors.newVirtualThreadPerTaskExecutor()) {
+            var unserved = new AtomicInteger(3);
+            var work = Stream.of(first, second, third)
+                    .map(each -> CompletableFuture.runAsync(
+                                    () -> {
+                                        for (int i = 0; unserved.get() > 0; i++) {
+                                            credit(each, 1, 1);
+                                            if (i == 200) {
+                                                unserved.decrementAndGet();
+                                            }
+                                        }
+                                    },
+                                    clients)
+                            .whenComplete((any, failure) -> unserved.set(0)))
+                    .toList();
+
+            assertThat(work).allSatisfy(each -> assertThat(each).succeedsWithin(Eventually.LIMIT.multipliedBy(2)));
         }
     }
 

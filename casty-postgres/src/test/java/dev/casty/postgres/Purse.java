@@ -6,8 +6,13 @@ import dev.casty.annotation.Emits;
 import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
 import dev.casty.annotation.OnStop;
+import dev.casty.annotation.PreRestart;
 import dev.casty.annotation.Prefix;
 import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
 
 /** Moves money in each way that involves a second turn: a delivery, a blocking ask and a reminder. */
@@ -33,6 +38,8 @@ final class Purse {
 
     record ObserveStop(LongConsumer observer) {}
 
+    record Quote(String name) {}
+
     record Balance() {}
 
     record Reads() {}
@@ -45,6 +52,8 @@ final class Purse {
             order.task().run();
         }
     }
+
+    static final Map<String, CompletableFuture<Long>> QUOTES = new ConcurrentHashMap<>();
 
     long balance;
     transient int reads;
@@ -93,6 +102,16 @@ final class Purse {
     @On
     void creditLater(CreditLater order, PurseContext ctx) {
         ctx.remind("credit", Duration.ofSeconds(1), new Credit(order.cents()));
+    }
+
+    @On
+    CompletionStage<Long> quote(Quote order) {
+        return QUOTES.computeIfAbsent(order.name(), any -> new CompletableFuture<>());
+    }
+
+    @PreRestart
+    void release() {
+        onStop.accept(-1);
     }
 
     @OnStop

@@ -7,7 +7,6 @@ import dev.casty.Result;
 import dev.casty.Supervision;
 import dev.casty.codec.CodecException;
 import dev.casty.codec.Unpacker;
-import dev.casty.runtime.actor.failure.OutdatedInstanceException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -13,7 +13,6 @@ import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.runtime.actor.host.CallResult;
 import dev.casty.runtime.actor.host.StateMergeRequest;
 import dev.casty.runtime.actor.mailbox.Envelope;
-import dev.casty.runtime.actor.mailbox.Marks;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.MessageCounterTable;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
@@ -441,5 +440,22 @@ final class HandlerInvoker {
         var reason = cause instanceof JournalException ? ": " + cause.getMessage() : "";
         return new ActorStoppedException(
                 cell.path() + status + " and did not handle " + Descriptions.name(message) + reason, cause, false);
+    }
+
+    /** Bit flags that describe the message that an actor is currently handling. Most messages have none. */
+    static final class Marks {
+        /** A hook is running, so the element at the queue's head is not the current message. */
+        static final int IN_HOOK = 1;
+
+        static final int ANSWERED = 1 << 1;
+        static final int STASHED = 1 << 2;
+        /** The element is a delivery, a reply or a reminder of a durable actor. */
+        static final int EFFECT = 1 << 3;
+        /** The actor stops when the handler returns. */
+        static final int STOPS = 1 << 4;
+        /** The instance is replaced when the handler returns, because a rollback may have left derived state stale. */
+        static final int STALE = 1 << 5;
+
+        private Marks() {}
     }
 }

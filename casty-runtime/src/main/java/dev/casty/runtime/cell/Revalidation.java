@@ -4,7 +4,9 @@ import dev.casty.SystemEvent;
 import dev.casty.journal.JournalException;
 import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.saga.GetResult;
+import dev.casty.spi.OutdatedInstanceException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -70,21 +72,33 @@ public final class Revalidation {
         Supervisor.of(cell).replaceOutdatedInstance();
     }
 
-    /** Returns false if the fields are outdated. The hook then runs in the process that has changed them, when the actor stops there. */
+    /**
+     * Returns whether a stopping actor's fields are current enough for its stop hook. If not, that hook is left to the
+     * process that has changed them, and the object gets {@code PreRestart} instead, so that it can release its resources.
+     */
     static boolean mayRunStopHook(Cell cell) {
         var persistence = cell.persistence();
+        var instance = cell.instanceIfAny();
         if (persistence == null
                 || !persistence.takesTurns()
-                || cell.instanceIfAny() == null
+                || instance == null
                 || !cell.type().hasStopHook()) {
             return true;
         }
         try {
-            return persistence.revalidate();
+            if (persistence.revalidate()) {
+                return true;
+            }
         } catch (JournalException e) {
             cell.publish(new SystemEvent.HookFailed(cell.path(), "@OnStop", e));
-            return false;
+            persistence.abandonInstance();
         }
+        Lifecycle.runHook(
+                cell,
+                "@PreRestart",
+                instance,
+                () -> cell.type().preRestart(instance, new OutdatedInstanceException(), null, cell.context()));
+        return false;
     }
 
     static void requestIfInDoubt(Cell cell) {
@@ -98,9 +112,12 @@ public final class Revalidation {
         cell.enqueue(new Barrier(() -> {}));
     }
 
-    /** Notes whether anything waits for an actor. */
+    /** Ends an actor's turn at the journal, and notes whether anything waits for it. */
     void afterTurn(Cell cell) {
         var cold = cell.cold();
+        var persistence = Objects.requireNonNull(cold.persistence, "persistence");
+        persistence.endTurn(cell.isRunning()
+                && (cold.continuations > 0 || cold.effects != null && cold.effects.hasRunningStages()));
         boolean isAwaited = cell.isRunning()
                 && (cold.hasOutstandingCalls()
                         || cold.stash != null && !cold.stash.isEmpty()
@@ -110,7 +127,7 @@ public final class Revalidation {
             return;
         }
         awaited.add(cell);
-        if (cold.persistence != null && cold.persistence.isInDoubt()) {
+        if (persistence.isInDoubt()) {
             sweepSoon(); // the turn has outlasted its tenure, and may have missed that sweep
         }
     }

@@ -373,7 +373,7 @@ abstract class ScheduledCell extends NamedCell implements Task {
     private void endTurn(boolean awaitsLookup) {
         var persistence = persistence();
         if (persistence != null && persistence.takesTurns()) {
-            persistence.endTurn();
+
             afterSharedTurn();
         }
         if (state == CellState.RUNNING && !awaitsLookup || isStopped()) {

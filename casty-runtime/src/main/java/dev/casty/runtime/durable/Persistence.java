@@ -179,10 +179,14 @@ public final class Persistence {
         return tenure != null;
     }
 
-    /** Called at the end of each turn. */
-    public void endTurn() {
+    /**
+     * Called at the end of each turn.
+     *
+     * @param hasWorkInProgress whether a callback is outstanding, until which other processes must leave the actor alone
+     */
+    public void endTurn(boolean hasWorkInProgress) {
         if (tenure != null) {
-            tenure.endTurn(appender.lastChange());
+            tenure.endTurn(appender.lastChange(), hasWorkInProgress);
         }
     }
 

@@ -3,7 +3,7 @@ package dev.casty.runtime.durable;
 import dev.casty.journal.JournalUnavailableException;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.dispatch.Dispatcher;
-import dev.casty.runtime.storage.commit.Tenure;
+import dev.casty.runtime.storage.tenure.Tenure;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -21,6 +21,7 @@ final class TenureGuard {
     private long entered = Tenure.NONE;
     private long validIn = Tenure.NONE;
     private long lastGuardedChange;
+    private boolean isPinned;
 
     TenureGuard(Tenure tenure, String path, OpenJournal journal, Dispatcher dispatcher) {
         this.tenure = tenure;
@@ -54,7 +55,7 @@ final class TenureGuard {
      * @throws dev.casty.journal.JournalException if the journal has stopped, or the thread is interrupted
      */
     boolean enter() {
-        if (entered == Tenure.NONE || !tenure.isOpen(entered, path)) {
+        if (entered == Tenure.NONE || !tenure.isOpen(entered, this, path)) {
             leave();
             entered = tenure.tryEnter(this, path);
         }
@@ -89,7 +90,11 @@ final class TenureGuard {
     }
 
     /** Ends a turn, given the number of the actor's last change. */
-    void endTurn(long lastChange) {
+    void endTurn(long lastChange, boolean hasWorkInProgress) {
+        if (isPinned != hasWorkInProgress) {
+            isPinned = hasWorkInProgress;
+            tenure.pin(this, path, isPinned);
+        }
         if (entered != Tenure.NONE) {
             lastGuardedChange = lastChange;
             leave();

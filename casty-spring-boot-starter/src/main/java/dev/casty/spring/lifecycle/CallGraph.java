@@ -42,6 +42,13 @@ final class CallGraph {
     private static final Pattern LIBRARY =
             Pattern.compile("(javax?|jakarta|org\\.(springframework|slf4j|apache\\.commons\\.logging))\\..*");
 
+    /** The library classes that hold no callbacks, unlike a stream or a list of listeners. */
+    private static final Pattern PLAIN_VALUES =
+            Pattern.compile("java\\.lang\\.(String\\w*|Boolean|Integer|Long|Double)|java\\.(math|time)\\..*"
+                + "|java\\.util\\.(concurrent\\.)?\\w*(Collection|List|Map|Set|Queue|Deque|Locale|UUID|TimeUnit)|java\\.util\\.concurrent\\.(atomic|locks)\\..*"
+                + "|java\\.io\\.(File|PrintStream)|java\\.nio\\.(file\\.(Path|Standard\\w+)|charset\\..*)|javax\\.sql\\.DataSource|.*\\.Log(ger)?"
+                + "|org\\.springframework\\.\\S+(Template|Client)");
+
     /** All beans, because a call may be dispatched to any of them. */
     private final List<Class<?>> beanClasses;
 
@@ -78,9 +85,9 @@ final class CallGraph {
                 || MAY_REACH_ACTORS.matcher(owner.getName()).matches()) {
             return false;
         } else if (call.name().equals(FIELD_VALUE)) {
-            return !isCallback(owner)
-                    || beanClasses.stream().anyMatch(owner::isAssignableFrom)
-                            && !LIBRARY.matcher(owner.getName()).matches();
+            return LIBRARY.matcher(owner.getName()).matches()
+                    ? PLAIN_VALUES.matcher(owner.getName()).matches()
+                    : !isCallback(owner) || beanClasses.stream().anyMatch(owner::isAssignableFrom);
         } else if (owner.isArray() || LIBRARY.matcher(owner.getName()).matches()) {
             return true;
         }

@@ -3,6 +3,7 @@ package dev.casty.spring.lifecycle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.ActorSystem;
+import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -24,6 +25,7 @@ class CallGraphTest {
         TransactionCallback<String> callback;
         TransactionTemplate transactions;
         Helper helper;
+        PrintWriter writer;
 
         void onlyItsOwnData() {
             transactions.executeWithoutResult(status -> clear());
@@ -54,6 +56,10 @@ class CallGraphTest {
             });
         }
 
+        void libraryObject() {
+            writer.flush();
+        }
+
         void overridableMethod() {
             helper.flush();
         }
@@ -63,6 +69,7 @@ class CallGraphTest {
     @CsvSource({
         "onlyItsOwnData,false",
         "lambda,true",
+        "libraryObject,true",
         "storedFunction,true",
         "storedCallback,true",
         "anonymousClass,true",

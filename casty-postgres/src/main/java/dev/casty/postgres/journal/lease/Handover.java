@@ -5,10 +5,11 @@ import dev.casty.journal.JournalException;
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.RetryDelays;
 import dev.casty.postgres.journal.lease.Instances.Instance;
-import dev.casty.runtime.storage.commit.Tenure;
+import dev.casty.runtime.storage.tenure.Tenure;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -236,7 +237,7 @@ public final class Handover {
     private void beginYieldIfAsked(DatabaseConnection connection) throws SQLException {
         var asker = observeOthers(connection).stream()
                 .filter(each -> each.isAsking() && each.mayBeConnected())
-                .findFirst();
+                .min(Comparator.comparingLong(instances::distanceTo));
         if (asker.isPresent() && System.nanoTime() - phaseSince >= MIN_TENURE_NANOS) {
             heir = asker.get().id();
             tenure.beginYield();
@@ -269,8 +270,9 @@ public final class Handover {
     /** The tenure ends first, because the lease may move although the statement seems to fail. */
     private void yieldIfDrained(DatabaseConnection connection, BooleanSupplier isWritten) throws SQLException {
         long waitedNanos = System.nanoTime() - phaseSince;
+        boolean hasTurns = tenure.hasTurns();
         var running = tenure.busy(); // first, because a turn that ends leaves entries to write
-        if ((running.isEmpty() || waitedNanos > MAX_TURN_WAIT_NANOS)
+        if ((!hasTurns || waitedNanos > MAX_TURN_WAIT_NANOS)
                 && (isWritten.getAsBoolean() || waitedNanos > MAX_WRITE_WAIT_NANOS)) {
             if (!running.isEmpty()) {
                 busy = running;

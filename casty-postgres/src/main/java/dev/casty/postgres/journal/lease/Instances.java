@@ -1,7 +1,7 @@
 package dev.casty.postgres.journal.lease;
 
 import dev.casty.postgres.database.DatabaseConnection;
-import dev.casty.runtime.storage.commit.Tenure;
+import dev.casty.runtime.storage.tenure.Tenure;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -74,6 +74,11 @@ final class Instances {
             throw new LeaseLostException("the journal " + connection.tables().describe() + " no longer lists this"
                     + " process, because it was restored or another process has taken over. Restart this process");
         }
+    }
+
+    /** Orders the instances in a ring that begins after this one, so that each gets its turn. */
+    long distanceTo(Instance other) {
+        return Math.floorMod(other.id() - id, MIN_ID);
     }
 
     List<Instance> others(DatabaseConnection connection) throws SQLException {

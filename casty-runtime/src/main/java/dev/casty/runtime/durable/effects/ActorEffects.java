@@ -136,6 +136,11 @@ public final class ActorEffects {
         return saga == null && requests != null && requests.mayOweReplyFromMemory();
     }
 
+    /** Whether a request waits for a {@code CompletionStage} that a handler has returned. */
+    public boolean hasRunningStages() {
+        return requests != null && requests.hasRunningStages();
+    }
+
     /** Whether a reply depends on this activation. That prevents an eviction, but doesn't extend the idle time. */
     public boolean owesReplyFromMemory() {
         return requests != null && requests.owesReplyFromMemory();

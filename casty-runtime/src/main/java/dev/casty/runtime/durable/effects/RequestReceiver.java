@@ -80,6 +80,10 @@ final class RequestReceiver {
         return waiting.isEmpty() && runningStages.isEmpty() && !table.calls().hasUnannounced();
     }
 
+    boolean hasRunningStages() {
+        return !runningStages.isEmpty();
+    }
+
     /** Whether a pending reply would be lost with this activation, because a callback has its only handle. */
     boolean owesReplyFromMemory() {
         return mayOweReplyFromMemory() && handles.stream().anyMatch(each -> !each.wasWritten() && isNeeded(each));

@@ -206,9 +206,12 @@ public final class TypeIndex {
     /** Returns the durable and the keyed ones of the {@link #applicationClasses}. Two applications have none in common. */
     public List<String> identifyingClasses() {
         return applicationClasses().stream()
-                .filter(each ->
-                        byName.get(each) instanceof ActorType<?, ?> type && (type.durable() || type.key() != null))
+                .filter(each -> isDurableOrKeyed(byName.get(each)))
                 .toList();
+    }
+
+    private static boolean isDurableOrKeyed(@Nullable ActorType<?, ?> type) {
+        return type != null && (type.durable() || type.key() != null);
     }
 
     /** Returns the standard exceptions, and those that the types found so far can serialize. */

@@ -2,8 +2,8 @@ package dev.casty.runtime.storage.readmodel;
 
 import dev.casty.Health;
 import dev.casty.journal.OpenJournal;
-import dev.casty.runtime.storage.commit.Tenure;
 import dev.casty.runtime.storage.request.RequestStore;
+import dev.casty.runtime.storage.tenure.Tenure;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

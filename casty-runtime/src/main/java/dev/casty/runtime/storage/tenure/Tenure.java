@@ -1,5 +1,6 @@
-package dev.casty.runtime.storage.commit;
+package dev.casty.runtime.storage.tenure;
 
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,6 +21,7 @@ public final class Tenure {
     public static final long NONE = 0;
 
     private final Map<Object, Integer> turns = new ConcurrentHashMap<>();
+    private final Map<Object, Integer> pinned = new ConcurrentHashMap<>();
     private final Set<Runnable> waiters = ConcurrentHashMap.newKeySet();
     private volatile Set<Integer> excluded = Set.of();
     private volatile long current = NONE;
@@ -36,15 +38,20 @@ public final class Tenure {
     }
 
     /** Whether an actor that has entered this tenure may begin another message. */
-    public boolean isOpen(long number, String path) {
-        return !isYielding && current == number && !excluded.contains(path.hashCode());
+    public boolean isOpen(long number, Object key, String path) {
+        return !isYielding && current == number && !isExcluded(key, path);
+    }
+
+    /** After an eviction, two processes may have pinned the same actor, and must not wait for each other. */
+    private boolean isExcluded(Object key, String path) {
+        return excluded.contains(path.hashCode()) && !pinned.containsKey(key);
     }
 
     /** Returns the current number, in which case {@link #leave} must follow with the same key, or {@link #NONE}. */
     public long tryEnter(Object key, String path) {
         turns.put(key, path.hashCode()); // first, so that either the journal sees this turn or the turn sees the flag
         long number = isYielding ? NONE : current;
-        if (number == NONE || excluded.contains(path.hashCode())) {
+        if (number == NONE || isExcluded(key, path)) {
             leave(key);
             return NONE;
         }
@@ -53,6 +60,15 @@ public final class Tenure {
 
     public void leave(Object key) {
         turns.remove(key);
+    }
+
+    /** Sets whether an actor stays busy between its turns, because it has work in progress that a restart would lose. */
+    public void pin(Object key, String path, boolean isPinned) {
+        if (isPinned) {
+            pinned.put(key, path.hashCode());
+        } else {
+            pinned.remove(key);
+        }
     }
 
     /** Asks for the journal until {@link #endWait}. The callback runs whenever another attempt to enter may succeed. */
@@ -101,9 +117,15 @@ public final class Tenure {
         isYielding = true;
     }
 
-    /** Returns the actors that are in a turn. */
+    public boolean hasTurns() {
+        return !turns.isEmpty();
+    }
+
+    /** Returns the actors that are in a turn or pinned. */
     public Set<Integer> busy() {
-        return Set.copyOf(turns.values());
+        var busy = new HashSet<>(turns.values()); // first, because a turn pins its actor before it leaves
+        busy.addAll(pinned.values());
+        return busy;
     }
 
     /** Must be called before another process can write. */

@@ -1,4 +1,4 @@
-package dev.casty.runtime.storage.commit;
+package dev.casty.runtime.storage.tenure;
 
 import dev.casty.journal.JournalException;
 
