@@ -227,13 +227,50 @@ class HandoverTest {
             Eventually.holds(() -> assertThat(Purse.QUOTES).containsKey(sql.schema()));
             var change = PurseRef.of(next, 1).askAsync(new Purse.Run(() -> {}));
             credit(next, 2, 1);
-            credit(old, 2, 1);
-            credit(next, 2, 1);
-
             Purse.QUOTES.remove(sql.schema()).complete(42L);
 
             assertThat(quote.join()).isEqualTo(42);
             assertThat(change.join()).isOne();
+        }
+    }
+
+    @Test
+    @Slow
+    void theOtherInstanceWaitsUntilWhatACallbackHasSentToItsActorIsHandled() {
+        try (var old = start();
+                var next = start()) {
+            var hasBegun = new CompletableFuture<Boolean>();
+            var mayEnd = new CompletableFuture<Boolean>();
+            var cents = new CompletableFuture<Long>();
+            PurseRef.of(old, 1).ask(new Purse.TopUp(cents, () -> {
+                hasBegun.complete(true);
+                mayEnd.join();
+            }));
+            cents.complete(5L);
+            hasBegun.join();
+
+            var balance = PurseRef.of(next, 1).askAsync(new Purse.Balance());
+            credit(next, 2, 1);
+            mayEnd.complete(true);
+
+            assertThat(balance.join()).isEqualTo(5);
+        }
+    }
+
+    @Test
+    @Slow
+    void aCallbackThatTakesTooLongIsAbandonedToTheOtherInstance() {
+        try (var old = start();
+                var next = start()) {
+            var cents = new CompletableFuture<Long>();
+            PurseRef.of(old, 1).ask(new Purse.TopUp(cents, () -> {}));
+
+            credit(next, 1, 1);
+            cents.complete(5L);
+
+            balance(old, 1);
+            credit(old, 1, 1);
+            assertThat(balance(old, 1)).isEqualTo(2);
         }
     }
 

@@ -40,6 +40,8 @@ final class Purse {
 
     record Quote(String name) {}
 
+    record TopUp(CompletableFuture<Long> cents, Runnable inCallback) {}
+
     record Balance() {}
 
     record Reads() {}
@@ -107,6 +109,18 @@ final class Purse {
     @On
     CompletionStage<Long> quote(Quote order) {
         return QUOTES.computeIfAbsent(order.name(), any -> new CompletableFuture<>());
+    }
+
+    @On
+    boolean topUp(TopUp order, PurseContext ctx) {
+        ctx.pipeToSelf(
+                order.cents(),
+                (self, cents) -> {
+                    order.inCallback().run();
+                    self.send(new Credit(cents));
+                },
+                (self, failure) -> {});
+        return true;
     }
 
     @PreRestart

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.URLDecoder;
 import java.net.URLEncoder;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -23,17 +24,44 @@ public final class MdcPropagation implements MessageListener {
     private static final int MAX_CHARS = 4_000;
     private static final Entries NONE = new Entries(Map.of());
 
-    private record Entries(Map<String, String> all) {
+    /** Shared by consecutive messages with the same entries, because each queued message retains its own. */
+    private volatile Entries lastSent = NONE;
+
+    /** A compact copy of an MDC. */
+    private static final class Entries {
+        private final @Nullable String[] keysAndValues;
+
+        Entries(Map<String, String> all) {
+            keysAndValues = new String[2 * all.size()];
+            int next = 0;
+            for (var each : all.entrySet()) {
+                keysAndValues[next++] = each.getKey();
+                keysAndValues[next++] = each.getValue();
+            }
+        }
+
         static Entries current() {
             var all = MDC.getCopyOfContextMap();
             return all == null || all.isEmpty() ? NONE : new Entries(all);
         }
 
+        boolean isSameAs(Entries other) {
+            return Arrays.equals(keysAndValues, other.keysAndValues);
+        }
+
+        Map<String, String> all() {
+            var all = new HashMap<String, String>();
+            for (int i = 0; i < keysAndValues.length; i += 2) {
+                all.put(keysAndValues[i], keysAndValues[i + 1]);
+            }
+            return all;
+        }
+
         void install() {
-            if (all.isEmpty()) {
+            if (keysAndValues.length == 0) {
                 MDC.clear();
             } else {
-                MDC.setContextMap(all);
+                MDC.setContextMap(all());
             }
         }
     }
@@ -44,7 +72,15 @@ public final class MdcPropagation implements MessageListener {
     @Override
     public @Nullable Object sent(MessageInfo message) {
         var entries = Entries.current();
-        return entries == NONE ? null : entries;
+        if (entries == NONE) {
+            return null;
+        }
+        var last = lastSent;
+        if (entries.isSameAs(last)) {
+            return last;
+        }
+        lastSent = entries;
+        return entries;
     }
 
     @Override

@@ -36,6 +36,12 @@ final class ColdFields {
     @Nullable
     Persistence persistence;
 
+    /** The callbacks whose messages to their own actor may be unhandled. Tracked only if processes take turns at the journal. */
+    int finishingContinuations;
+
+    /** How often this activation has restarted because another process had changed its state. */
+    int outdatedInstances;
+
     @Nullable
     Passivation passivation;
 

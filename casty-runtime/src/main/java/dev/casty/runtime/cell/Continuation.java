@@ -29,6 +29,9 @@ final class Continuation<R, T extends @Nullable Object> extends Envelope impleme
 
     /** Identifies the activation that has registered the callbacks. */
     private final @Nullable ColdFields activation;
+
+    private final int outdatedInstances;
+
     /** The stage's result or exception. */
     private @Nullable Object outcome;
 
@@ -39,6 +42,7 @@ final class Continuation<R, T extends @Nullable Object> extends Envelope impleme
         this.done = done;
         this.failed = failed;
         activation = cell.coldIfAny();
+        outdatedInstances = activation == null ? 0 : activation.outdatedInstances;
         var persistence = cell.persistence();
         creator = persistence == null ? null : persistence.staleInstanceGuard().running(cell.instance());
         observed = cell.observe(MessageInfo.Kind.CONTINUATION, "");
@@ -100,5 +104,10 @@ final class Continuation<R, T extends @Nullable Object> extends Envelope impleme
     /** Whether the callbacks belong to an earlier incarnation of a keyed actor. */
     boolean hasOutlivedActor() {
         return activation != cell.coldIfAny() && cell.isKeyed();
+    }
+
+    /** Whether another process has taken the actor over since, and may have resumed the work as it would after a crash. */
+    boolean isSuperseded() {
+        return activation != null && activation.outdatedInstances != outdatedInstances;
     }
 }

@@ -306,6 +306,11 @@ final class HandlerInvoker {
         if (cell.isReplaceable()) {
             cell.cold().continuations--;
         }
+        if (continuation.isSuperseded()) {
+            cell.deadLetter(
+                    continuation.message(), "another instance has changed the actor since it called pipeToSelf");
+            return;
+        }
         var observed = continuation.observed();
         var running = observed == null ? null : observed.begun();
         Throwable failure = null;
@@ -321,6 +326,7 @@ final class HandlerInvoker {
                 observed.ended(running, failure);
             }
         }
+        Revalidation.afterContinuation(cell);
     }
 
     /** Handles a timer, a death watch notice, a barrier or a state merge. Cancelled ones are skipped. */

@@ -3,6 +3,8 @@ package dev.casty.runtime.cell;
 import dev.casty.SystemEvent;
 import dev.casty.journal.JournalException;
 import dev.casty.runtime.actor.host.Barrier;
+import dev.casty.runtime.actor.host.DeferredEffect;
+import dev.casty.runtime.storage.tenure.Tenure;
 import dev.casty.saga.GetResult;
 import dev.casty.spi.OutdatedInstanceException;
 import java.util.List;
@@ -61,6 +63,7 @@ public final class Revalidation {
 
     /** Restarts a running actor whose state another process has changed. */
     static void replaceInstance(Cell cell) {
+        cell.cold().outdatedInstances++;
         CellEffects.close(cell, true);
         cell.environment().effects().eventWatches().end(cell.path());
         var owed = cell.cold().owedReplies;
@@ -101,6 +104,28 @@ public final class Revalidation {
         return false;
     }
 
+    /** Keeps the actor pinned until it has handled what a callback has sent to it, which is usually the result. */
+    static void afterContinuation(Cell cell) {
+        var persistence = cell.persistence();
+        if (persistence == null || !persistence.takesTurns()) {
+            return;
+        }
+        var cold = cell.cold();
+        cold.finishingContinuations++;
+        cell.afterOwnCommit(new DeferredEffect() {
+            @Override
+            public void release() {
+                // Another thread only reaches the barrier after this activation has ended.
+                cell.enqueue(new Barrier(() -> cold.finishingContinuations--));
+            }
+
+            @Override
+            public void refuse(String reason, Throwable cause) {
+                release();
+            }
+        });
+    }
+
     static void requestIfInDoubt(Cell cell) {
         var persistence = cell.persistence();
         if (persistence != null && persistence.isInDoubt() && cell.isRunning() && !cell.hasMessages()) {
@@ -116,8 +141,7 @@ public final class Revalidation {
     void afterTurn(Cell cell) {
         var cold = cell.cold();
         var persistence = Objects.requireNonNull(cold.persistence, "persistence");
-        persistence.endTurn(cell.isRunning()
-                && (cold.continuations > 0 || cold.effects != null && cold.effects.hasRunningStages()));
+        persistence.endTurn(cell.isRunning() ? pinOf(cold) : Tenure.Pin.NONE);
         boolean isAwaited = cell.isRunning()
                 && (cold.hasOutstandingCalls()
                         || cold.stash != null && !cold.stash.isEmpty()
@@ -130,6 +154,15 @@ public final class Revalidation {
         if (persistence.isInDoubt()) {
             sweepSoon(); // the turn has outlasted its tenure, and may have missed that sweep
         }
+    }
+
+    private static Tenure.Pin pinOf(ColdFields cold) {
+        if (cold.finishingContinuations > 0) {
+            return Tenure.Pin.FINISHING_CALLBACK;
+        }
+        return cold.continuations > 0 || cold.effects != null && cold.effects.hasRunningStages()
+                ? Tenure.Pin.AWAITING_CALLBACK
+                : Tenure.Pin.NONE;
     }
 
     /** Called when a tenure has ended. */

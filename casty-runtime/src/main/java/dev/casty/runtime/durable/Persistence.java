@@ -12,6 +12,7 @@ import dev.casty.runtime.storage.readmodel.Attachments;
 import dev.casty.runtime.storage.readmodel.ReadModels;
 import dev.casty.runtime.storage.readmodel.StoredCopies;
 import dev.casty.runtime.storage.request.RequestStore;
+import dev.casty.runtime.storage.tenure.Tenure;
 import dev.casty.spi.Restored;
 import dev.casty.spi.StateType;
 import java.util.List;
@@ -179,14 +180,10 @@ public final class Persistence {
         return tenure != null;
     }
 
-    /**
-     * Called at the end of each turn.
-     *
-     * @param hasWorkInProgress whether a callback is outstanding, until which other processes must leave the actor alone
-     */
-    public void endTurn(boolean hasWorkInProgress) {
+    /** Called at the end of each turn. */
+    public void endTurn(Tenure.Pin pin) {
         if (tenure != null) {
-            tenure.endTurn(appender.lastChange(), hasWorkInProgress);
+            tenure.endTurn(appender.lastChange(), pin);
         }
     }
 

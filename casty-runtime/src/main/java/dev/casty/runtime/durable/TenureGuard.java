@@ -21,7 +21,7 @@ final class TenureGuard {
     private long entered = Tenure.NONE;
     private long validIn = Tenure.NONE;
     private long lastGuardedChange;
-    private boolean isPinned;
+    private Tenure.Pin pin = Tenure.Pin.NONE;
 
     TenureGuard(Tenure tenure, String path, OpenJournal journal, Dispatcher dispatcher) {
         this.tenure = tenure;
@@ -90,10 +90,10 @@ final class TenureGuard {
     }
 
     /** Ends a turn, given the number of the actor's last change. */
-    void endTurn(long lastChange, boolean hasWorkInProgress) {
-        if (isPinned != hasWorkInProgress) {
-            isPinned = hasWorkInProgress;
-            tenure.pin(this, path, isPinned);
+    void endTurn(long lastChange, Tenure.Pin next) {
+        if (pin != next) {
+            pin = next;
+            tenure.pin(this, path, pin);
         }
         if (entered != Tenure.NONE) {
             lastGuardedChange = lastChange;

@@ -64,7 +64,10 @@ public final class Handover {
     private boolean mustRevalidate;
 
     private Set<Integer> busy = Set.of();
-    /** The actors that were busy at the last yield. They begin no turn while another instance asks, so that it gets its share. */
+    /** The actors whose turn outlasted the last tenure. */
+    private Set<Integer> overrunning = Set.of();
+
+    /** The overrunning actors begin no turn while another instance asks, so that it gets its share. */
     private Set<Integer> resting = Set.of();
 
     private long heir;
@@ -175,9 +178,8 @@ public final class Handover {
      * @return false if the lease has changed unexpectedly
      */
     public boolean tick(DatabaseConnection connection, boolean hasWork, BooleanSupplier isWritten) throws SQLException {
-        if (phase == Phase.WAITING && !busy.isEmpty() && tenure.busy().isEmpty() && isWritten.getAsBoolean()) {
-            instances.heartbeat(connection, isAsking, Set.of());
-            busy = Set.of();
+        if (phase == Phase.WAITING && !busy.isEmpty()) {
+            releaseFinished(connection, isWritten);
         }
         if (!heartbeatIfDue(connection, phase == Phase.WAITING && (hasWork || tenure.isWanted()))) {
             return false;
@@ -188,6 +190,15 @@ public final class Handover {
             case YIELDING -> yieldIfDrained(connection, isWritten);
         }
         return true;
+    }
+
+    private void releaseFinished(DatabaseConnection connection, BooleanSupplier isWritten) throws SQLException {
+        var remaining = tenure.busy(System.nanoTime()); // first, because a turn that ends leaves entries to write
+        remaining.retainAll(busy);
+        if (remaining.size() < busy.size() && isWritten.getAsBoolean()) {
+            instances.heartbeat(connection, isAsking, remaining);
+            busy = remaining;
+        }
     }
 
     private boolean heartbeatIfDue(DatabaseConnection connection, boolean asks) throws SQLException {
@@ -215,7 +226,7 @@ public final class Handover {
         long before = lease.confirmedBatches();
         if (lease.takeIfOffered(connection, instances)) {
             isAsking = false;
-            resting = busy;
+            resting = overrunning.stream().filter(busy::contains).collect(Collectors.toSet());
             busy = Set.of();
             holderWatch.reset();
             boolean othersHaveWritten = lease.confirmedBatches() != before;
@@ -270,10 +281,11 @@ public final class Handover {
     /** The tenure ends first, because the lease may move although the statement seems to fail. */
     private void yieldIfDrained(DatabaseConnection connection, BooleanSupplier isWritten) throws SQLException {
         long waitedNanos = System.nanoTime() - phaseSince;
-        boolean hasTurns = tenure.hasTurns();
-        var running = tenure.busy(); // first, because a turn that ends leaves entries to write
-        if ((!hasTurns || waitedNanos > MAX_TURN_WAIT_NANOS)
+        var turns = tenure.turns();
+        var running = tenure.busy(System.nanoTime()); // first, because a turn that ends leaves entries to write
+        if ((turns.isEmpty() || waitedNanos > MAX_TURN_WAIT_NANOS)
                 && (isWritten.getAsBoolean() || waitedNanos > MAX_WRITE_WAIT_NANOS)) {
+            overrunning = turns;
             if (!running.isEmpty()) {
                 busy = running;
                 instances.heartbeat(connection, false, busy);

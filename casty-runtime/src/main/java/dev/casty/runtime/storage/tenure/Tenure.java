@@ -4,6 +4,8 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells durable actors whether their process may use a journal that several processes take turns at, as the old and the
@@ -20,8 +22,11 @@ public final class Tenure {
     /** Stands for the time in which another process may write. */
     public static final long NONE = 0;
 
+    /** Below the default ask timeout, because a message of another process waits this long. */
+    private static final long MAX_CALLBACK_WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     private final Map<Object, Integer> turns = new ConcurrentHashMap<>();
-    private final Map<Object, Integer> pinned = new ConcurrentHashMap<>();
+    private final Map<Object, Pinned> pinned = new ConcurrentHashMap<>();
     private final Set<Runnable> waiters = ConcurrentHashMap.newKeySet();
     private volatile Set<Integer> excluded = Set.of();
     private volatile long current = NONE;
@@ -29,6 +34,38 @@ public final class Tenure {
     private volatile Runnable onChange = () -> {};
     private volatile Runnable onEnd = () -> {};
     private long last = NONE;
+
+    /** Why an actor stays busy between its turns. */
+    public enum Pin {
+        NONE,
+
+        /** A callback is outstanding. This pin expires, because the callback may depend on the other process. */
+        AWAITING_CALLBACK,
+
+        /** A callback has run, and the messages that it has sent to its own actor are still to be handled. */
+        FINISHING_CALLBACK
+    }
+
+    private static final class Pinned {
+        final int actor;
+        volatile boolean isFinishing;
+
+        /** When this pin first kept another process out. Confined to the journal's thread. */
+        @Nullable
+        Long listedAt;
+
+        Pinned(int actor, boolean isFinishing) {
+            this.actor = actor;
+            this.isFinishing = isFinishing;
+        }
+
+        boolean holdsAt(long now) {
+            if (listedAt == null) {
+                listedAt = now;
+            }
+            return isFinishing || now - listedAt < MAX_CALLBACK_WAIT_NANOS;
+        }
+    }
 
     // ---- for actors
 
@@ -42,9 +79,9 @@ public final class Tenure {
         return !isYielding && current == number && !isExcluded(key, path);
     }
 
-    /** After an eviction, two processes may have pinned the same actor, and must not wait for each other. */
+    /** A pin that doesn't expire must not wait, because after an eviction two processes may both have one. */
     private boolean isExcluded(Object key, String path) {
-        return excluded.contains(path.hashCode()) && !pinned.containsKey(key);
+        return excluded.contains(path.hashCode()) && !(pinned.get(key) instanceof Pinned pin && pin.isFinishing);
     }
 
     /** Returns the current number, in which case {@link #leave} must follow with the same key, or {@link #NONE}. */
@@ -62,12 +99,13 @@ public final class Tenure {
         turns.remove(key);
     }
 
-    /** Sets whether an actor stays busy between its turns, because it has work in progress that a restart would lose. */
-    public void pin(Object key, String path, boolean isPinned) {
-        if (isPinned) {
-            pinned.put(key, path.hashCode());
-        } else {
+    /** Replaces an actor's pin. Its age is only reset by {@link Pin#NONE}, so that a series of callbacks expires too. */
+    public void pin(Object key, String path, Pin pin) {
+        boolean isFinishing = pin == Pin.FINISHING_CALLBACK;
+        if (pin == Pin.NONE) {
             pinned.remove(key);
+        } else {
+            pinned.computeIfAbsent(key, any -> new Pinned(path.hashCode(), isFinishing)).isFinishing = isFinishing;
         }
     }
 
@@ -117,14 +155,23 @@ public final class Tenure {
         isYielding = true;
     }
 
-    public boolean hasTurns() {
-        return !turns.isEmpty();
+    /** Returns the actors that are in a turn. */
+    public Set<Integer> turns() {
+        return new HashSet<>(turns.values());
     }
 
-    /** Returns the actors that are in a turn or pinned. */
-    public Set<Integer> busy() {
+    /**
+     * Returns the actors that are in a turn or pinned. A pin ages from the first call that sees it.
+     *
+     * @param now in nanoseconds
+     */
+    public Set<Integer> busy(long now) {
         var busy = new HashSet<>(turns.values()); // first, because a turn pins its actor before it leaves
-        busy.addAll(pinned.values());
+        for (var each : pinned.values()) {
+            if (each.holdsAt(now)) {
+                busy.add(each.actor);
+            }
+        }
         return busy;
     }
 
