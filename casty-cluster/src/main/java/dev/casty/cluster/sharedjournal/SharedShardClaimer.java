@@ -35,6 +35,7 @@ final class SharedShardClaimer {
     private static final int MAX_CONCURRENT_LOOKUPS = 12;
 
     private static final int CHECKS_BETWEEN_ROUNDS = 80;
+    private static final int MAX_CHECKS_AWAITING_NEWCOMERS = 4;
 
     private final OwnedShardTable owned;
     private final long self;
@@ -50,6 +51,7 @@ final class SharedShardClaimer {
 
     private Set<Long> nodes = Set.of();
     private int checks;
+    private int checksAwaitingNewcomers;
     /** Whether the nodes are unchanged since the last round, so that owners have had time to hand over shards. */
     private boolean isStable;
 
@@ -63,7 +65,7 @@ final class SharedShardClaimer {
 
     /** Called periodically to start or continue a round. */
     void check(ShardFinder finder) {
-        if (!roster.roster().stores().contains(self)) {
+        if (!roster.roster().stores().contains(self) || awaitsNewcomers()) {
             return;
         }
         var present = new HashSet<>(roster.roster().stores());
@@ -81,6 +83,16 @@ final class SharedShardClaimer {
         remaining.addAll(retries);
         retries.clear();
         startLookups(finder);
+    }
+
+    /**
+     * Nodes that start together join the roster only after they have reached the first one, which would otherwise claim all
+     * shards just before.
+     */
+    private boolean awaitsNewcomers() {
+        return nodes.isEmpty()
+                && !roster.roster().stores().containsAll(network.newStores())
+                && checksAwaitingNewcomers++ < MAX_CHECKS_AWAITING_NEWCOMERS;
     }
 
     /** Makes the next check start a new round. */

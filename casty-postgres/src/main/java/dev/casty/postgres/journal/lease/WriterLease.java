@@ -285,7 +285,6 @@ public final class WriterLease {
     /**
      * Takes the lease if it {@link #isOffered}, and continues the batch counter of its last holder.
      *
-     *
      * @throws LeaseLostException if commits of this process were lost, or a cluster has started meanwhile
      */
     boolean takeIfOffered(DatabaseConnection connection, Instances instances) throws SQLException {
