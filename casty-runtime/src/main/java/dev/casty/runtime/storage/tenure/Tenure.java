@@ -81,7 +81,11 @@ public final class Tenure {
 
     /** A pin that doesn't expire must not wait, because after an eviction two processes may both have one. */
     private boolean isExcluded(Object key, String path) {
-        return excluded.contains(path.hashCode()) && !(pinned.get(key) instanceof Pinned pin && pin.isFinishing);
+        if (!excluded.contains(path.hashCode())) {
+            return false;
+        }
+        var pin = pinned.get(key);
+        return pin == null || !pin.isFinishing;
     }
 
     /** Returns the current number, in which case {@link #leave} must follow with the same key, or {@link #NONE}. */
