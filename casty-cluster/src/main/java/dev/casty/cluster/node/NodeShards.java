@@ -199,6 +199,8 @@ final class NodeShards implements ShardedStates {
             sharding.locator().activateHere(path, isShared() ? spec : null, outcome -> {
                 if (outcome instanceof ActivationRequest.Outcome.Running(var cell)) {
                     cell.enqueueBarrier(new Barrier(() -> done.complete(true)));
+                } else if (outcome instanceof ActivationRequest.Outcome.RetryLater(var reason)) {
+                    done.completeExceptionally(new IllegalStateException(reason));
                 } else {
                     done.complete(false);
                 }

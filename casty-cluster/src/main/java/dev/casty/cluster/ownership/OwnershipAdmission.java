@@ -60,9 +60,17 @@ final class OwnershipAdmission {
         return needsRestart;
     }
 
+    /** Whether this node has just started, and has yet to read the roster or the leases of the nodes on it. */
+    boolean awaitsSurvey(RosterTracker roster) {
+        return !isAdmitted
+                && (!roster.hasBeenRead()
+                        || !admits(roster.roster())
+                                && !roster.roster().stores().stream().allMatch(peers::isObserved));
+    }
+
     /** Returns why this node must not take a shard from its recorded owner, which is 0 if there is none. */
     Optional<String> obstacle(RosterTracker roster, long owner) {
-        if (!isAdmitted && !(roster.hasBeenRead() && admits(roster.roster()))) {
+        if (!isAdmitted && !admits(roster.roster())) {
             return Optional.of(network.ownName() + " has not reached any running node of its cluster, so it owns no"
                     + " actors. If this lasts, check the advertised addresses and the network between the nodes");
         }

@@ -38,6 +38,10 @@ final class RunningPeers {
         observations = next;
     }
 
+    boolean isObserved(long store) {
+        return observations.containsKey(store);
+    }
+
     /** Whether a store has recently been seen to renew its lease. */
     boolean isRunning(long store) {
         var last = observations.get(store);

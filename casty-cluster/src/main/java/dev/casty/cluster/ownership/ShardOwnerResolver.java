@@ -15,6 +15,8 @@ final class ShardOwnerResolver {
     /** The number of conflicts on the register after which a lookup fails. */
     private static final int MAX_TRIES = 5;
 
+    private static final long SURVEY_POLL_NANOS = 100_000_000;
+
     private final long self;
     private final RegisterClient registers;
     private final LocalLease lease;
@@ -87,6 +89,8 @@ final class ShardOwnerResolver {
                 fail(shard, "no other node is alive");
             } else if (candidate != self) {
                 lookups.complete(shard, new ShardOwner.Remote(candidate));
+            } else if (admission.awaitsSurvey(owned.roster())) {
+                owned.context().loop().schedule(SURVEY_POLL_NANOS, () -> readAssignment(shard, tries));
             } else {
                 take(shard, register.version(), assignment, tries);
             }

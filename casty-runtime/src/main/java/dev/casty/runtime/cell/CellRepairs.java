@@ -18,6 +18,9 @@ import org.slf4j.LoggerFactory;
 
 /** An operator's requests to an actor in memory. Each runs between two messages. The methods are thread-safe. */
 public final class CellRepairs {
+    /** The problem of an actor that has stopped or has failed to start. */
+    public static final String NOT_RUNNING = "it is not running";
+
     /** The result of erasing a name that has neither a state nor a logged event. */
     public static final String NOTHING_STORED = "nothing is stored under this name";
 
@@ -68,7 +71,7 @@ public final class CellRepairs {
             if (persistence == null
                     || !cell.isRunning()
                     || erases && cell.instanceIfAny() == null && persistence.exists()) {
-                result.complete("it is not running");
+                result.complete(NOT_RUNNING);
                 return;
             }
             if (erases) {
@@ -87,7 +90,7 @@ public final class CellRepairs {
         return inTurn(cell, result -> {
             var persistence = loaded(cell);
             if (persistence == null || !cell.isRunning() || cell.instanceIfAny() == null && persistence.exists()) {
-                result.complete("it is not running");
+                result.complete(NOT_RUNNING);
                 return;
             }
             var effects = CellEffects.of(cell, persistence);

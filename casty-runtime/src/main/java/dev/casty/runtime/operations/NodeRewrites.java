@@ -108,8 +108,8 @@ record NodeRewrites(ActorAccess actors) {
                                         ? CompletableFuture.completedFuture(List.<String>of())
                                         : actors.steps()
                                                 .within(timeoutMillis, "the actor", rewrite.apply(cell.get()))
-                                                .exceptionally(AsyncSteps::reason)
-                                                .thenApply(List::of)))
+                                                .thenApply(List::of))
+                                .exceptionally(failure -> List.of(AsyncSteps.reason(failure))))
                 .thenApply(
                         results -> AdminWire.encode(out -> results.forEach(each -> AdminWire.writeStrings(out, each))));
     }

@@ -233,9 +233,9 @@ public final class SystemOperations implements Operations {
         return steps.start(() -> rewrites.eraseInOutbox(receiver));
     }
 
-    /** Activates a keyed actor, commits its state and passivates it again. Returns the problem if that fails. */
-    public CompletableFuture<List<String>> rewrite(String name) {
-        return steps.start(() -> rewrites.rewrite(List.of(name), 1));
+    /** See {@link Rewrites#store}. */
+    public CompletableFuture<?> rewrite(String name) {
+        return steps.start(() -> rewrites.store(name));
     }
 
     @Override

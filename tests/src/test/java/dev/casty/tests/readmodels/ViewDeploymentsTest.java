@@ -11,13 +11,17 @@ import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.node.DefaultClusterSystem;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Slow;
+import dev.casty.journal.JournalUnavailableException;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.query.ViewNotReadyException;
 import dev.casty.runtime.storage.readmodel.Omissions;
+import dev.casty.testkit.ClusterSimulation;
+import dev.casty.testkit.Release;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -376,6 +380,32 @@ class ViewDeploymentsTest {
     @Test
     void aRowHasTheSameInitialValueOfANewFieldAsItsActor() {
         assertRowsHaveTheInitialValuesOfTheirActors(this::startNode);
+    }
+
+    @Test
+    void anActorWhoseOwnerHasFailedIsNotLeftOut(@TempDir Path folder) throws IOException {
+        var later = Application.compile(folder, MEMBER.formatted("""
+            UUID token = UUID.randomUUID();
+            record Row(@Indexed String city, String upper) {}
+            @View Row row() { return new Row(city, token.toString()); }
+            """), QUERIES);
+        var answers = new HashSet<String>();
+        // One of the three owns the actor that the query needs first.
+        IntStream.range(0, 3)
+                .forEach(victim -> ClusterSimulation.runWithSharedJournal(1, 3, sim -> {
+                    IntStream.range(0, 3).forEach(node -> sim.deploy(node, plain.as(Release::current)));
+                    IntStream.range(0, 12).forEach(each -> plain.run(sim.node(0), "move " + each + " Oslo"));
+                    IntStream.range(0, 3).forEach(node -> sim.deploy(node, later.as(Release::current)));
+                    sim.advance(Duration.ofSeconds(30));
+                    sim.kill(victim);
+
+                    try {
+                        answers.add(later.run(sim.node((victim + 1) % 3), "count Oslo"));
+                    } catch (JournalUnavailableException e) {
+                        answers.add("unavailable");
+                    }
+                }));
+        assertThat(answers).containsExactlyInAnyOrder("12", "unavailable");
     }
 
     @Test

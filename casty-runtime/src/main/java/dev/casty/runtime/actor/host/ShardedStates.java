@@ -82,6 +82,7 @@ public interface ShardedStates {
 
     /**
      * Activates an actor if this node owns its shard, and completes once it has started or has turned out not to run here.
+     * Fails if the shard is unavailable.
      *
      * @param spec creates a keyed actor that has no state in a shared journal, or null
      */

@@ -41,7 +41,7 @@ public final class SystemQueries implements QuerySource {
      *
      * @param journal null unless the journal holds the states of all keyed actors
      * @param scope the text that precedes an actor's name in its path
-     * @param rewrite activates the actor with a name, and completes once its state is committed or that has failed
+     * @param rewrite activates the actor with a name, and completes once its state is committed or it can't start
      */
     public SystemQueries(
             @Nullable OpenJournal journal,
