@@ -193,6 +193,7 @@ final class SimulatedNodes {
                 .withoutLatency(() -> new DefaultClusterSystem(
                         config.build(), port, seams, Types.current(), run.traceListeners("@node-" + number)));
         node.node().keepTargets();
+        node.node().acceptAnyApplication();
         return node;
     }
 }

@@ -249,6 +249,11 @@ public final class ClusterNode {
         wiring.targets().keepTargets();
     }
 
+    /** For a simulation, whose nodes start on the test's class path, which need not share a class with a deployed release. */
+    public void acceptAnyApplication() {
+        wiring.match().acceptAnyApplication();
+    }
+
     /** Returns how many peers this node keeps a link for. */
     public int knownPeers() {
         return wiring.links().all().size();

@@ -43,7 +43,7 @@ final class SharedJournalDiscovery implements PeerDiscovery, Discovery.Membershi
         discovery = new Discovery(
                 self,
                 wiring.transport(),
-                new ProcessMarkers(self.uid(), wiring.match().identifyingClasses(), registers, journal::generation),
+                new ProcessMarkers(self.uid(), wiring.match()::identifyingClasses, registers, journal::generation),
                 this,
                 wiring.periodNanos(),
                 wiring.settings().leaseNanos());

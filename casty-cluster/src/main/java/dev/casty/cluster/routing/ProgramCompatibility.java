@@ -35,6 +35,7 @@ public final class ProgramCompatibility {
     private final ConstructorsInUse own = new ConstructorsInUse();
     private final Set<Peer> announced = ConcurrentHashMap.newKeySet();
     private volatile @Nullable String incompatibility;
+    private volatile boolean acceptsAnyApplication;
 
     public ProgramCompatibility(TypeIndex types) {
         this.types = types;
@@ -48,7 +49,12 @@ public final class ProgramCompatibility {
 
     /** See {@link TypeIndex#identifyingClasses}. */
     public List<String> identifyingClasses() {
-        return types.identifyingClasses();
+        return acceptsAnyApplication ? List.of() : types.identifyingClasses();
+    }
+
+    /** Makes this node regard every peer as part of its application. Call before the node starts. */
+    public void acceptAnyApplication() {
+        acceptsAnyApplication = true;
     }
 
     /** Returns the classes that a peer lacks, among those whose actors this node may ask it to run. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Writes and looks up the marker registers with which processes prove that they use the same shared journal. Each
@@ -19,7 +20,7 @@ public final class ProcessMarkers {
     /** The whole marker of a release that lists no classes. */
     private static final String PREFIX = "\1";
 
-    private final List<String> classes;
+    private final Supplier<List<String>> classes;
 
     private final long self;
     private final RegisterClient registers;
@@ -28,7 +29,8 @@ public final class ProcessMarkers {
     private long writtenIn = -1;
 
     /** Creates the markers as seen by the process with the uid {@code self}. */
-    public ProcessMarkers(long self, List<String> classes, RegisterClient registers, LongSupplier generation) {
+    public ProcessMarkers(
+            long self, Supplier<List<String>> classes, RegisterClient registers, LongSupplier generation) {
         this.classes = classes;
         this.self = self;
         this.registers = registers;
@@ -46,7 +48,7 @@ public final class ProcessMarkers {
             return;
         }
         long current = generation.getAsLong();
-        registers.change(register(self), 0, (PREFIX + String.join("\n", classes)).getBytes(UTF_8), register -> {
+        registers.change(register(self), 0, (PREFIX + String.join("\n", classes.get())).getBytes(UTF_8), register -> {
             writtenIn = register == null || register.version() == 0 ? -1 : current;
             done.run();
         });
@@ -79,8 +81,9 @@ public final class ProcessMarkers {
 
     /** Returns the difference to a process with these classes, if the two have none in common. */
     Optional<String> describeOtherApplication(List<String> theirs) {
-        return classes.isEmpty() || theirs.isEmpty() || !Collections.disjoint(classes, theirs)
+        var ours = classes.get();
+        return ours.isEmpty() || theirs.isEmpty() || !Collections.disjoint(ours, theirs)
                 ? Optional.empty()
-                : Optional.of("has the actors " + theirs + ", and this process has " + classes);
+                : Optional.of("has the actors " + theirs + ", and this process has " + ours);
     }
 }

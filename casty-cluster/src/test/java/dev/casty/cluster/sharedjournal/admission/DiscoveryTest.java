@@ -68,7 +68,7 @@ class DiscoveryTest {
         TestNode(Database database, boolean isEarlierVersion, long nanosUntilListed, String... classes) {
             this.database = database;
             var markers = new ProcessMarkers(
-                    self.uid(), List.of(classes), new RegisterClient(database, transport.loop()), () -> 0);
+                    self.uid(), () -> List.of(classes), new RegisterClient(database, transport.loop()), () -> 0);
             discovery = isEarlierVersion ? null : new Discovery(self, transport, markers, this, PERIOD, LEASE);
             transport.start(self, this);
             if (nanosUntilListed == 0) {
