@@ -6,6 +6,7 @@ import dev.casty.SystemEvent;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.journal.MemoryJournal;
+import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.testkit.Simulation;
 import dev.casty.tests.reminders.CrashingJournal;
 import java.time.Duration;
@@ -39,13 +40,35 @@ class CrashEffectsTest {
     }
 
     private static void recoverAndCheck(long seed, MemoryJournal disk, EffectsWorkload office) {
+        boolean needsSpawn = !canRecreateLedger(disk);
         Simulation.run(seed, disk, simulation -> {
+            if (needsSpawn) {
+                office.ledger(simulation.system());
+            }
             var dead = new ArrayList<SystemEvent.DeadLetter>();
             simulation.system().events().subscribe(SystemEvent.DeadLetter.class, dead::add);
             simulation.advance(LONG);
             office.check(simulation.system(), () -> LONG);
             assertThat(dead).isEmpty();
         });
+    }
+
+    /** The ledger's spec is stored only with pending deliveries and with its own effects. */
+    private static boolean canRecreateLedger(MemoryJournal disk) {
+        try (var journal = disk.open()) {
+            return journal.keys().stream().anyMatch(key -> {
+                var parts = StateParts.read(journal.read(key).entries());
+                return key.equals("/ledger")
+                        ? parts.activationRecord().bytes() != null
+                        : parts.hasOutbox() && parts.outbox().pending() > 0;
+            });
+        }
+    }
+
+    /** A snapshot has dropped the idle ledger's spec while the clerks have reminders, as in {@link UnspawnedReceiverTest}. */
+    @Test
+    void remindersCompleteOnceTheApplicationSpawnsTheLedger() {
+        run(932_628_446);
     }
 
     @Test

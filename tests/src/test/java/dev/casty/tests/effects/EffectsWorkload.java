@@ -45,7 +45,7 @@ final class EffectsWorkload {
         return lists;
     }
 
-    private LedgerRef ledger(ActorSystem system) {
+    LedgerRef ledger(ActorSystem system) {
         var spec = LedgerRef.spec();
         return system.actor("ledger", scope == null ? spec : spec.scope(scope));
     }
