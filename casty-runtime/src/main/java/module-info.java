@@ -21,6 +21,7 @@ module dev.casty {
     exports dev.casty.spi;
     exports dev.casty.stream;
     exports dev.casty.telemetry;
+    exports dev.casty.transaction;
     exports dev.casty.runtime.actor.delivery to
             dev.casty.cluster,
             dev.casty.postgres;
@@ -56,6 +57,8 @@ module dev.casty {
     exports dev.casty.runtime.readmodel.keys to
             dev.casty.cluster;
     exports dev.casty.runtime.storage to
+            dev.casty.cluster;
+    exports dev.casty.runtime.durable.transaction to
             dev.casty.cluster;
     exports dev.casty.runtime.storage.commit to
             dev.casty.cluster,

@@ -7,9 +7,11 @@ import dev.casty.runtime.system.LocalSystem;
 import dev.casty.stream.Projections;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.SystemListener;
+import dev.casty.transaction.TransactionBuilder;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -68,6 +70,23 @@ public interface ActorSystem extends AutoCloseable {
      * @throws IllegalArgumentException if the actor belongs to another system
      */
     void stop(ActorRef ref);
+
+    /**
+     * Prepares a transaction over durable keyed actors, which change together or not at all. Does not block.
+     *
+     * @param participants the actors that the transaction may ask, in any order
+     * @throws IllegalArgumentException if there are none or more than {@value TransactionBuilder#MAX_PARTICIPANTS}, or if one
+     *     is not a durable keyed actor of this system
+     * @throws UnsupportedOperationException if the storage can't commit several actors together, as with replicas
+     */
+    default TransactionBuilder transaction(ActorRef... participants) {
+        return transaction(List.of(participants));
+    }
+
+    /** Like {@link #transaction(ActorRef...)}, for a number of participants that is known only at run time. */
+    default TransactionBuilder transaction(Collection<? extends ActorRef> participants) {
+        throw new UnsupportedOperationException(this + " does not support transactions");
+    }
 
     /** Returns this system's event stream, which publishes dead letters, failures and restarts, among others. */
     Events events();

@@ -1,6 +1,7 @@
 package dev.casty.journal;
 
 import dev.casty.runtime.storage.commit.Commit;
+import dev.casty.runtime.storage.commit.CommitEntry;
 import dev.casty.runtime.storage.commit.CommitJournal;
 import dev.casty.runtime.storage.file.index.DueTimeHeap;
 import dev.casty.runtime.storage.readmodel.LogRecord;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An in-memory journal, for tests and for cluster nodes that run in one JVM. Its entries last as long as this object,
@@ -67,17 +69,36 @@ public final class MemoryJournal implements Journal {
         return known == null ? new Stored(0, List.of()) : new Stored(known.sequence, known.entries);
     }
 
-    /** Returns false without storing the entry if its sequence number does not follow the previous one. */
-    private synchronized boolean append(String key, long sequence, Entry entry, List<LogRecord> events) {
+    /** Stores all entries, or returns the first one whose sequence number does not follow the previous one. */
+    private synchronized @Nullable CommitEntry append(Commit commit) {
+        for (var each : commit.firstEntries()) {
+            if (!isNext(each.key(), each.sequence())) {
+                return each;
+            }
+        }
+        for (var each : commit.entries()) {
+            var content = each.content().sealed();
+            append(
+                    each.key(),
+                    each.sequence(),
+                    new Entry(each.kind(), content.payload()),
+                    content.attachments().events());
+        }
+        return null;
+    }
+
+    private boolean isNext(String key, long sequence) {
         var known = kept.get(key);
-        if (sequence == 1 && known != null && known.entries.isEmpty()) {
+        return known == null
+                ? sequence >= 1 && sequence <= forgotten + 1
+                : sequence == known.sequence + 1 || sequence == 1 && known.entries.isEmpty();
+    }
+
+    private void append(String key, long sequence, Entry entry, List<LogRecord> events) {
+        var known = kept.get(key);
+        if (sequence == 1 && known != null) {
             kept.remove(key);
             known = null;
-        }
-        if (known == null
-                ? sequence != 1 && (sequence < 1 || sequence > forgotten + 1)
-                : sequence != known.sequence + 1) {
-            return false;
         }
         if (known == null) {
             known = new Kept(key);
@@ -95,7 +116,6 @@ public final class MemoryJournal implements Journal {
         } else {
             known.entries.add(entry);
         }
-        return true;
     }
 
     private void forgetOldDeletions() {
@@ -140,16 +160,14 @@ public final class MemoryJournal implements Journal {
 
         @Override
         public void commit(Commit commit) {
-            var entry = commit.singleEntryOrRefuse(this);
-            if (entry == null) {
-                return;
-            }
+            var sealed = commit.sealed();
             var receipt = commit.receipt();
-            var stored = new Entry(entry.kind(), entry.content().finish());
-            var events = entry.content().attachments().events();
             if (closed) {
                 receipt.failed(new JournalException("the journal is closed"));
-            } else if (MemoryJournal.this.append(entry.key(), entry.sequence(), stored, events)) {
+                return;
+            }
+            var entry = MemoryJournal.this.append(sealed);
+            if (entry == null) {
                 receipt.safe();
             } else {
                 receipt.failed(new JournalException("entry " + entry.sequence() + " of " + entry.key()

@@ -7,6 +7,7 @@ import dev.casty.UnionRef;
 import dev.casty.stream.Emitted;
 import dev.casty.stream.EventPosition;
 import dev.casty.stream.History;
+import dev.casty.transaction.Transaction;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -150,6 +151,16 @@ public abstract class GeneratedRef implements ActorRef {
     /** Implements {@code askAsync} with an explicit timeout. */
     protected final <T extends @Nullable Object> CompletableFuture<T> askLater(Object message, Duration timeout) {
         return target.askAsync(Objects.requireNonNull(message, "message"), Objects.requireNonNull(timeout, "timeout"));
+    }
+
+    /** Implements {@code in(transaction).ask}. */
+    @SuppressWarnings({"unchecked", "NullAway", "TypeParameterUnusedInFormals"}) // T carries its own nullability
+    protected final <T extends @Nullable Object> T askIn(Transaction transaction, Object message) {
+        if (!(Objects.requireNonNull(transaction, "transaction") instanceof TransactionTarget running)) {
+            throw new IllegalArgumentException(
+                    "the transaction must be the parameter of a block, but was " + transaction);
+        }
+        return (T) running.ask(this, Objects.requireNonNull(message, "message"));
     }
 
     /** Implements {@code events}. */

@@ -12,7 +12,6 @@ import dev.casty.journal.Stored;
 import dev.casty.journal.SupersededException;
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.storage.commit.Commit;
-import dev.casty.runtime.storage.commit.CommitEntry;
 import dev.casty.runtime.storage.commit.SharedCommitJournal;
 import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.MemoryLog;
@@ -152,12 +151,16 @@ public final class SharedMemoryJournal implements SharedJournal {
     }
 
     /** Appends all entries and returns null, or appends none and returns the reason. */
-    private synchronized @Nullable JournalException append(List<CommitEntry> entries) {
-        for (var each : entries) {
+    private synchronized @Nullable JournalException append(Commit commit) {
+        var entries = commit.entries();
+        for (var each : commit.firstEntries()) {
             var rejection = rejection(each.claim(), each.key(), each.sequence());
             if (rejection != null) {
                 return rejection;
-            } else if (requests.containsAny(each.content().attachments().requests())) {
+            }
+        }
+        for (var each : entries) {
+            if (requests.containsAny(each.content().attachments().requests())) {
                 return new JournalException(each.key() + " has already answered a request with the same id");
             }
         }
@@ -239,9 +242,9 @@ public final class SharedMemoryJournal implements SharedJournal {
 
         @Override
         public void commit(Commit commit) {
-            var entries = commit.sealed().entries();
+            var sealed = commit.sealed();
             var rejection =
-                    closed ? new JournalException("the journal is closed") : SharedMemoryJournal.this.append(entries);
+                    closed ? new JournalException("the journal is closed") : SharedMemoryJournal.this.append(sealed);
             if (rejection == null) {
                 commit.receipt().safe();
             } else {

@@ -68,6 +68,12 @@ public final class DeferredCreations {
         }
     }
 
+    /** Like {@link #flush}, and completes when no entry of the actor is in flight. */
+    public CompletableFuture<Boolean> flushed(String key) {
+        var creation = byKey.get(key);
+        return creation == null ? CompletableFuture.completedFuture(true) : creation.write();
+    }
+
     /** Returns why an actor's deferred entry was rejected, or null. No other entry may follow a rejected one. */
     public @Nullable JournalException failure(String key) {
         var creation = byKey.get(key);

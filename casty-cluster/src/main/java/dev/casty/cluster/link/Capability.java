@@ -32,7 +32,10 @@ public enum Capability {
     SHARD_ROUTES("shard-routes"),
 
     /** Tells a watch that follows a keyed actor whether the actor has stopped since this node took it over. */
-    MOVED_WATCHES("moved-watches");
+    MOVED_WATCHES("moved-watches"),
+
+    /** Holds its actors for transactions that other nodes coordinate. */
+    TRANSACTIONS("transactions");
 
     private final String wireName;
 

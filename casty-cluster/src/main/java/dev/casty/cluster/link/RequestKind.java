@@ -7,7 +7,8 @@ public enum RequestKind {
     INSPECTION(1, Capability.INSPECTION),
     KEYS(2, Capability.KEY_QUERIES),
     ADMIN(3, Capability.ADMIN),
-    OTHER_SCOPE(4, Capability.SCOPE_QUERIES);
+    OTHER_SCOPE(4, Capability.SCOPE_QUERIES),
+    TRANSACTION(5, Capability.TRANSACTIONS);
 
     final int code;
     final Capability capability;

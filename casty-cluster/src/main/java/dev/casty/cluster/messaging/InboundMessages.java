@@ -26,6 +26,7 @@ import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.host.PendingAsk;
 import dev.casty.runtime.durable.effects.stream.EventRequest;
 import dev.casty.runtime.durable.effects.stream.StreamProtocol;
+import dev.casty.runtime.durable.transaction.HoldRequest;
 import dev.casty.runtime.storage.StableHash;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Addresses;
@@ -300,7 +301,10 @@ public final class InboundMessages {
     /** Returns the message, wrapped if a message listener is observing it. */
     private Object observe(InboundMessage inbound, ActorEndpoint to, Object message) {
         var watch = replies.local().listeners().messages();
-        if (watch == null || message instanceof EventRequest || message instanceof CallSignal) {
+        if (watch == null
+                || message instanceof EventRequest
+                || message instanceof CallSignal
+                || message instanceof HoldRequest) {
             return message;
         }
         boolean isAsk = inbound.isAsk() && DeliveryTrailer.read(inbound.payload()) == null;

@@ -6,6 +6,7 @@ import dev.casty.codec.CodecException;
 import dev.casty.codec.Codecs;
 import dev.casty.runtime.actor.delivery.CallSignal;
 import dev.casty.runtime.durable.effects.stream.StreamProtocol;
+import dev.casty.runtime.durable.transaction.HoldRequest;
 import dev.casty.runtime.storage.StableHash;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.MessageCodecs;
@@ -22,12 +23,16 @@ public final class MessageTable {
     private static final Map<MessageCodecs, MessageTable> KNOWN = new ConcurrentHashMap<>();
     private static final Map<Long, Codec<Object>> CODECS = new ConcurrentHashMap<>();
 
-    /** Every table has the {@link CallSignal} after the protocol's own messages. */
-    private static final MessageCodecs SIGNAL = MessageCodecs.builder()
-            .message(CallSignal.NAME, CallSignal.CODEC, Codecs.BOOLEAN)
-            .build();
+    /** Every table has these messages of the runtime after the protocol's own. */
+    private static final List<RuntimeMessage> RUNTIME = List.of(
+            new RuntimeMessage(
+                    CallSignal.class,
+                    MessageCodecs.builder()
+                            .message(CallSignal.NAME, CallSignal.CODEC, Codecs.BOOLEAN)
+                            .build()),
+            new RuntimeMessage(HoldRequest.class, HoldRequest.CODECS));
 
-    private static final long SIGNAL_ID = StableHash.of(CallSignal.NAME);
+    private record RuntimeMessage(Class<?> type, MessageCodecs codecs) {}
 
     private final MessageSet messages;
     private final MessageCodecs codecs;
@@ -38,7 +43,7 @@ public final class MessageTable {
     private MessageTable(Protocol protocol, String owner) {
         messages = protocol.messages();
         codecs = protocol.codecs();
-        ids = new long[messages.size() + 1];
+        ids = new long[messages.size() + RUNTIME.size()];
         for (int number = 0; number < messages.size(); number++) {
             var name = codecs.stableName(number);
             ids[number] = StableHash.of(name);
@@ -48,9 +53,13 @@ public final class MessageTable {
             replies.add(new SentCodec(new SentType(reply, codecs.replySignature(number)), codecs.reply(number)));
             CODECS.put(ids[number], codecs.message(number));
         }
-        ids[messages.size()] = SIGNAL_ID;
-        sent.add(new SentCodec(new SentType(SIGNAL_ID, SIGNAL.signature(0)), SIGNAL.message(0)));
-        replies.add(new SentCodec(new SentType(~SIGNAL_ID, SIGNAL.replySignature(0)), SIGNAL.reply(0)));
+        for (var each : RUNTIME) {
+            var own = each.codecs();
+            long id = StableHash.of(own.stableName(0));
+            ids[sent.size()] = id;
+            sent.add(new SentCodec(new SentType(id, own.signature(0)), own.message(0)));
+            replies.add(new SentCodec(new SentType(~id, own.replySignature(0)), own.reply(0)));
+        }
     }
 
     public static MessageTable of(ActorType<?, ?> type) {
@@ -80,7 +89,11 @@ public final class MessageTable {
 
     /** Returns the message's index in the protocol, or -1. */
     int numberOf(Object message) {
-        return message instanceof CallSignal ? messages.size() : messages.indexOf(message.getClass());
+        int number = messages.indexOf(message.getClass());
+        for (int i = 0; number < 0 && i < RUNTIME.size(); i++) {
+            number = RUNTIME.get(i).type().isInstance(message) ? messages.size() + i : -1;
+        }
+        return number;
     }
 
     /** Returns the message's index in the protocol, or throws if it has none. */
@@ -116,7 +129,9 @@ public final class MessageTable {
     }
 
     String name(int number) {
-        return number == messages.size() ? CallSignal.NAME : codecs.stableName(number);
+        return number < messages.size()
+                ? codecs.stableName(number)
+                : RUNTIME.get(number - messages.size()).codecs().stableName(0);
     }
 
     @Override

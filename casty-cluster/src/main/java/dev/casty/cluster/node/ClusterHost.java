@@ -11,9 +11,9 @@ import dev.casty.cluster.sharedjournal.SharedJournalView;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.actor.host.ActorEndpoint;
-import dev.casty.runtime.actor.host.AdminChannel;
 import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.host.MarkedFeature;
+import dev.casty.runtime.actor.host.PeerChannel;
 import dev.casty.runtime.actor.host.ShardedStates;
 import dev.casty.runtime.actor.host.SystemHost;
 import dev.casty.spi.Target;
@@ -187,7 +187,17 @@ final class ClusterHost implements SystemHost {
     }
 
     @Override
-    public AdminChannel adminChannel() {
+    public PeerChannel adminChannel() {
         return wiring.admin();
+    }
+
+    @Override
+    public PeerChannel transactionChannel() {
+        return wiring.transactions();
+    }
+
+    @Override
+    public @Nullable OpenJournal sharedJournal() {
+        return wiring.local().ownJournal() instanceof SharedJournalView view ? view.journal() : null;
     }
 }

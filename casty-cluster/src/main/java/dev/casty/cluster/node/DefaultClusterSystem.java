@@ -34,7 +34,9 @@ import dev.casty.stream.EventPosition;
 import dev.casty.stream.Projections;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.SystemListener;
+import dev.casty.transaction.TransactionBuilder;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
@@ -315,6 +317,11 @@ public final class DefaultClusterSystem implements ClusterSystem, KeyedSystem, E
     @Override
     public Projections projections() {
         return node.local().projections();
+    }
+
+    @Override
+    public TransactionBuilder transaction(Collection<? extends ActorRef> participants) {
+        return node.local().transaction(participants);
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.casty.cluster.directory.DirectoryServices;
 import dev.casty.cluster.failure.AskFailures;
 import dev.casty.cluster.link.PeerLinks;
 import dev.casty.cluster.link.Relays;
+import dev.casty.cluster.link.RequestKind;
 import dev.casty.cluster.membership.MembershipChange;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.membership.SwimSettings;
@@ -83,7 +84,8 @@ final class NodeComponents {
     private final PeerDiscovery discovery;
     private final MixedVersions versions;
     private final InspectionRequests inspection;
-    private final AdminRequests admin;
+    private final RequestChannel admin;
+    private final RequestChannel transactions;
     private final NodeShards shards;
     private final DistributedDeadlockDetector deadlocks;
     private final ItemDispatcher items;
@@ -211,7 +213,9 @@ final class NodeComponents {
 
         // Incoming messages.
         inspection = new InspectionRequests(view, links.requests(), platform.callbacks(), limits);
-        admin = new AdminRequests(view, links.requests(), local, limits);
+        admin = new RequestChannel(view, links.requests(), local.name(), limits, RequestKind.ADMIN, local::answerAdmin);
+        transactions = new RequestChannel(
+                view, links.requests(), local.name(), limits, RequestKind.TRANSACTION, local::answerTransaction);
         var actors = new LocalActorLookup(exports, directory.cells(), sharding.actors(), handovers::queueFor);
         deadlocks = new DistributedDeadlockDetector(self, loop, links, local, actors);
         items = new ItemDispatcher(
@@ -309,7 +313,11 @@ final class NodeComponents {
         return inspection;
     }
 
-    AdminRequests admin() {
+    RequestChannel transactions() {
+        return transactions;
+    }
+
+    RequestChannel admin() {
         return admin;
     }
 

@@ -187,6 +187,28 @@ public final class FencedPrimary implements ShardPrimary {
         }
     }
 
+    /** See {@link dev.casty.runtime.storage.commit.StagingJournal#stage}. On any thread. */
+    Commit stage(String key, long sequence, Entry.Kind kind, EntryContent.Sealed framed, Receipt receipt) {
+        var entry = states.toEntry(claim, key, sequence, kind, framed);
+        var translating = new TranslatingReceipt(key, receipt);
+        return Commit.of(entry, new Receipt() {
+            @Override
+            public void safe() {
+                states.committed(entry);
+                receipt.safe();
+            }
+
+            @Override
+            public void failed(JournalException cause) {
+                if (cause instanceof JournalUnavailableException) {
+                    // Precedes the actor's retirement on the loop, so its next activation needs a new epoch.
+                    loop.execute(() -> close("the outcome of a transaction is unknown"));
+                }
+                translating.failed(cause);
+            }
+        });
+    }
+
     private byte[] frame(byte[] change, EntryContent draft) {
         return states.withTime(WakeTime.of(change), ShardedEntry.wrapChange(change), draft);
     }

@@ -18,8 +18,10 @@ import dev.casty.runtime.storage.commit.Commit;
 import dev.casty.runtime.storage.commit.CommitEntry;
 import dev.casty.runtime.storage.commit.CommitJournal;
 import dev.casty.runtime.storage.commit.EntryContent;
+import dev.casty.runtime.storage.commit.StagingJournal;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * The journal that actors write to when all nodes share one database. The actor's thread passes each change directly to
  * the shard's owner, which writes it with its fencing token.
  */
-public final class SharedStateJournal implements StateJournal, CommitJournal {
+public final class SharedStateJournal implements StateJournal, CommitJournal, StagingJournal {
     private final SharedStateStore states;
     private final Function<Shard, @Nullable Object> ownerships;
     private final ResidentSpecs specs;
@@ -149,7 +151,7 @@ public final class SharedStateJournal implements StateJournal, CommitJournal {
         return StateUnavailableException.of(key, "this node no longer owns its shard");
     }
 
-    /** Refuses several entries, because each shard's owner frames and fences only its own. */
+    /** Refuses several entries, which are {@linkplain #stage staged} one by one and committed to the shared journal. */
     @Override
     public void commit(Commit commit) {
         var entry = commit.singleEntryOrRefuse(this);
@@ -164,19 +166,41 @@ public final class SharedStateJournal implements StateJournal, CommitJournal {
     }
 
     private void append(String key, long sequence, Entry.Kind kind, EntryContent.Sealed content, Receipt receipt) {
-        var payload = content.payload();
+        creations.flush(key);
+        var spec = specs.specOf(key, kind, content.payload());
+        var entry = spec == null ? null : frame(key, kind, content, spec);
+        var owner = owner(key, spec, receipt);
+        if (owner != null && entry != null) {
+            owner.append(key, sequence, entry.kind(), content.withPayload(entry.payload()), receipt);
+        }
+    }
+
+    private Entry frame(String key, Entry.Kind kind, EntryContent.Sealed content, EncodedSpec spec) {
         if (kind == Entry.Kind.DELETION) {
             onDelete.accept(key);
         }
-        creations.flush(key);
-        var spec = specs.specOf(key, kind, payload);
-        var owner = owner(key, spec, receipt);
-        if (owner != null && spec != null) {
-            // The first change is the whole state, and a snapshot records the spec.
-            boolean isFirstChange = withoutSpec.remove(key) && kind == Entry.Kind.CHANGE;
-            var entry = ShardedEntry.wrap(isFirstChange ? Entry.Kind.SNAPSHOT : kind, payload, spec);
-            owner.append(key, sequence, entry.kind(), content.withPayload(entry.payload()), receipt);
+        // The first change is the whole state, and a snapshot records the spec.
+        boolean isFirstChange = withoutSpec.remove(key) && kind == Entry.Kind.CHANGE;
+        return ShardedEntry.wrap(isFirstChange ? Entry.Kind.SNAPSHOT : kind, content.payload(), spec);
+    }
+
+    /** Waits for the actor's creation, which another node's commit could otherwise overtake. */
+    @Override
+    public CompletableFuture<Commit> stage(Commit commit) {
+        var own = commit.entries().getFirst();
+        var key = own.key();
+        var content = own.content().sealed();
+        var spec = specs.specOf(key, own.kind(), content.payload());
+        var stamp = stamps.get(key);
+        var obstacle = obstacle(key, spec, stamp);
+        if (obstacle != null) {
+            return CompletableFuture.failedFuture(obstacle);
         }
+        var entry = frame(key, own.kind(), content, Objects.requireNonNull(spec, "spec"));
+        var staged = Objects.requireNonNull(stamp, "stamp")
+                .owner()
+                .stage(key, own.sequence(), entry.kind(), content.withPayload(entry.payload()), commit.receipt());
+        return creations.flushed(key).thenApply(any -> staged);
     }
 
     private void appendDraft(CommitEntry draft, Receipt receipt) {
@@ -191,16 +215,23 @@ public final class SharedStateJournal implements StateJournal, CommitJournal {
     /** Returns the owner that writes an actor's changes, or fails the receipt and returns null. */
     private @Nullable FencedPrimary owner(String key, @Nullable EncodedSpec spec, Receipt receipt) {
         var stamp = stamps.get(key);
+        var obstacle = obstacle(key, spec, stamp);
+        if (obstacle != null) {
+            receipt.failed(obstacle);
+            return null;
+        }
+        return Objects.requireNonNull(stamp, "stamp").owner();
+    }
+
+    /** Returns why this node can't write an actor's entries, or null. */
+    private @Nullable JournalException obstacle(String key, @Nullable EncodedSpec spec, @Nullable ReadStamp stamp) {
         var notCreated = creations.failure(key);
         if (notCreated != null) {
-            receipt.failed(notCreated);
+            return notCreated;
         } else if (closing.getAsBoolean()) {
-            receipt.failed(StateUnavailableException.of(key, "its node is closing, and nothing was written"));
+            return StateUnavailableException.of(key, "its node is closing, and nothing was written");
         } else if (spec == null || stamp == null || !isCurrent(stamp)) {
-            receipt.failed(
-                    StateUnavailableException.of(key, "this node no longer owns its shard, and nothing was written"));
-        } else {
-            return stamp.owner();
+            return StateUnavailableException.of(key, "this node no longer owns its shard, and nothing was written");
         }
         return null;
     }

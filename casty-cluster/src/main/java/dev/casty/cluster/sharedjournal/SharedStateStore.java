@@ -157,9 +157,21 @@ public final class SharedStateStore {
             // A journal may acknowledge synchronously, and an actor that starts then must not get the earlier state.
             cached = null;
         }
+        Commit.of(toEntry(claim, key, sequence, kind, framed), receipt).submitTo(journal);
+    }
+
+    /** Adds the wake-up time to an entry that has its cluster framing, and announces it. */
+    CommitEntry toEntry(Claim claim, String key, long sequence, Entry.Kind kind, EntryContent.Sealed framed) {
         var payload = withTime(wakeTimes.applyAsLong(new Entry(kind, framed.payload())), framed.payload(), framed);
-        Commit.of(new CommitEntry(claim, key, sequence, kind, framed.withPayload(payload)), receipt)
-                .submitTo(journal);
+        return new CommitEntry(claim, key, sequence, kind, framed.withPayload(payload));
+    }
+
+    /** Announces the wake-up time of an entry again, because a poll may have preceded its commit. */
+    void committed(CommitEntry entry) {
+        long wakeMillis = WakeTime.of(entry.content().sealed().payload());
+        if (wakeMillis != WakeTime.NEVER) {
+            wakeAt.accept(Math.max(wakeMillis, entry.content().attachments().wakeHeldUntilMillis()));
+        }
     }
 
     /** Prefixes a payload that is about to be written with its wake-up time, if it has one. */

@@ -89,7 +89,7 @@ final class OnceWriter {
                 .addModifiers(Modifier.PUBLIC)
                 .addField(KEY, "key", Modifier.FINAL)
                 .addMethod(constructor().addStatement("this.key = key").build());
-        storable().forEach(each -> type.addMethod(ask(each, List.of())).addMethod(ask(each, List.of(TIMEOUT))));
+        storable(actor).forEach(each -> type.addMethod(ask(each, List.of())).addMethod(ask(each, List.of(TIMEOUT))));
         return type.build();
     }
 
@@ -104,7 +104,7 @@ final class OnceWriter {
                 .addModifiers(Modifier.PUBLIC, Modifier.FINAL)
                 .superclass(blockingName)
                 .addMethod(constructor().addStatement("super(key)").build());
-        storable()
+        storable(actor)
                 .forEach(each -> type.addMethod(askAsync(each, List.of())).addMethod(askAsync(each, List.of(TIMEOUT))));
         return type.build();
     }
@@ -113,7 +113,8 @@ final class OnceWriter {
         return MethodSpec.constructorBuilder().addModifiers(Modifier.PRIVATE).addParameter(KEY, "key");
     }
 
-    private Stream<Message> storable() {
+    /** Returns the messages that can be stored with their replies. */
+    static Stream<Message> storable(ActorModel actor) {
         var check = actor.serializability();
         return actor.protocol().messages().stream()
                 .filter(each -> check.isSerializable(each.type())

@@ -34,6 +34,7 @@ final class RefWriter {
             RefWriter::addSendsOfSupertypes,
             RefWriter::addMessages,
             OnceWriter::emit,
+            TransactionWriter::emit,
             EventWriter::addToRef);
 
     private RefWriter() {}

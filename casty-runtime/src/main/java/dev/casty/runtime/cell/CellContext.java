@@ -266,6 +266,7 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
     default void erase() {
         var cell = cell();
         cell.checkOwnThread("erase");
+        CellTransaction.forbid(cell, "erase its state");
         if (!cell.type().durable()) {
             throw new IllegalStateException(cell.path() + " is not durable, so it has no storage to erase");
         }

@@ -9,6 +9,7 @@ import dev.casty.runtime.cell.budget.MemoryBudget;
 import dev.casty.runtime.cell.spawn.SpawnRules;
 import dev.casty.runtime.durable.effects.context.SystemEffects;
 import dev.casty.runtime.durable.effects.limit.Limits;
+import dev.casty.runtime.durable.transaction.Holds;
 import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.StoredCopies;
 import dev.casty.runtime.storage.request.RequestStore;
@@ -154,6 +155,11 @@ public interface Environment extends SenderSystem, SpawnRules.Resources {
 
     default Limits limits() {
         throw new UnsupportedOperationException("this environment does not support @Limit");
+    }
+
+    /** Returns the holds that transactions have on this system's actors. */
+    default Holds holds() {
+        throw new UnsupportedOperationException("this environment does not support transactions");
     }
 
     /** Needed only if processes take turns at the journal. */

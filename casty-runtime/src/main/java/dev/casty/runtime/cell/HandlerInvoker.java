@@ -7,12 +7,14 @@ import dev.casty.journal.JournalException;
 import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
 import dev.casty.runtime.actor.ask.RequestAttempt;
+import dev.casty.runtime.actor.ask.RuntimeRequest;
 import dev.casty.runtime.actor.ask.TransientReceiver;
 import dev.casty.runtime.actor.delivery.CallSignal;
 import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.runtime.actor.host.CallResult;
 import dev.casty.runtime.actor.host.StateMergeRequest;
 import dev.casty.runtime.actor.mailbox.Envelope;
+import dev.casty.runtime.actor.supervision.ActorFailure;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.MessageCounterTable;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
@@ -22,7 +24,7 @@ import dev.casty.runtime.actor.timer.TimerMessage;
 import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.durable.effects.RequestMessage;
 import dev.casty.runtime.durable.effects.context.EffectMessage;
-import dev.casty.runtime.durable.effects.stream.EventRequest;
+import dev.casty.runtime.durable.transaction.HoldRequest;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Outcome;
 import dev.casty.telemetry.MessageInfo;
@@ -95,7 +97,7 @@ final class HandlerInvoker {
         return thrown;
     }
 
-    private static void recordActivity(ColdFields cold) {
+    static void recordActivity(ColdFields cold) {
         if (cold.receiveTimeout != null) {
             cold.receiveTimeout.recordActivity();
         }
@@ -104,7 +106,8 @@ final class HandlerInvoker {
         }
     }
 
-    private static @Nullable Object invoke(Cell cell, Object message, @Nullable Ask ask) throws Throwable {
+    /** Calls the handler and replies with its result, but neither commits nor supervises. */
+    static @Nullable Object invoke(Cell cell, Object message, @Nullable Ask ask) throws Throwable {
         var handlers = cell.currentHandlers();
         int index = handlers.numberOf(message);
         Object outcome;
@@ -192,6 +195,7 @@ final class HandlerInvoker {
 
     static void stashCurrent(Cell cell) {
         var message = cell.currentMessage("stash");
+        CellTransaction.forbid(cell, "stash its message");
         if (cell.isMarked(Marks.STASHED)) {
             throw new IllegalStateException(cell.path() + " has already stashed " + Descriptions.name(message));
         }
@@ -298,6 +302,15 @@ final class HandlerInvoker {
 
     // ---- the runtime's own envelopes
 
+    /** Answers a {@link RuntimeRequest}. */
+    static void answer(Cell cell, Ask ask) {
+        if (ask.message() instanceof HoldRequest request) {
+            CellTransaction.hold(cell, ask, request);
+        } else {
+            CellEffects.answerEventRequest(cell, ask);
+        }
+    }
+
     static void handleContinuation(Cell cell, Continuation<?, ?> continuation) {
         if (continuation.hasOutlivedActor()) {
             reject(cell, continuation);
@@ -399,7 +412,7 @@ final class HandlerInvoker {
             return last;
         }
         var message = envelope instanceof Continuation<?, ?> ? envelope : envelope.message();
-        return message instanceof SystemMessage || message instanceof EventRequest || message instanceof CallSignal
+        return message instanceof SystemMessage || message instanceof RuntimeRequest || message instanceof CallSignal
                 ? last
                 : counters.add(type, message.getClass());
     }

@@ -58,6 +58,15 @@ final class Replier {
         }
     }
 
+    /** Fails an ask that had no handler, or whose handler didn't reply. */
+    static void failWithoutReply(Cell cell, Object outcome, Ask ask) {
+        if (outcome == Outcome.UNHANDLED) {
+            failUnhandled(cell, ask, unhandledText(cell, cell.currentHandlers(), ask.message()));
+        } else {
+            failUnanswered(cell, ask, cell.currentHandlers(), ask.message());
+        }
+    }
+
     static void answer(Cell cell, Ask ask, @Nullable Object reply) {
         if (cell.isHolding()) {
             cell.hold(ask.replyEffect(reply));
@@ -168,6 +177,7 @@ final class Replier {
 
     @SuppressWarnings("unchecked") // the processor has checked the handler's reply type
     static <R extends @Nullable Object> ReplyTo<R> replyTo(Cell cell) {
+        CellTransaction.forbid(cell, "defer its reply");
         var ask = cell.currentAsk();
         if (cell.element() instanceof RequestMessage request) {
             return (ReplyTo<R>) (ReplyTo<?>) request.replyTo();
@@ -187,6 +197,7 @@ final class Replier {
 
     static void replyWhenDone(Cell cell, @Nullable CompletionStage<?> stage) {
         var message = cell.currentMessage("a CompletionStage");
+        CellTransaction.forbid(cell, "defer its reply");
         if (stage == null) {
             throw new NullPointerException(
                     "the handler of " + Descriptions.name(message) + " returned null instead of a CompletionStage");

@@ -4,6 +4,7 @@ import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.cell.budget.MemoryBudget;
 import dev.casty.runtime.cell.budget.Resident;
 import dev.casty.runtime.durable.Persistence;
+import dev.casty.runtime.durable.transaction.HoldRequest;
 import dev.casty.runtime.time.Expiring;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -251,6 +252,9 @@ final class Residency extends Resident {
     }
 
     private static long nanosLeft(Object element, long waitedNanos) {
+        if (element instanceof Ask ask && ask.message() instanceof HoldRequest) {
+            return 0; // its transaction may hold the actors that would have to make room
+        }
         long left = element instanceof Ask ask ? ask.nanosLeft() : Long.MAX_VALUE;
         // An asynchronous ask knows only its whole timeout.
         return element instanceof Expiring timed ? Math.min(left, timed.timeoutNanos() - waitedNanos) : left;

@@ -3,6 +3,7 @@ package dev.casty.runtime.cell;
 import dev.casty.runtime.actor.host.ForwardingAddress;
 import dev.casty.runtime.actor.host.Watchable;
 import dev.casty.runtime.actor.host.Watcher;
+import dev.casty.runtime.actor.supervision.ActorFailure;
 import dev.casty.runtime.actor.supervision.SupervisionDecision;
 import org.jspecify.annotations.Nullable;
 

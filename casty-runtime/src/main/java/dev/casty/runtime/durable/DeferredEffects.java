@@ -2,6 +2,7 @@ package dev.casty.runtime.durable;
 
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
+import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import java.util.List;
 import java.util.function.Predicate;
@@ -26,6 +27,8 @@ public final class DeferredEffects {
     private final SettleRequest request;
     private final EffectQueue queue = new EffectQueue();
     private final CrossThreadEffects crossThread;
+
+    private boolean isInTransaction;
 
     DeferredEffects(String key, OpenJournal journal, JournalAppender appender, SettleRequest request) {
         this.appender = appender;
@@ -66,6 +69,7 @@ public final class DeferredEffects {
         if (!isHolding()) {
             return; // called from a constructor, which has not seen the state
         }
+        requireNoTransaction("wait for another actor");
         appender.await();
         var cause = appender.failure();
         if (cause != null) {
@@ -74,12 +78,36 @@ public final class DeferredEffects {
         crossThread.setBlocked(true);
         crossThread.drainTo(queue);
         queue.release(appender.lastChange());
-        queue.releaseBeforeBlocking();
+        queue.releaseEarly(DeferredEffect::mayReleaseEarly);
     }
 
     /** Called when the awaited reply has arrived or failed. */
     public void afterBlocking() {
         crossThread.setBlocked(false);
+    }
+
+    // ---- in a transaction, whose handlers all count as one
+
+    /** Whether a transaction holds the actor. */
+    public boolean isInTransaction() {
+        return isInTransaction;
+    }
+
+    public void setInTransaction(boolean isHeld) {
+        isInTransaction = isHeld;
+    }
+
+    /** Throws if a transaction holds the actor. The action completes "a handler must not". */
+    public void requireNoTransaction(String action) {
+        if (isInTransaction) {
+            throw new IllegalStateException(
+                    request.actor().path() + " was asked in a transaction, where a handler must not " + action);
+        }
+    }
+
+    /** Releases the answer to an ask of the transaction, whose coordinator decides whether anyone else sees it. */
+    public void releaseAnswerTo(Ask ask) {
+        queue.releaseEarly(ask::isAnsweredBy);
     }
 
     // ---- when it ends

@@ -115,11 +115,11 @@ final class EffectQueue {
         }
     }
 
-    /** Releases the effects that may go ahead while the handler blocks. Requires that no earlier effect is waiting. */
-    void releaseBeforeBlocking() {
+    /** Releases some of the running handler's effects ahead of its change. Requires that no earlier effect is waiting. */
+    void releaseEarly(Predicate<DeferredEffect> selected) {
         for (int left = currentSize(); left > 0; left--) {
             var effect = Objects.requireNonNull(pollCurrent(), "effect");
-            if (effect.mayReleaseEarly()) {
+            if (selected.test(effect)) {
                 effect.releaseOrRefuse();
             } else {
                 add(effect);

@@ -19,6 +19,7 @@ import java.lang.invoke.VarHandle;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +67,8 @@ final class JournalAppender {
      * idle actor doesn't retain it. If that clears a newer entry instead, the next change merely starts another one.
      */
     private @Nullable CoalescedEntry latest;
+
+    private @Nullable Consumer<Commit> stage;
 
     JournalAppender(OpenJournal journal, Dispatcher dispatcher, SettleRequest onReceipt) {
         this.journal = journal;
@@ -125,8 +128,22 @@ final class JournalAppender {
     }
 
     private void commit(String path, Entry.Kind kind, EntryContent content, CoalescedEntry receipt) {
-        Commit.of(new CommitEntry(null, path, lastAppended, kind, content), receipt)
-                .submitTo(journal);
+        var commit = Commit.of(new CommitEntry(null, path, lastAppended, kind, content), receipt);
+        if (stage == null) {
+            commit.submitTo(journal);
+        } else {
+            stage.accept(commit.sealed());
+        }
+    }
+
+    /** Passes the entries that a task appends to the stage instead of the journal. The stage must complete their receipts. */
+    void divert(Consumer<Commit> to, Runnable task) {
+        stage = to;
+        try {
+            task.run();
+        } finally {
+            stage = null;
+        }
     }
 
     private String messageName() {

@@ -8,6 +8,7 @@ import dev.casty.runtime.actor.host.EffectHolder;
 import dev.casty.runtime.dispatch.Dispatcher;
 import dev.casty.runtime.durable.fields.StateTracker;
 import dev.casty.runtime.durable.layout.AmbiguousStateException;
+import dev.casty.runtime.storage.commit.Commit;
 import dev.casty.runtime.storage.readmodel.Attachments;
 import dev.casty.runtime.storage.readmodel.ReadModels;
 import dev.casty.runtime.storage.readmodel.StoredCopies;
@@ -167,12 +168,17 @@ public final class Persistence {
         if (failure != null) {
             throw failure;
         }
-        if (new StateRead(journal, key).await(appender).sequence() == appender.lastAppended()) {
+        if (isAsStored()) {
             tenure.validated();
             return true;
         }
         state.unload();
         return false;
+    }
+
+    /** Whether the journal has no entry that another process has written. Blocks, and requires that no entry is in flight. */
+    public boolean isAsStored() {
+        return new StateRead(journal, key).await(appender).sequence() == appender.lastAppended();
     }
 
     /** Whether processes take turns at the journal. */
@@ -299,6 +305,21 @@ public final class Persistence {
 
     /** Called when a handler or hook has returned normally. Appends its changes, which its effects then wait for. */
     public void end(Object instance) {
+        appendChanges(instance);
+        endWithoutChanges();
+    }
+
+    /** Like {@link #end}, but passes the entries to a stage, and leaves the handler open until their outcome is known. */
+    public void stage(Object instance, Consumer<Commit> stage) {
+        appender.divert(stage, () -> appendChanges(instance));
+    }
+
+    /** Ends a handler that has no changes left to append. */
+    public void endWithoutChanges() {
+        effects.end(state.tracker() != null);
+    }
+
+    private void appendChanges(Object instance) {
         var rewrite = takeErasure();
         if (deleting) {
             delete(rewrite);
@@ -308,7 +329,6 @@ public final class Persistence {
             write(instance);
         }
         isRefusal = false;
-        effects.end(state.tracker() != null);
     }
 
     private @Nullable Rewrite takeErasure() {
@@ -472,6 +492,11 @@ public final class Persistence {
     /** Deletes the state and stops the actor if the running handler or hook returns normally. */
     public void deleteAtEnd() {
         deleting = true;
+    }
+
+    /** Whether {@link #deleteAtEnd} has been called. */
+    public boolean isDeleting() {
+        return deleting;
     }
 
     /** Erases the storage if the running handler or hook returns normally, or else with the next {@link #commit}. */

@@ -32,6 +32,8 @@ import dev.casty.runtime.durable.effects.wakeup.WakeUpGate;
 import dev.casty.runtime.durable.effects.wakeup.WakeUpPoller;
 import dev.casty.runtime.durable.layout.StoredPaths;
 import dev.casty.runtime.durable.spec.TypeIndex;
+import dev.casty.runtime.durable.transaction.Holds;
+import dev.casty.runtime.durable.transaction.Transactions;
 import dev.casty.runtime.operations.SystemOperations;
 import dev.casty.runtime.readmodel.projection.SystemProjections;
 import dev.casty.runtime.readmodel.query.SystemQueries;
@@ -82,6 +84,7 @@ final class CellEnvironment implements Environment {
     private final SystemProjections projections;
     private final Limits limits;
     private final MemoryBudget memoryBudget;
+    private final Transactions transactions;
     private final @Nullable WakeUpPoller wakeUpPoller;
     private final Revalidation revalidation = new Revalidation(this);
     private final AtomicLong lastNumber = new AtomicLong();
@@ -150,6 +153,7 @@ final class CellEnvironment implements Environment {
                 projections.repairs());
         wakeUpPoller = journal == null ? null : newWakeUpPoller(journal, this::wake);
         memoryBudget = new MemoryBudget(platform, heapShare(config, platform));
+        transactions = new Transactions(config.name(), this, platform, journal, host, this::surroundings);
     }
 
     private static HeapShare heapShare(SystemConfig config, Platform platform) {
@@ -166,6 +170,15 @@ final class CellEnvironment implements Environment {
     @Override
     public Revalidation revalidation() {
         return revalidation;
+    }
+
+    Transactions transactions() {
+        return transactions;
+    }
+
+    @Override
+    public Holds holds() {
+        return transactions.holds();
     }
 
     SystemShutdown shutdown() {

@@ -245,6 +245,11 @@ public final class HostedLocalSystem extends LocalSystem implements HostedSystem
     }
 
     @Override
+    public CompletableFuture<byte[]> answerTransaction(byte[] request) {
+        return environment().holds().answer(request);
+    }
+
+    @Override
     public void warn(Class<?> source, String text) {
         environment.eventBus().warn(source, text);
     }

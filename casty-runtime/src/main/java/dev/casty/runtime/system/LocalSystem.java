@@ -43,9 +43,11 @@ import dev.casty.stream.Projections;
 import dev.casty.telemetry.Figure;
 import dev.casty.telemetry.Measure;
 import dev.casty.telemetry.SystemListener;
+import dev.casty.transaction.TransactionBuilder;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -224,6 +226,11 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
     }
 
     @Override
+    public final TransactionBuilder transaction(Collection<? extends ActorRef> participants) {
+        return environment.transactions().builder(participants);
+    }
+
+    @Override
     public final void startBackgroundWork() {
         environment.startBackgroundWork();
     }
@@ -292,6 +299,7 @@ public sealed class LocalSystem implements ActorSystem, KeyedSystem, EventSource
             figures.addAll(environment.projections().figures());
             figures.addAll(environment.limits().figures());
             figures.addAll(environment.memoryBudget().figures());
+            figures.addAll(environment.transactions().figures());
             // At least a second, because the wall clock may have been set back.
             figures.add(STALLED.of(journal.obstacle()
                     .map(each -> Math.max(1, each.since().until(clock().instant(), ChronoUnit.SECONDS)))

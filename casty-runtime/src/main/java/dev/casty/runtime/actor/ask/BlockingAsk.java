@@ -81,7 +81,8 @@ public final class BlockingAsk extends TimedAsk implements BooleanSupplier {
                 + " as one through a lock or CompletableFuture.allOf. Take a thread dump before you raise the timeout";
     }
 
-    static long saturatedNanos(Duration timeout) {
+    /** Converts a timeout so that it can be added to a point in time. */
+    public static long saturatedNanos(Duration timeout) {
         // Half of the range, so that deadlines still compare correctly.
         return timeout.toSeconds() >= MAX_SECONDS ? Long.MAX_VALUE / 2 : timeout.toNanos();
     }

@@ -134,7 +134,7 @@ public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Call
     }
 
     /** Whether the failure comes from the storage or the cluster, rather than from the actor or the message. */
-    private static boolean isTemporary(AskException failure) {
+    public static boolean isTemporary(AskException failure) {
         if (failure instanceof ActorFailedException || failure instanceof ActorStoppedException) {
             return failure.getCause() instanceof JournalException;
         }

@@ -164,8 +164,11 @@ public interface HostedSystem extends ActorSystem, EventSource, HealthChecks {
     /** Publishes an event to the log and the subscribers. */
     void publish(SystemEvent event);
 
-    /** Answers a request that another node has sent through its {@link AdminChannel}. */
+    /** Answers a request that another node has sent through its {@link PeerChannel}. */
     CompletableFuture<byte[]> answerAdmin(byte[] request);
+
+    /** Answers a step of a transaction that another node coordinates. */
+    CompletableFuture<byte[]> answerTransaction(byte[] request);
 
     /** Logs a warning, under a rate limit that applies to each source. */
     void warn(Class<?> source, String text);

@@ -80,5 +80,13 @@ public interface SystemHost {
      */
     void spawnStored(String path, byte[] storedSpec);
 
-    AdminChannel adminChannel();
+    /** Returns the channel to {@link HostedSystem#answerAdmin}. */
+    PeerChannel adminChannel();
+
+    /** Returns the channel to {@link HostedSystem#answerTransaction}. */
+    PeerChannel transactionChannel();
+
+    /** Returns the journal that commits the fenced entries of any node, or null if the nodes share none. */
+    @Nullable
+    OpenJournal sharedJournal();
 }

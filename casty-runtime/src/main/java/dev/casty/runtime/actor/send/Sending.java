@@ -25,6 +25,7 @@ public final class Sending {
 
     /** Sends a message. If the sender is a durable actor, the message is held back until its changes are committed. */
     public static void tell(SenderSystem system, ActorEndpoint asked, Object message) {
+        TransactionBlock.checkSend(asked, message);
         send(asked, observe(system, asked, message));
     }
 
@@ -34,7 +35,8 @@ public final class Sending {
         return observed == null ? message : observed;
     }
 
-    private static @Nullable ObservedMessage observe(
+    /** Reports a send or an ask to the listeners. Returns null if it is not observed. */
+    public static @Nullable ObservedMessage observe(
             SenderSystem system, MessageInfo.Kind kind, ActorEndpoint receiver, Object message) {
         int epoch = ListenerEpoch.current();
         if (epoch == ListenerEpoch.NONE || receiver instanceof ReceivingCell local && local.isUnobserved(epoch)) {
@@ -73,6 +75,7 @@ public final class Sending {
     /** Sends an ask and blocks until the reply arrives. A null timeout selects the system's default. */
     public static @Nullable Object ask(
             SenderSystem system, ActorEndpoint asked, Object message, @Nullable Duration timeout) {
+        TransactionBlock.checkSend(asked, message);
         var limit = resolveTimeout(system, timeout);
         if (message instanceof OnceKey.Request once) {
             return ask(system, new RetryingRequest(system, asked, once, limit), once.message(), limit);
@@ -91,7 +94,8 @@ public final class Sending {
         }
     }
 
-    private static @Nullable Object await(BlockingAsk ask, ActorEndpoint asked) {
+    /** Sends an ask without reporting it to the listeners, and blocks until the reply arrives. */
+    public static @Nullable Object await(BlockingAsk ask, ActorEndpoint asked) {
         if (Runner.currentTask() instanceof ReceivingCell asker) {
             return asker.awaitReply(ask, asked);
         }
@@ -103,6 +107,7 @@ public final class Sending {
     @SuppressWarnings("unchecked") // the reply has the type that the handler declares
     public static <T extends @Nullable Object> CompletableFuture<T> askAsync(
             SenderSystem system, ActorEndpoint asked, Object message, @Nullable Duration timeout) {
+        TransactionBlock.checkSend(asked, message);
         var limit = resolveTimeout(system, timeout);
         if (message instanceof OnceKey.Request once) {
             return askAsync(system, new RetryingRequest(system, asked, once, limit), once.message(), limit);

@@ -286,6 +286,11 @@ public final class ActorEffects {
         return requests().receive(attempt);
     }
 
+    /** Returns what is stored under the id of an attempt whose lookup has completed. */
+    public PriorUse priorUse(RequestAttempt attempt) {
+        return requests().priorUse(attempt);
+    }
+
     /** Notes what a child is about to report to its ancestor, and returns whether that differs from its last report. */
     public boolean isNewReport(boolean hasReminders) {
         var last = reportedReminders;

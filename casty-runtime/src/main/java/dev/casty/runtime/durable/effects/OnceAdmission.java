@@ -54,6 +54,16 @@ final class OnceAdmission {
         return admits(request, known);
     }
 
+    /** Returns the request that had an attempt's id, or null. Throws if that can't be found out. */
+    @Nullable
+    Request find(RequestAttempt attempt) {
+        var known = table.get(RequestTable.ID + attempt.tag().name());
+        if (known == null && receiver.ids.areOutOfReach()) {
+            throw new IllegalStateException(activation.path + " can't look up an id, because " + OUT_OF_REACH);
+        }
+        return known == null ? receiver.ids.find(attempt) : known;
+    }
+
     private boolean admits(RequestMessage request, @Nullable Request known) {
         boolean isId = request.tag.kind() == RequestTag.Kind.ID;
         if (known == null && isId && expiry.mayHaveEvicted(request.tag.number())) {

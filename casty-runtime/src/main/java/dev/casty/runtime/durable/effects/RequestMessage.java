@@ -10,6 +10,7 @@ import dev.casty.runtime.actor.ask.FailureReply;
 import dev.casty.runtime.actor.delivery.DeliveryPosition;
 import dev.casty.runtime.actor.delivery.RequestTag;
 import dev.casty.runtime.actor.delivery.StoredReplyTo;
+import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.retry.RetryPolicy;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.durable.effects.context.EffectContext;
@@ -111,6 +112,19 @@ public final class RequestMessage extends EffectMessage {
 
     public void refuse(Throwable cause) {
         answer(new Answer(null, cause));
+    }
+
+    /** Returns the cause with which the handler has refused the request, or null. */
+    public @Nullable Throwable refusal() {
+        return answer == null ? null : answer.failure();
+    }
+
+    /** Commits a refusal as the answer, after the transaction of this request has been rolled back. */
+    public void commitRefusal(Throwable cause, DeferredEffect then) {
+        var reply = new Answer(null, cause).encode(false, fingerprint(), activation);
+        receiver.store(new Request(key, 0, 0, receiver.expiry.ofNew(tag, true), fingerprint(), reply));
+        receiver.expiry.schedule();
+        activation.commitRefusal(then);
     }
 
     /** Forgets the reply and the {@code ReplyTo} of a handler that has been rolled back. */

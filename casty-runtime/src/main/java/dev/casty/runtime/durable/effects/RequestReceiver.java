@@ -4,6 +4,7 @@ import dev.casty.ActorFailedException;
 import dev.casty.MailboxFullException;
 import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
+import dev.casty.runtime.actor.ask.RequestAttempt;
 import dev.casty.runtime.actor.delivery.CallSignal;
 import dev.casty.runtime.actor.delivery.RequestStatus;
 import dev.casty.runtime.actor.delivery.RequestTag;
@@ -181,6 +182,20 @@ final class RequestReceiver {
         return false;
     }
 
+    /** See {@link ActorEffects#priorUse}. */
+    PriorUse priorUse(RequestAttempt attempt) {
+        var known = once.find(attempt);
+        if (known == null) {
+            return PriorUse.NONE;
+        }
+        var reply = known.reply();
+        return new PriorUse(
+                true,
+                reply.state() == StoredReply.State.REFUSED
+                        ? reply.exception(activation.type().codecs(), activation.host.surroundings())
+                        : null);
+    }
+
     /** Removes the replies that a caller has committed. */
     void release(CallSignal signal) {
         if (signal.kind() == CallSignal.Kind.RELEASE) {
@@ -296,7 +311,7 @@ final class RequestReceiver {
     }
 
     /** A stashed request with the id of a new row has to ask again, because its lookup is outdated. */
-    private void store(Request request) {
+    void store(Request request) {
         if (ids.add(request)) {
             stashed.take(request.key()).forEach(each -> askAgain(each.ask));
         } else {
@@ -426,7 +441,12 @@ final class RequestReceiver {
     }
 
     void whenDurable(DeferredEffect effect) {
-        activation.host.persistence().effects().whenDurable(effect);
+        var effects = activation.host.persistence().effects();
+        if (effects.isInTransaction()) {
+            effects.hold(effect);
+        } else {
+            effects.whenDurable(effect);
+        }
     }
 
     int numberOf(Object message) {

@@ -3,6 +3,8 @@ package dev.casty.runtime.storage.commit;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Receipt;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -10,22 +12,38 @@ import org.jspecify.annotations.Nullable;
 /**
  * The entries of one or more actors, which storage commits all together or not at all.
  *
- * @param entries at most one for each key
+ * @param entries in the order of their appends
  * @param receipt notified once, of the outcome of all entries
  */
 public record Commit(List<CommitEntry> entries, Receipt receipt) {
     public Commit {
         entries = List.copyOf(entries);
         if (entries.size() != 1) {
-            requireDistinctKeys(entries);
+            requireConsecutive(entries);
         }
     }
 
-    private static void requireDistinctKeys(List<CommitEntry> entries) {
-        var keys = entries.stream().map(CommitEntry::key).toList();
-        if (keys.isEmpty() || keys.stream().distinct().count() < keys.size()) {
-            throw new IllegalArgumentException("a commit must have one entry for each of its keys, but has " + keys);
+    private static void requireConsecutive(List<CommitEntry> entries) {
+        if (entries.isEmpty()) {
+            throw new IllegalArgumentException("a commit must have an entry");
         }
+        var last = new HashMap<String, Long>();
+        for (var each : entries) {
+            var previous = last.put(each.key(), each.sequence());
+            if (previous != null && each.sequence() != previous + 1) {
+                throw new IllegalArgumentException("the entries of " + each.key()
+                        + " in a commit must be consecutive, but " + each.sequence() + " follows " + previous);
+            }
+        }
+    }
+
+    /** Returns the first entry of each key, which is the one that must follow the stored entries. */
+    public List<CommitEntry> firstEntries() {
+        if (entries.size() == 1) {
+            return entries;
+        }
+        var keys = new HashSet<String>();
+        return entries.stream().filter(each -> keys.add(each.key())).toList();
     }
 
     public static Commit of(CommitEntry entry, Receipt receipt) {
@@ -40,8 +58,13 @@ public record Commit(List<CommitEntry> entries, Receipt receipt) {
     public void submitTo(OpenJournal journal) {
         if (journal instanceof CommitJournal committing) {
             committing.commit(this);
-            return;
+        } else {
+            appendTo(journal);
         }
+    }
+
+    /** Passes the only entry to an {@code append} method, and refuses several. */
+    public void appendTo(OpenJournal journal) {
         var entry = singleEntryOrRefuse(journal);
         if (entry != null) {
             AppendBridge.append(journal, entry, receipt);

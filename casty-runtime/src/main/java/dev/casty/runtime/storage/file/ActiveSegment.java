@@ -45,6 +45,7 @@ final class ActiveSegment {
     private List<Staged> staged = new ArrayList<>();
 
     private boolean sealed;
+    private boolean isAtomic;
     /** The segment offset of the buffered batch. */
     private int batchOffset;
 
@@ -152,6 +153,16 @@ final class ActiveSegment {
         writeBatch();
     }
 
+    /** Makes a crash keep all records of the batch or none, at the price of a second sync. */
+    void makeAtomic() {
+        isAtomic = true;
+    }
+
+    /** Returns the most that one batch can hold. */
+    int maxBatchBytes() {
+        return Math.min(buffer.capacity(), spare.size() - OVERHEAD_BYTES);
+    }
+
     boolean isEmpty() {
         return buffer.position() == 0;
     }
@@ -199,8 +210,13 @@ final class ActiveSegment {
         var event = metrics.beginWrite();
         long startNanos = System.nanoTime();
         try {
-            segment.write(buffer.flip(), batchOffset);
-            zeroRemains(segment, batchOffset + bytes);
+            buffer.flip();
+            if (isAtomic) {
+                writeLengthLast(segment, bytes);
+            } else {
+                segment.write(buffer, batchOffset);
+                zeroRemains(segment, batchOffset + bytes);
+            }
         } catch (DiskFullException e) {
             throw rollBack(segment, bytes, e);
         }
@@ -216,6 +232,16 @@ final class ActiveSegment {
         buffer.clear();
         staged.forEach(this::index);
         unstage().forEach(each -> ReceiptNotifier.complete(each.receipt(), null));
+    }
+
+    /** Until the first record has its length, recovery sees the whole batch as a torn tail. */
+    private void writeLengthLast(Segment segment, int bytes) throws IOException {
+        isAtomic = false;
+        int length = buffer.getInt(0);
+        segment.write(buffer.putInt(0, 0), batchOffset);
+        zeroRemains(segment, batchOffset + bytes);
+        segment.force();
+        segment.write(ByteBuffer.allocate(Integer.BYTES).putInt(0, length), batchOffset);
     }
 
     private void index(Staged each) {

@@ -7,9 +7,10 @@ import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.KeyPage;
 import dev.casty.journal.Obstacle;
-import dev.casty.journal.OpenJournal;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.Stored;
+import dev.casty.runtime.storage.commit.Commit;
+import dev.casty.runtime.storage.commit.CommitJournal;
 import dev.casty.runtime.storage.file.disk.Storage;
 import dev.casty.runtime.storage.file.index.KeyIndex;
 import dev.casty.runtime.storage.file.segment.SyncMark;
@@ -39,7 +40,7 @@ import java.util.function.Supplier;
  * {@linkplain #help drains the queue itself}. Reads run only on the journal thread and see all earlier appends. A
  * restart may queue hundreds of thousands of reads, so they run a few at a time and new appends overtake them.
  */
-public final class FileLog implements OpenJournal, Scrubbing {
+public final class FileLog implements CommitJournal, Scrubbing {
     /** A caller {@linkplain #help drains the queue} only while writes are faster than this, because they delay it. */
     private static final long FAST_WRITE_NANOS = 5_000_000;
 
@@ -74,12 +75,7 @@ public final class FileLog implements OpenJournal, Scrubbing {
         LogWriter.Append finish();
     }
 
-    private record EntryTask(LogWriter.Append finish) implements AppendTask {
-        @Override
-        public Receipt receipt() {
-            return finish.receipt();
-        }
-    }
+    private record EntryTask(LogWriter.Append finish, Receipt receipt) implements AppendTask {}
 
     private record DraftTask(String key, long sequence, Draft receipt) implements AppendTask {
         @Override
@@ -87,6 +83,9 @@ public final class FileLog implements OpenJournal, Scrubbing {
             return toAppend(key, sequence, Entry.Kind.CHANGE, receipt.finish(), receipt);
         }
     }
+
+    /** Several entries that are written together or not at all. */
+    private record GroupTask(List<LogWriter.Append> entries, Receipt receipt) implements Task {}
 
     /** A request that only the journal thread executes. */
     private record Query(Runnable action) implements Task {}
@@ -147,7 +146,7 @@ public final class FileLog implements OpenJournal, Scrubbing {
     @Override
     public void append(String key, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
         var append = toAppend(key, sequence, kind, payload, receipt);
-        if (!queue.submit(new EntryTask(append), append.bytes())) {
+        if (!queue.submit(new EntryTask(append, receipt), append.bytes())) {
             receipt.failed(closed());
         }
     }
@@ -156,6 +155,24 @@ public final class FileLog implements OpenJournal, Scrubbing {
     public void append(String key, long sequence, Draft change) {
         if (!queue.submit(new DraftTask(key, sequence, change), change.maxBytes())) {
             change.failed(closed());
+        }
+    }
+
+    @Override
+    public void commit(Commit commit) {
+        var receipt = commit.receipt();
+        if (commit.entries().size() == 1) {
+            commit.appendTo(this);
+            return;
+        }
+        var entries = commit.entries().stream()
+                .map(each -> toAppend(
+                        each.key(), each.sequence(), each.kind(), each.content().finish(), receipt))
+                .toList();
+        if (!queue.submit(
+                new GroupTask(entries, receipt),
+                entries.stream().mapToLong(LogWriter.Append::bytes).sum())) {
+            receipt.failed(closed());
         }
     }
 
@@ -358,6 +375,10 @@ public final class FileLog implements OpenJournal, Scrubbing {
                     append(entry);
                     writes = true;
                 }
+                case GroupTask group -> {
+                    append(group);
+                    writes = true;
+                }
                 case Query query -> queries.add(query);
             }
         }
@@ -387,6 +408,14 @@ public final class FileLog implements OpenJournal, Scrubbing {
             writer.append(entry.finish());
         } catch (RuntimeException | Error e) {
             entry.receipt().failed(writer.fail(e));
+        }
+    }
+
+    private void append(GroupTask group) {
+        try {
+            writer.appendTogether(group.entries(), group.receipt());
+        } catch (RuntimeException | Error e) {
+            group.receipt().failed(writer.fail(e));
         }
     }
 

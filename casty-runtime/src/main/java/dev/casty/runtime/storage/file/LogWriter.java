@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Set;
@@ -86,9 +87,19 @@ final class LogWriter {
         compaction = new Compaction(active, spare, index, segments);
     }
 
-    /** An entry to append, with its receipt. */
+    /** An entry to append. In a group, only the last one has a receipt. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Append(String key, byte[] keyBytes, long sequence, Entry.Kind kind, byte[] payload, Receipt receipt) {
+    record Append(
+            String key,
+            byte[] keyBytes,
+            long sequence,
+            Entry.Kind kind,
+            byte[] payload,
+            @Nullable Receipt receipt) {
+        Append withoutReceipt() {
+            return new Append(key, keyBytes, sequence, kind, payload, null);
+        }
+
         long bytes() {
             return RecordFormat.bytes(keyBytes, payload);
         }
@@ -119,22 +130,75 @@ final class LogWriter {
             index.evict();
         }
         var indexed = index.getOrCreate(append.key());
-        long sequence = indexed.toDiskSequence(append.sequence());
-        if (sequence != indexed.sequence() + 1) {
-            reject(
-                    append,
-                    new JournalException("entry " + append.sequence() + " of " + append.key()
-                            + " is out of sequence, expected " + (indexed.toWriterSequence(indexed.sequence()) + 1)
-                            + ": an earlier entry was rejected, or the key has two writers"));
-        } else if (append.keyBytes().length > maxKeyBytes) {
-            reject(
-                    append,
-                    new JournalException(
-                            "the key " + append.key() + " must have at most " + maxKeyBytes + " bytes, but has "
-                                    + append.keyBytes().length + ". Give the actor and its ancestors shorter names"));
+        var problem = problem(indexed, append);
+        if (problem == null) {
+            put(indexed, append, indexed.toDiskSequence(append.sequence()));
         } else {
-            put(indexed, append, sequence);
+            reject(append, problem);
         }
+    }
+
+    private @Nullable JournalException problem(IndexedKey indexed, Append append) {
+        if (indexed.toDiskSequence(append.sequence()) != indexed.sequence() + 1) {
+            return new JournalException("entry " + append.sequence() + " of " + append.key()
+                    + " is out of sequence, expected " + (indexed.toWriterSequence(indexed.sequence()) + 1)
+                    + ": an earlier entry was rejected, or the key has two writers");
+        } else if (append.keyBytes().length > maxKeyBytes) {
+            return new JournalException(
+                    "the key " + append.key() + " must have at most " + maxKeyBytes + " bytes, but has "
+                            + append.keyBytes().length + ". Give the actor and its ancestors shorter names");
+        }
+        return null;
+    }
+
+    /** Adds entries to one batch, which is then {@linkplain ActiveSegment#makeAtomic atomic}. Those of a key are consecutive. */
+    void appendTogether(List<Append> group, Receipt receipt) {
+        var problem = failure == null ? reserveTogether(group) : failure;
+        if (problem != null) {
+            flush();
+            ReceiptNotifier.complete(receipt, problem);
+            return;
+        }
+        active.makeAtomic();
+        for (var each : group) {
+            var indexed = index.getOrCreate(each.key());
+            var append = each == group.getLast() ? each : each.withoutReceipt();
+            put(indexed, append, indexed.toDiskSequence(each.sequence()));
+        }
+    }
+
+    /** Returns null if the entries can be added without a failure, and without starting another batch. */
+    private @Nullable JournalException reserveTogether(List<Append> group) {
+        if (active.isEmpty()) {
+            index.evict();
+        }
+        var keys = new HashSet<String>();
+        long bytes = 0;
+        for (var each : group) {
+            var problem = keys.add(each.key()) ? problem(index.getOrCreate(each.key()), each) : null;
+            if (problem != null) {
+                return problem;
+            }
+            // Includes a leading deletion, and the overhead of each piece.
+            int records = 2 + each.payload().length / maxPieceBytes(each);
+            bytes += each.payload().length + (long) records * RecordFormat.pieceOverheadBytes(each.keyBytes().length);
+        }
+        if (bytes > active.maxBatchBytes()) {
+            return new JournalException("the changes of a transaction must take at most " + active.maxBatchBytes()
+                    + " bytes in this file journal, but take " + bytes);
+        }
+        try {
+            reserve((int) bytes, group.stream().anyMatch(each -> WakeTime.isIn(each.payload())));
+            return null;
+        } catch (JournalFullException e) {
+            return e;
+        } catch (IOException e) {
+            return fail(e);
+        }
+    }
+
+    private int maxPieceBytes(Append append) {
+        return Math.max(MIN_PIECE_BYTES, maxRecordBytes - RecordFormat.pieceOverheadBytes(append.keyBytes().length));
     }
 
     /** Fails an append. Flushes first, so that receipts complete in order. */
@@ -148,8 +212,7 @@ final class LogWriter {
             if (indexed.needsLeadingDeletion(sequence)) {
                 putEntry(indexed, Entry.Kind.DELETION, sequence - 1, append.keyBytes(), EMPTY, null);
             }
-            int maxBytes = Math.max(
-                    MIN_PIECE_BYTES, maxRecordBytes - RecordFormat.pieceOverheadBytes(append.keyBytes().length));
+            int maxBytes = maxPieceBytes(append);
             if (append.payload().length <= maxBytes) {
                 putEntry(indexed, append.kind(), sequence, append.keyBytes(), append.payload(), append.receipt());
             } else {

@@ -4,36 +4,43 @@ import dev.casty.cluster.link.PeerRequests;
 import dev.casty.cluster.link.RequestKind;
 import dev.casty.cluster.messaging.MessageLimits;
 import dev.casty.cluster.view.MembershipView;
-import dev.casty.runtime.actor.host.AdminChannel;
-import dev.casty.runtime.actor.host.HostedSystem;
+import dev.casty.runtime.actor.host.PeerChannel;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
-/** Carries the requests of {@link dev.casty.inspect.Operations} between nodes. Thread-safe. */
-final class AdminRequests implements AdminChannel {
+/** Carries the requests for one service of the runtime between nodes. Thread-safe. */
+final class RequestChannel implements PeerChannel {
     private final MembershipView view;
     private final PeerRequests requests;
-    private final HostedSystem local;
+    private final String self;
     private final MessageLimits limits;
+    private final RequestKind kind;
 
-    AdminRequests(MembershipView view, PeerRequests requests, HostedSystem local, MessageLimits limits) {
+    RequestChannel(
+            MembershipView view,
+            PeerRequests requests,
+            String self,
+            MessageLimits limits,
+            RequestKind kind,
+            Function<byte[], CompletableFuture<byte[]>> service) {
         this.view = view;
         this.requests = requests;
-        this.local = local;
+        this.self = self;
         this.limits = limits;
+        this.kind = kind;
         requests.serve(
-                RequestKind.ADMIN,
-                request -> local.answerAdmin(ByteBufUtil.getBytes(request)).thenApply(this::writerOf));
+                kind, request -> service.apply(ByteBufUtil.getBytes(request)).thenApply(this::writerOf));
     }
 
     @Override
     public List<String> others() {
         return view.members().stream()
                 .map(MembershipView::idOf)
-                .filter(each -> !each.equals(local.name()))
+                .filter(each -> !each.equals(self))
                 .toList();
     }
 
@@ -50,7 +57,7 @@ final class AdminRequests implements AdminChannel {
         } else if (request.length > maxBytes()) {
             return CompletableFuture.failedFuture(tooLarge(request));
         }
-        return requests.send(peer, RequestKind.ADMIN, writerOf(request), ByteBufUtil::getBytes);
+        return requests.send(peer, kind, writerOf(request), ByteBufUtil::getBytes);
     }
 
     private Consumer<ByteBuf> writerOf(byte[] body) {
@@ -60,8 +67,8 @@ final class AdminRequests implements AdminChannel {
         return out -> out.writeBytes(body);
     }
 
-    private static IllegalStateException tooLarge(byte[] body) {
-        return new IllegalStateException("a message of " + body.length
-                + " bytes exceeds maxMessageBytes; use a smaller page or a narrower filter");
+    private IllegalStateException tooLarge(byte[] body) {
+        return new IllegalStateException("a message of " + body.length + " bytes exceeds maxMessageBytes"
+                + (kind == RequestKind.ADMIN ? "; use a smaller page or a narrower filter" : ""));
     }
 }

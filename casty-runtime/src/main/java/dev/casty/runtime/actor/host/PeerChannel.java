@@ -3,8 +3,8 @@ package dev.casty.runtime.actor.host;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Sends an operator's requests to the other nodes, which pass them to {@link HostedSystem#answerAdmin}. Thread-safe. */
-public interface AdminChannel {
+/** Sends requests to one service of the other nodes, such as {@link HostedSystem#answerAdmin}. Thread-safe. */
+public interface PeerChannel {
     /** Returns the addresses of the other live nodes. */
     List<String> others();
 

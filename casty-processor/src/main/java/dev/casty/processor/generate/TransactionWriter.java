@@ -1,0 +1,98 @@
+package dev.casty.processor.generate;
+
+import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.CodeBlock;
+import com.palantir.javapoet.MethodSpec;
+import com.palantir.javapoet.TypeName;
+import com.palantir.javapoet.TypeSpec;
+import dev.casty.processor.generate.output.MemberNames;
+import dev.casty.processor.generate.output.MethodModifiers;
+import dev.casty.processor.model.ActorModel;
+import dev.casty.processor.model.Durability;
+import dev.casty.processor.model.KeyModel;
+import dev.casty.processor.model.Message;
+import dev.casty.processor.model.Reply;
+import javax.lang.model.element.Modifier;
+
+/**
+ * Generates the {@code in} method of a durable keyed actor's ref, and the class that it returns. That has methods only for the
+ * messages that are answered at once, and that can be stored with their replies.
+ */
+final class TransactionWriter {
+    private static final ClassName TRANSACTION = ClassName.get("dev.casty.transaction", "Transaction");
+
+    private TransactionWriter() {}
+
+    // public InTransaction in(Transaction transaction) {
+    //     return new InTransaction(transaction);
+    // }
+    static void emit(ActorModel actor, TypeSpec.Builder ref) {
+        if (!(actor.durability() instanceof Durability.Durable && actor.key() instanceof KeyModel.Keyed)
+                || !actor.steps().isEmpty()) {
+            return;
+        }
+        var name = MemberNames.nested(actor, actor.ref().name(), "InTransaction");
+        ref.addMethod(MethodSpec.methodBuilder("in")
+                        .addJavadoc("Returns the asks that are part of a transaction, in which this actor must"
+                                + " participate.\n")
+                        .addModifiers(Modifier.PUBLIC)
+                        .returns(name)
+                        .addParameter(TRANSACTION, "transaction")
+                        .addStatement("return new $T(transaction)", name)
+                        .build())
+                .addType(asks(actor, name));
+    }
+
+    // public final class InTransaction {
+    //     private final Transaction transaction;
+    //
+    //     public long ask(Account.Debit message) {
+    //         return AccountRef.this.<Long>askIn(transaction, message);
+    //     }
+    // }
+    private static TypeSpec asks(ActorModel actor, ClassName name) {
+        var type = TypeSpec.classBuilder(name)
+                .addJavadoc("Asks whose changes take effect only if their transaction commits.\n")
+                .addModifiers(Modifier.PUBLIC, Modifier.FINAL)
+                .addField(TRANSACTION, "transaction", Modifier.PRIVATE, Modifier.FINAL)
+                .addMethod(MethodSpec.constructorBuilder()
+                        .addModifiers(Modifier.PRIVATE)
+                        .addParameter(TRANSACTION, "transaction")
+                        .addStatement("this.transaction = transaction")
+                        .build());
+        OnceWriter.storable(actor)
+                .filter(each -> isAnsweredAtOnce(actor, each))
+                .forEach(each -> type.addMethod(ask(actor, each)));
+        return type.build();
+    }
+
+    private static boolean isAnsweredAtOnce(ActorModel actor, Message message) {
+        return actor.allCases()
+                .filter(each -> each.message().name().equals(message.name()))
+                .flatMap(each -> each.handled().stream())
+                .map(each -> each.handler().reply())
+                .noneMatch(each -> each instanceof Reply.Stage || each instanceof Reply.ViaReplyTo);
+    }
+
+    private static MethodSpec ask(ActorModel actor, Message message) {
+        var visibility = message.visibility().narrower(message.replyVisibility());
+        return MethodSpec.methodBuilder("ask")
+                .addModifiers(MethodModifiers.method(actor.declaration().effectiveVisibility(), visibility))
+                .returns(message.reply())
+                .addParameter(message.type(), "message")
+                .addStatement(askIn(actor, message.reply()))
+                .build();
+    }
+
+    private static CodeBlock askIn(ActorModel actor, TypeName reply) {
+        if (reply.equals(TypeName.VOID)) {
+            return CodeBlock.of("askIn(transaction, message)");
+        }
+        return reply.isPrimitive()
+                ? CodeBlock.of(
+                        "return $T.this.<$T>askIn(transaction, message)",
+                        actor.ref().name(),
+                        reply.box())
+                : CodeBlock.of("return askIn(transaction, message)");
+    }
+}

@@ -1,0 +1,47 @@
+package dev.casty.runtime.actor.send;
+
+import dev.casty.runtime.actor.host.ActorEndpoint;
+import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.dispatch.Runner;
+import dev.casty.runtime.dispatch.Task;
+import dev.casty.spi.OnceKey;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Marks the thread that runs the block of a transaction. A message to a keyed actor from there has almost certainly lost its
+ * {@code in(tx)}, and would either wait for the transaction's own hold or survive its abort.
+ */
+public final class TransactionBlock {
+    private static final ThreadLocal<@Nullable TransactionBlock> CURRENT = new ThreadLocal<>();
+
+    /** Saves other programs the lookup. It need not be volatile, because only a thread that has set it depends on it. */
+    private static boolean isInUse;
+
+    /** A simulation may run another task on a thread that waits. */
+    private final @Nullable Task task = Runner.currentTask();
+
+    private TransactionBlock() {}
+
+    public static void enter() {
+        isInUse = true;
+        CURRENT.set(new TransactionBlock());
+    }
+
+    public static void leave() {
+        CURRENT.remove();
+    }
+
+    public static boolean isRunning() {
+        var block = isInUse ? CURRENT.get() : null;
+        return block != null && block.task == Runner.currentTask();
+    }
+
+    static void checkSend(ActorEndpoint receiver, Object message) {
+        if (isInUse && isRunning() && receiver.isKeyed()) {
+            var name = Descriptions.name(message instanceof OnceKey.Request once ? once.message() : message);
+            throw new IllegalStateException(
+                    name + " was not sent to " + receiver.path() + ", because it would not be part of"
+                            + " the running transaction: use ref.in(tx).ask(...), or send it after the transaction");
+        }
+    }
+}

@@ -1,0 +1,329 @@
+package dev.casty.runtime.durable.transaction;
+
+import dev.casty.NoReplyException;
+import dev.casty.RequestConflictException;
+import dev.casty.journal.JournalException;
+import dev.casty.journal.Receipt;
+import dev.casty.runtime.actor.failure.DeclaredRefusal;
+import dev.casty.runtime.actor.send.Sending;
+import dev.casty.runtime.actor.send.TransactionBlock;
+import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.durable.transaction.HoldRequest.Attempt;
+import dev.casty.runtime.durable.transaction.StepResult.Confirmed;
+import dev.casty.runtime.durable.transaction.StepResult.Failed;
+import dev.casty.runtime.durable.transaction.StepResult.Kind;
+import dev.casty.runtime.storage.commit.Commit;
+import dev.casty.runtime.storage.commit.CommitEntry;
+import dev.casty.spi.GeneratedRef;
+import dev.casty.spi.TransactionTarget;
+import dev.casty.telemetry.MessageInfo;
+import dev.casty.transaction.Transaction;
+import dev.casty.transaction.TransactionAbortedException;
+import dev.casty.transaction.TransactionInDoubtException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One attempt of a transaction. It takes the holds in the order of the keys as the block needs them, confirms them when the
+ * block has ended, and commits the participants' entries together. Confined to the caller's thread.
+ */
+final class Coordinator implements TransactionTarget {
+    private final Transactions transactions;
+    private final Attempt attempt;
+    private final long deadlineNanos;
+    private final List<Enlistment> participants;
+    private final Thread thread = Thread.currentThread();
+
+    private volatile boolean isInBlock;
+
+    /** The exception that has doomed the transaction, or null. */
+    private @Nullable RuntimeException doom;
+
+    /** The participant whose refusal that is, or null. */
+    private @Nullable Enlistment refuser;
+
+    /** Whether the commit's receipt tells the participants the outcome. */
+    private boolean isCommitting;
+
+    private Ending ending = Ending.ABORTED;
+
+    enum Ending {
+        COMMITTED,
+        /** A refusal, which is the final answer even after an attempt that was in doubt. */
+        REFUSED,
+        ABORTED,
+        /** Aborted, but another attempt may succeed. */
+        INTERRUPTED,
+        IN_DOUBT
+    }
+
+    /** The participants must be in the order of their keys. */
+    Coordinator(Transactions transactions, List<GeneratedRef> participants, Attempt attempt, long deadlineNanos) {
+        this.transactions = transactions;
+        this.attempt = attempt;
+        this.deadlineNanos = deadlineNanos;
+        this.participants = participants.stream()
+                .map(each -> new Enlistment(transactions, each, attempt, deadlineNanos))
+                .toList();
+    }
+
+    /** Returns how {@link #run} has ended. */
+    Ending ending() {
+        return ending;
+    }
+
+    <T extends @Nullable Object> T run(Function<Transaction, T> block) {
+        try {
+            T result;
+            try {
+                result = inBlock(block);
+            } catch (RuntimeException e) {
+                confirmAbort(e);
+                throw e;
+            }
+            if (doom != null) {
+                confirmAbort(doom);
+                throw doom;
+            }
+            commit();
+            return result;
+        } finally {
+            if (!isCommitting) {
+                end(Step.Outcome.ABORTED);
+            }
+        }
+    }
+
+    private <T extends @Nullable Object> T inBlock(Function<Transaction, T> block) {
+        isInBlock = true;
+        TransactionBlock.enter();
+        try {
+            return block.apply(this);
+        } finally {
+            TransactionBlock.leave();
+            isInBlock = false;
+        }
+    }
+
+    // ---- asking
+
+    @Override
+    public @Nullable Object ask(GeneratedRef participant, Object message) {
+        if (!isInBlock || Thread.currentThread() != thread) {
+            throw new IllegalStateException(Descriptions.name(message) + " was not sent to " + participant.path()
+                    + ": a transaction must be used only in its block, and on the block's thread");
+        } else if (doom != null) {
+            throw doom;
+        }
+        TransactionBlock.leave();
+        try {
+            return askInOrder(find(participant), message);
+        } catch (RuntimeException e) {
+            doom = e;
+            throw e;
+        } finally {
+            TransactionBlock.enter();
+        }
+    }
+
+    private Enlistment find(GeneratedRef participant) {
+        var path = participant.path();
+        return participants.stream()
+                .filter(each -> each.path.equals(path))
+                .findFirst()
+                .orElseThrow(
+                        () -> new IllegalArgumentException(path + " is not a participant of the transaction, which was"
+                                + " aborted: pass it to system.transaction(...) too"));
+    }
+
+    private @Nullable Object askInOrder(Enlistment participant, Object message) {
+        var observed =
+                Sending.observe(transactions.holds().system, MessageInfo.Kind.ASK, participant.endpoint, message);
+        Object reply = null;
+        RuntimeException failure = null;
+        try {
+            holdAll(participants.subList(0, participants.indexOf(participant)));
+            var result = participant.perform(new Step.Handle(observed == null ? message : observed));
+            if (result instanceof Failed failed && failed.kind() == Kind.REFUSED) {
+                refuser = participant;
+            }
+            reply = ((StepResult.Replied) require(result)).reply();
+            return reply;
+        } catch (RuntimeException e) {
+            failure = e;
+            throw e;
+        } finally {
+            if (observed != null) {
+                observed.answered(reply, failure);
+            }
+        }
+    }
+
+    private void holdAll(List<Enlistment> lower) {
+        for (var each : lower) {
+            if (!each.isHeld()) {
+                require(each.perform(new Step.Wait()));
+            }
+        }
+    }
+
+    private StepResult require(StepResult result) {
+        if (result instanceof Failed failed) {
+            throw exceptionOf(failed);
+        }
+        return result;
+    }
+
+    private RuntimeException exceptionOf(Failed failed) {
+        ending = failed.kind() == Kind.TEMPORARY ? Ending.INTERRUPTED : Ending.ABORTED;
+        return switch (failed.kind()) {
+            case CONFLICT -> new RequestConflictException(failed.text());
+            case NO_REPLY -> new NoReplyException(failed.text());
+            default ->
+                failed.kind() == Kind.REFUSED && failed.cause() instanceof DeclaredRefusal declared
+                        ? declared.exception()
+                        : new TransactionAbortedException(
+                                "the transaction was aborted, and nothing has changed: " + failed.text(),
+                                failed.cause() == null ? null : DeclaredRefusal.unwrap(failed.cause()));
+        };
+    }
+
+    // ---- ending
+
+    /**
+     * A refusal or the block's own exception may rest on what the block has read, so it needs confirmed holds just like a commit.
+     * Returns if the exception is the answer, and throws if there is a better one.
+     */
+    private void confirmAbort(RuntimeException thrown) {
+        if (doom != null && refuser == null) {
+            return;
+        }
+        var reports = confirm(new Step.Confirm());
+        requireNewOrRepeated(reports, thrown);
+        if (refuser != null
+                && attempt.hasId()
+                && reports.stream().noneMatch(each -> each.priorUse().exists())) {
+            require(refuser.perform(new Step.StoreRefusal()));
+        }
+        ending = refuser == null ? Ending.ABORTED : Ending.REFUSED;
+    }
+
+    /** An id may be stored at any participant, including those that this run of the block has not asked. */
+    private List<Confirmed> confirm(Step step) {
+        if (attempt.hasId()) {
+            holdAll(participants);
+        }
+        var held = participants.stream().filter(Enlistment::isHeld).toList();
+        var sent = held.stream().map(each -> each.send(step)).toList();
+        var reports = new ArrayList<Confirmed>(held.size());
+        for (int i = 0; i < held.size(); i++) {
+            reports.add((Confirmed) require(held.get(i).await(sent.get(i))));
+        }
+        if (reports.stream().mapToLong(Confirmed::generation).distinct().count() > 1) {
+            throw exceptionOf(new Failed(Kind.TEMPORARY, "the database has been restarted or restored", null));
+        }
+        return reports;
+    }
+
+    /** Throws a stored refusal that the block has not met, and refuses a repetition for which a handler has run. */
+    private void requireNewOrRepeated(List<Confirmed> reports, @Nullable RuntimeException thrown) {
+        for (var each : reports) {
+            var stored = each.priorUse().refusal();
+            if (stored != null) {
+                if (refuser != null && !reports.get(heldIndexOf(refuser)).hasRun() && thrown != null) {
+                    return; // the block has been given this refusal
+                }
+                var refusal = exceptionOf(new Failed(Kind.REFUSED, "it was refused: " + stored.getMessage(), stored));
+                ending = Ending.REFUSED;
+                throw refusal;
+            }
+        }
+        if (reports.stream().anyMatch(each -> each.priorUse().exists())
+                && reports.stream().anyMatch(Confirmed::hasRun)) {
+            throw exceptionOf(new Failed(
+                    Kind.NO_REPLY,
+                    "the id of the transaction has been used, but not for all of its asks, so nothing has changed. The"
+                            + " id belongs to another request, or some of the replies have expired",
+                    null));
+        }
+    }
+
+    /** The participants that are held are always the first ones. */
+    private int heldIndexOf(Enlistment participant) {
+        return participants.indexOf(participant);
+    }
+
+    private void commit() {
+        var reports = confirm(new Step.Prepare());
+        requireNewOrRepeated(reports, null);
+        var entries = reports.stream().flatMap(each -> each.entries().stream()).toList();
+        if (entries.isEmpty()) {
+            isCommitting = true;
+            end(Step.Outcome.COMMITTED);
+        } else {
+            await(submit(entries));
+        }
+        ending = Ending.COMMITTED;
+    }
+
+    /** The receipt releases the participants, because the caller may stop waiting for it. */
+    private CompletableFuture<Boolean> submit(List<CommitEntry> entries) {
+        var written = new CompletableFuture<Boolean>();
+        var commit = new Commit(entries, new Receipt() {
+            @Override
+            public void safe() {
+                end(Step.Outcome.COMMITTED);
+                written.complete(true);
+            }
+
+            @Override
+            public void failed(JournalException cause) {
+                boolean isInDoubt = transactions.mayHaveCommitted(cause);
+                end(isInDoubt ? Step.Outcome.UNKNOWN : Step.Outcome.ABORTED);
+                written.completeExceptionally(isInDoubt ? inDoubt(String.valueOf(cause.getMessage()), cause) : cause);
+            }
+        });
+        isCommitting = true;
+        try {
+            commit.submitTo(transactions.journal());
+        } catch (RuntimeException | Error e) {
+            end(Step.Outcome.UNKNOWN);
+            written.completeExceptionally(inDoubt(Descriptions.describe(e), e));
+        }
+        return written;
+    }
+
+    private void await(CompletableFuture<Boolean> written) {
+        ending = Ending.IN_DOUBT;
+        transactions.journal().help(written::isDone);
+        if (!transactions.holds().waits.await(written, deadlineNanos)) {
+            throw inDoubt(
+                    thread.isInterrupted() ? "the thread was interrupted" : "the journal did not respond in time",
+                    null);
+        } else if (written.isCompletedExceptionally()) {
+            var cause = written.exceptionNow();
+            throw cause instanceof TransactionInDoubtException
+                    ? inDoubt(cause)
+                    : exceptionOf(new Failed(
+                            Transactions.isTemporary(cause) ? Kind.TEMPORARY : Kind.PERMANENT,
+                            String.valueOf(cause.getMessage()),
+                            cause));
+        }
+    }
+
+    /** Returns a copy with the caller's stack trace. */
+    private static TransactionInDoubtException inDoubt(Throwable fromJournal) {
+        return new TransactionInDoubtException(String.valueOf(fromJournal.getMessage()), fromJournal.getCause());
+    }
+
+    static TransactionInDoubtException inDoubt(String reason, @Nullable Throwable cause) {
+        return new TransactionInDoubtException("the transaction may or may not have been committed: " + reason, cause);
+    }
+
+    private void end(Step.Outcome outcome) {
+        participants.forEach(each -> each.end(outcome));
+    }
+}

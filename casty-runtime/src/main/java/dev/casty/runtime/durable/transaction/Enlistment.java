@@ -1,0 +1,145 @@
+package dev.casty.runtime.durable.transaction;
+
+import dev.casty.AskException;
+import dev.casty.codec.CodecException;
+import dev.casty.runtime.actor.ask.BlockingAsk;
+import dev.casty.runtime.actor.ask.RetryingRequest;
+import dev.casty.runtime.actor.host.ActorEndpoint;
+import dev.casty.runtime.actor.send.Sending;
+import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.durable.transaction.HoldRequest.Attempt;
+import dev.casty.runtime.durable.transaction.HoldRequest.Grant;
+import dev.casty.runtime.durable.transaction.StepResult.Failed;
+import dev.casty.runtime.durable.transaction.StepResult.Kind;
+import dev.casty.spi.GeneratedRef;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** A coordinator's connection to one participant. Confined to the coordinator's thread, except for {@link #end}. */
+final class Enlistment {
+    final String path;
+    final ActorEndpoint endpoint;
+
+    private final Transactions transactions;
+    private final Holds holds;
+    private final Attempt attempt;
+    private final long deadlineNanos;
+    private final StepFormat format;
+
+    /** The node that has granted the hold, or null. */
+    private @Nullable String holder;
+
+    /** A step whose result may not have arrived yet. */
+    record Sent(Step step, CompletableFuture<Portable<StepResult>> result) {}
+
+    Enlistment(Transactions transactions, GeneratedRef ref, Attempt attempt, long deadlineNanos) {
+        this.transactions = transactions;
+        this.attempt = attempt;
+        this.deadlineNanos = deadlineNanos;
+        holds = transactions.holds();
+        endpoint = (ActorEndpoint) ref.target();
+        path = ref.path();
+        format = holds.formatOf(ref.actorType(), path);
+    }
+
+    boolean isHeld() {
+        return holder != null;
+    }
+
+    /** Performs a step, after taking the hold if necessary. Blocks. */
+    StepResult perform(Step step) {
+        return isHeld() ? await(send(step)) : acquire(step);
+    }
+
+    private StepResult acquire(Step step) {
+        long startNanos = holds.waits.nanoTime();
+        if (deadlineNanos - startNanos <= 0) {
+            return timedOut();
+        }
+        var request = new HoldRequest(attempt, portable(step));
+        transactions.beginWait();
+        try {
+            var ask = new BlockingAsk(request, endpoint, holds.system, Duration.ofNanos(deadlineNanos - startNanos));
+            var grant = (Grant) Objects.requireNonNull(Sending.await(ask, endpoint), "grant");
+            holder = grant.node();
+            return decode(step, grant.result());
+        } catch (AskException e) {
+            return notGranted(e);
+        } finally {
+            transactions.endWait(holds.waits.nanoTime() - startNanos);
+        }
+    }
+
+    private Failed notGranted(AskException failure) {
+        if (holds.waits.nanoTime() - deadlineNanos >= 0) {
+            return new Failed(
+                    Kind.TEMPORARY,
+                    path + " was not available before the timeout. It may be slow, or wait for an"
+                            + " actor that this transaction holds",
+                    failure);
+        }
+        boolean mayRecover =
+                RetryingRequest.isTemporary(failure) && !Thread.currentThread().isInterrupted();
+        return new Failed(
+                mayRecover ? Kind.TEMPORARY : Kind.PERMANENT,
+                path + " could not be held: " + failure.getMessage(),
+                failure);
+    }
+
+    /** Sends a step to a participant that is held. */
+    Sent send(Step step) {
+        try {
+            var key = new Holds.Key(attempt.number(), path);
+            return new Sent(step, holds.send(Objects.requireNonNull(holder, "holder"), key, portable(step)));
+        } catch (RuntimeException e) { // from a codec
+            return new Sent(step, CompletableFuture.failedFuture(new CodecException(Descriptions.describe(e), e)));
+        }
+    }
+
+    StepResult await(Sent sent) {
+        var result = sent.result();
+        if (!holds.waits.await(result, deadlineNanos)) {
+            return Thread.currentThread().isInterrupted()
+                    ? new Failed(Kind.PERMANENT, "the thread was interrupted while it waited for " + path, null)
+                    : timedOut();
+        } else if (!result.isCompletedExceptionally()) {
+            return decode(sent.step(), result.resultNow());
+        } else if (holds.waits.nanoTime() - deadlineNanos >= 0) {
+            return timedOut();
+        }
+        var cause = result.exceptionNow();
+        return new Failed(
+                cause instanceof CodecException ? Kind.PERMANENT : Kind.TEMPORARY,
+                path + " did not complete its part: " + cause.getMessage(),
+                cause);
+    }
+
+    private StepResult decode(Step step, Portable<StepResult> result) {
+        try {
+            return result.value(bytes -> format.readResult(step, bytes));
+        } catch (RuntimeException e) { // from a codec, or from the constructor of the reply
+            return new Failed(Kind.PERMANENT, "the answer of " + path + " can't be used: " + e.getMessage(), e);
+        }
+    }
+
+    private Failed timedOut() {
+        return new Failed(
+                Kind.TEMPORARY,
+                "it reached its timeout before " + path + " had completed its part. Keep slow work out"
+                        + " of the block, because the participants wait for it",
+                null);
+    }
+
+    /** Releases the hold, if there is one. Doesn't block, and may be called on any thread once no other step follows. */
+    void end(Step.Outcome outcome) {
+        if (isHeld()) {
+            send(new Step.End(outcome));
+        }
+    }
+
+    private Portable<Step> portable(Step step) {
+        return new Portable<>(step, format::write);
+    }
+}

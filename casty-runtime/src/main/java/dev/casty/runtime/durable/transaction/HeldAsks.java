@@ -1,0 +1,213 @@
+package dev.casty.runtime.durable.transaction;
+
+import dev.casty.journal.JournalException;
+import dev.casty.journal.JournalUnavailableException;
+import dev.casty.runtime.actor.ask.RequestAttempt;
+import dev.casty.runtime.actor.delivery.RequestStatus;
+import dev.casty.runtime.actor.delivery.RequestTag;
+import dev.casty.runtime.actor.failure.DeclaredRefusal;
+import dev.casty.runtime.actor.host.DeferredEffect;
+import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.durable.effects.PriorUse;
+import dev.casty.runtime.durable.effects.RequestMessage;
+import dev.casty.runtime.durable.transaction.HoldRequest.Attempt;
+import dev.casty.runtime.durable.transaction.StepResult.Failed;
+import dev.casty.runtime.durable.transaction.StepResult.Kind;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers a transaction's asks to one participant. In an idempotent transaction, each is a {@code once} request. The first has
+ * the transaction's id, and the others add their position to it. Confined to the actor's thread.
+ */
+final class HeldAsks {
+    /** The unit separator, which no sensible id contains. */
+    private static final char BEFORE_POSITION = 0x1f;
+
+    private final Holds holds;
+    private final HeldActor actor;
+    private final Attempt attempt;
+    private final long deadlineNanos;
+
+    private int count;
+    private int handlersRun;
+
+    /** What was stored under the transaction's id; null until that has been looked up. */
+    private @Nullable PriorUse priorUse;
+
+    /** The first ask of an idempotent transaction, unless it was a repetition. */
+    private @Nullable RequestMessage first;
+
+    private @Nullable Throwable refusal;
+
+    /** An exception from a handler, as opposed to one from the runtime. */
+    static final class HandlerFailure extends Exception {
+        private static final long serialVersionUID = 1;
+
+        HandlerFailure(Object message, Throwable cause) {
+            super("failed while handling " + Descriptions.name(message), cause, false, false);
+        }
+
+        String text() {
+            return Objects.requireNonNull(getMessage(), "message");
+        }
+
+        Throwable cause() {
+            return Objects.requireNonNull(getCause(), "cause");
+        }
+    }
+
+    /** Receives the answer to one ask. */
+    private final class Answer implements RequestAttempt.Caller {
+        boolean isGiven;
+
+        @Nullable
+        Object reply;
+
+        @Nullable
+        Throwable failure;
+
+        @Override
+        public long nanosLeft() {
+            return deadlineNanos - holds.waits.nanoTime();
+        }
+
+        @Override
+        public void onOutcome(RequestAttempt ask, @Nullable Object value, @Nullable Throwable why) {
+            isGiven = true;
+            reply = value;
+            failure = why;
+        }
+    }
+
+    HeldAsks(Holds holds, HeldActor actor, Attempt attempt, long deadlineNanos) {
+        this.holds = holds;
+        this.actor = actor;
+        this.attempt = attempt;
+        this.deadlineNanos = deadlineNanos;
+    }
+
+    int handlersRun() {
+        return handlersRun;
+    }
+
+    boolean hasRefused() {
+        return refusal != null;
+    }
+
+    StepResult handle(Object content) throws HandlerFailure {
+        var answer = new Answer();
+        var ask = newAsk(content, count++, answer);
+        if (actor.persistence().isDeleting()) {
+            return new Failed(Kind.PERMANENT, describe(ask, "has deleted its state earlier in the transaction"), null);
+        }
+        var request = attempt.hasId() ? admit(ask) : null;
+        boolean runs = request != null || !attempt.hasId();
+        if (runs) {
+            invoke(ask, request);
+        }
+        actor.persistence().effects().releaseAnswerTo(ask);
+        if (runs && answer.failure != null) {
+            refusal = request == null ? declaredRefusalIn(answer.failure) : request.refusal();
+        }
+        return resultOf(ask, answer);
+    }
+
+    private RequestAttempt newAsk(Object content, int position, Answer answer) {
+        var id = position == 0 ? attempt.requestId() : attempt.requestId() + BEFORE_POSITION + position;
+        var tag = new RequestTag(RequestTag.Kind.ID, id, attempt.retryMillis());
+        return new RequestAttempt(content, actor.endpoint(), tag, holds.system.eventBus(), answer);
+    }
+
+    /** Returns null if the ask has been answered without a handler. */
+    private @Nullable RequestMessage admit(RequestAttempt ask) {
+        lookUp(ask);
+        boolean isFirst = priorUse == null;
+        if (isFirst) {
+            priorUse = actor.effects().priorUse(ask);
+        }
+        var request = (RequestMessage) actor.effects().receive(ask);
+        first = isFirst ? request : first;
+        return request;
+    }
+
+    private void lookUp(RequestAttempt ask) {
+        var lookups = actor.persistence().lookups();
+        var done = new CompletableFuture<Boolean>();
+        if (lookups != null
+                && lookups.mustWait(ask, () -> done.complete(true))
+                && !holds.waits.await(done, deadlineNanos)) {
+            throw new JournalUnavailableException("the id of the transaction could not be looked up in time", null);
+        }
+    }
+
+    private void invoke(RequestAttempt ask, @Nullable RequestMessage request) throws HandlerFailure {
+        handlersRun++;
+        var observed = ask.observed();
+        var running = observed == null ? null : observed.begun();
+        Throwable thrown = null;
+        try {
+            if (request != null) {
+                request.begin();
+            }
+            actor.invoke(ask, request);
+        } catch (Throwable e) {
+            thrown = e;
+            throw new HandlerFailure(ask.message(), e);
+        } finally {
+            if (request != null) {
+                request.afterCommit();
+            }
+            if (observed != null) {
+                observed.ended(running, thrown);
+            }
+        }
+    }
+
+    private StepResult resultOf(RequestAttempt ask, Answer answer) {
+        var failure = answer.failure;
+        if (failure != null) {
+            var refused = refusal == null ? declaredRefusalIn(failure) : refusal;
+            var cause = Objects.requireNonNullElse(failure.getCause(), failure);
+            var kind = refused != null
+                    ? Kind.REFUSED
+                    : cause instanceof JournalException ? Kind.TEMPORARY : Kind.PERMANENT;
+            return new Failed(kind, String.valueOf(failure.getMessage()), refused == null ? cause : refused);
+        } else if (!answer.isGiven) {
+            return new Failed(Kind.CONFLICT, describe(ask, "has an unanswered request with the same id"), null);
+        } else if (answer.reply instanceof RequestStatus status) {
+            return switch (status.kind()) {
+                case CONFLICT -> new Failed(Kind.CONFLICT, status.text(), null);
+                case PENDING -> new Failed(Kind.TEMPORARY, describe(ask, "must look up the id again"), null);
+                case NO_REPLY, REFUSED -> new Failed(Kind.NO_REPLY, status.text(), null);
+            };
+        }
+        return new StepResult.Replied(answer.reply);
+    }
+
+    private static @Nullable Throwable declaredRefusalIn(Throwable failure) {
+        return DeclaredRefusal.isCauseOf(failure) && failure.getCause() instanceof RuntimeException declared
+                ? new DeclaredRefusal(declared)
+                : null;
+    }
+
+    private String describe(RequestAttempt ask, String reason) {
+        return actor.endpoint().path() + " did not handle " + Descriptions.name(ask.message()) + ": it " + reason;
+    }
+
+    /** Returns what was stored under the transaction's id before this attempt. May block. */
+    PriorUse priorUse() {
+        if (priorUse == null && attempt.hasId()) {
+            var probe = newAsk(this, 0, new Answer());
+            lookUp(probe);
+            priorUse = actor.effects().priorUse(probe);
+        }
+        return priorUse == null ? PriorUse.NONE : priorUse;
+    }
+
+    /** Stores a handler's refusal as the answer to the first ask, so that a repetition gets no further. */
+    void storeRefusal(DeferredEffect then) {
+        Objects.requireNonNull(first, "first").commitRefusal(Objects.requireNonNull(refusal, "refusal"), then);
+    }
+}

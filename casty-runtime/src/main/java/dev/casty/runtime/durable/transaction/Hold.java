@@ -1,0 +1,182 @@
+package dev.casty.runtime.durable.transaction;
+
+import dev.casty.runtime.actor.ask.Ask;
+import dev.casty.runtime.actor.telemetry.Descriptions;
+import dev.casty.runtime.durable.transaction.HoldRequest.Attempt;
+import dev.casty.runtime.durable.transaction.HoldRequest.Grant;
+import dev.casty.runtime.durable.transaction.StepResult.Failed;
+import dev.casty.runtime.durable.transaction.StepResult.Kind;
+import dev.casty.telemetry.MessageInfo;
+import java.util.ArrayDeque;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps an actor in one turn while it serves a transaction. Nothing else can run in the actor or write its state in the
+ * meantime, whether it is a message, a snapshot, bookkeeping, a repair or a stop. This class waits for the steps, and decides
+ * when to give up on the coordinator. {@link HeldState} performs them.
+ *
+ * <p>Confined to the actor's thread, except for {@link #submit}.
+ */
+final class Hold {
+    /** How soon a waiting participant notices that it has lost its state, or that the coordinator's node is dead. */
+    private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    /** A prepared participant waits this much longer, because giving up restarts the other actors of its shard too. */
+    private static final long COMMIT_GRACE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private final Holds holds;
+    private final HeldActor actor;
+    private final HeldState state;
+    private final String coordinator;
+    private final long deadlineNanos;
+    private final Thread thread = Thread.currentThread();
+
+    // Guarded by this object's lock.
+    private final Queue<Request> requests = new ArrayDeque<>(2);
+    private boolean isClosed;
+
+    private record Request(Portable<Step> step, CompletableFuture<Portable<StepResult>> result) {}
+
+    Hold(Holds holds, HeldActor actor, Attempt attempt, long nanosLeft) {
+        this.holds = holds;
+        this.actor = actor;
+        coordinator = attempt.coordinator();
+        deadlineNanos = holds.waits.nanoTime() + nanosLeft;
+        state = new HeldState(holds, actor, attempt, deadlineNanos);
+    }
+
+    /** Queues a step. Thread-safe. */
+    CompletableFuture<Portable<StepResult>> submit(Portable<Step> step) {
+        var request = new Request(step, new CompletableFuture<>());
+        synchronized (this) {
+            if (isClosed) {
+                return CompletableFuture.failedFuture(new IllegalStateException(Holds.LOST));
+            }
+            requests.add(request);
+        }
+        holds.system.dispatcher().unpark(thread);
+        return request.result();
+    }
+
+    void run(Ask ask, Portable<Step> first) {
+        try {
+            if (ask.isDone() || isOverdue(0)) {
+                return; // the coordinator has given up
+            }
+            var obstacle = state.begin();
+            var result = obstacle == null ? perform(first) : portable(new Step.Wait(), obstacle);
+            if (ask.complete(new Grant(holds.node, result.join()))) {
+                serve();
+            }
+        } finally {
+            close();
+            state.giveUp();
+        }
+    }
+
+    private void serve() {
+        while (!state.hasEnded()) {
+            var request = take();
+            if (request == null) {
+                return;
+            }
+            var unused = perform(request.step()).thenAccept(request.result()::complete);
+        }
+    }
+
+    /** Only the result of a refusal that is being stored is not complete at once. */
+    private CompletableFuture<Portable<StepResult>> perform(Portable<Step> encoded) {
+        Step step;
+        try {
+            step = encoded.value(bytes -> format().readStep(bytes, this::observe));
+        } catch (RuntimeException e) { // from a codec, or from the constructor of the message
+            state.giveUp();
+            return portable(new Step.Wait(), failure("can't read the message", e));
+        }
+        return state.perform(step).thenCompose(result -> portable(step, result));
+    }
+
+    /** A result for another node is encoded here, where a failure can still be reported. */
+    private CompletableFuture<Portable<StepResult>> portable(Step step, StepResult result) {
+        var portable = new Portable<>(result, each -> format().write(step, each));
+        try {
+            return CompletableFuture.completedFuture(isLocal() ? portable : new Portable<>(portable.bytes()));
+        } catch (RuntimeException e) { // from a codec
+            return CompletableFuture.completedFuture(
+                    new Portable<>(format().write(step, failure("can't send its reply", e))));
+        }
+    }
+
+    private Failed failure(String problem, RuntimeException cause) {
+        return new Failed(Kind.PERMANENT, path() + " " + problem + ": " + Descriptions.describe(cause), cause);
+    }
+
+    private Object observe(Object message, Map<String, String> headers) {
+        var listeners = holds.system.listeners().messages();
+        return Objects.requireNonNullElse(
+                listeners == null ? null : listeners.arrived(MessageInfo.Kind.ASK, actor.endpoint(), message, headers),
+                message);
+    }
+
+    /** Returns null if the participant has to give up. */
+    private @Nullable Request take() {
+        long checkAt = holds.waits.nanoTime() + CHECK_NANOS;
+        for (var request = poll(); ; request = poll()) {
+            if (request != null) {
+                return request;
+            }
+            boolean isInterrupted = Thread.interrupted();
+            if (isInterrupted || holds.waits.nanoTime() - checkAt >= 0) {
+                if (mustGiveUp(isInterrupted)) {
+                    return null;
+                }
+                checkAt = holds.waits.nanoTime() + CHECK_NANOS;
+            }
+            holds.system.dispatcher().park(CHECK_NANOS);
+        }
+    }
+
+    private synchronized @Nullable Request poll() {
+        return requests.poll();
+    }
+
+    /** A coordinator in this process reports the outcome in any case, and a single process has no token to fence it off with. */
+    private boolean mustGiveUp(boolean isInterrupted) {
+        if (actor.persistence().lost() != null) {
+            return true;
+        } else if (state.hasEntries() && isLocal()) {
+            return false;
+        }
+        return isInterrupted || !holds.isLive(coordinator) || isOverdue(state.isPrepared() ? COMMIT_GRACE_NANOS : 0);
+    }
+
+    private boolean isOverdue(long graceNanos) {
+        return holds.waits.nanoTime() - deadlineNanos >= graceNanos;
+    }
+
+    private void close() {
+        synchronized (this) {
+            isClosed = true;
+        }
+        for (var request = poll(); request != null; request = poll()) {
+            request.result().completeExceptionally(new IllegalStateException(Holds.LOST));
+        }
+    }
+
+    private boolean isLocal() {
+        return coordinator.equals(holds.node);
+    }
+
+    private StepFormat format() {
+        return holds.formatOf(actor.type(), path());
+    }
+
+    private String path() {
+        return actor.endpoint().path();
+    }
+}

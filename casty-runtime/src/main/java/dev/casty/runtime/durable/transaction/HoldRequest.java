@@ -1,0 +1,92 @@
+package dev.casty.runtime.durable.transaction;
+
+import dev.casty.codec.Codec;
+import dev.casty.codec.CodecException;
+import dev.casty.codec.Packer;
+import dev.casty.codec.Unpacker;
+import dev.casty.runtime.actor.ask.RuntimeRequest;
+import dev.casty.spi.MessageCodecs;
+
+/**
+ * Asks an actor for a hold, and carries the first step. It is an ordinary ask, so it finds the actor's owner and waits in the
+ * mailbox like any message, and a node of an earlier release rejects it as unknown. The ask's timeout limits the hold.
+ */
+public final class HoldRequest implements RuntimeRequest {
+    /** The stable name of this message. No class can have it. */
+    public static final String NAME = "(hold for a transaction)";
+
+    /** The codecs of this message and its reply. */
+    public static final MessageCodecs CODECS = MessageCodecs.builder()
+            .message(NAME, new RequestCodec(), new GrantCodec())
+            .build();
+
+    final Attempt attempt;
+    final Portable<Step> step;
+
+    /**
+     * One run of a transaction's block.
+     *
+     * @param coordinator the name of the caller's node
+     * @param requestId the id of an idempotent transaction, or an empty string
+     * @param retryMillis the transaction's timeout if an earlier attempt may have been committed, and otherwise 0
+     */
+    record Attempt(long number, String coordinator, String requestId, long retryMillis) {
+        boolean hasId() {
+            return !requestId.isEmpty();
+        }
+    }
+
+    /** The reply. Later steps go straight to the node, because the mailbox and the actor's route may be blocked by the hold. */
+    record Grant(String node, Portable<StepResult> result) {}
+
+    HoldRequest(Attempt attempt, Portable<Step> step) {
+        this.attempt = attempt;
+        this.step = step;
+    }
+
+    private static void expectArray(int length, Unpacker in) {
+        int actual = in.unpackArrayHeader();
+        if (actual != length) {
+            throw new CodecException("expected an array of " + length + " values, but found " + actual);
+        }
+    }
+
+    private static final class RequestCodec implements Codec<HoldRequest> {
+        private static final int LENGTH = 5;
+
+        @Override
+        public void write(Packer out, HoldRequest request) {
+            out.packArrayHeader(LENGTH);
+            out.packLong(request.attempt.number());
+            out.packString(request.attempt.coordinator());
+            out.packString(request.attempt.requestId());
+            out.packLong(request.attempt.retryMillis());
+            out.packBinary(request.step.bytes());
+        }
+
+        @Override
+        public HoldRequest read(Unpacker in) {
+            expectArray(LENGTH, in);
+            return new HoldRequest(
+                    new Attempt(in.unpackLong(), in.unpackString(), in.unpackString(), in.unpackLong()),
+                    new Portable<>(in.unpackBinary()));
+        }
+    }
+
+    private static final class GrantCodec implements Codec<Grant> {
+        private static final int LENGTH = 2;
+
+        @Override
+        public void write(Packer out, Grant grant) {
+            out.packArrayHeader(LENGTH);
+            out.packString(grant.node());
+            out.packBinary(grant.result().bytes());
+        }
+
+        @Override
+        public Grant read(Unpacker in) {
+            expectArray(LENGTH, in);
+            return new Grant(in.unpackString(), new Portable<>(in.unpackBinary()));
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package dev.casty.runtime.durable.transaction;
+
+import dev.casty.codec.Packer;
+import dev.casty.codec.Surroundings;
+import dev.casty.codec.Unpacker;
+import dev.casty.runtime.actor.ask.Ask;
+import dev.casty.runtime.actor.host.PeerChannel;
+import dev.casty.runtime.actor.host.SystemHost;
+import dev.casty.runtime.actor.send.SenderSystem;
+import dev.casty.spi.ActorType;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The holds on the actors of one system, and the way from a coordinator to a hold on any node. Thread-safe. */
+public final class Holds {
+    static final String LOST = "its hold has ended, because of a timeout or because its node has lost it";
+
+    final String node;
+    final SenderSystem system;
+    final Waits waits;
+
+    private final @Nullable SystemHost host;
+    private final Function<String, Surroundings> surroundings;
+    private final Map<Key, Hold> holds = new ConcurrentHashMap<>();
+
+    /** An actor can have two holds for a moment, if one belongs to a cell that has lost its state. */
+    record Key(long attempt, String path) {}
+
+    Holds(
+            String node,
+            SenderSystem system,
+            Waits waits,
+            @Nullable SystemHost host,
+            Function<String, Surroundings> surroundings) {
+        this.node = node;
+        this.system = system;
+        this.waits = waits;
+        this.host = host;
+        this.surroundings = surroundings;
+    }
+
+    /** Grants a hold on the actor's thread, and returns when it has ended. */
+    public void serve(HeldActor actor, Ask ask, HoldRequest request) {
+        var key = new Key(request.attempt.number(), actor.endpoint().path());
+        var hold = new Hold(this, actor, request.attempt, ask.nanosLeft());
+        holds.put(key, hold);
+        try {
+            hold.run(ask, request.step);
+        } finally {
+            holds.remove(key, hold);
+        }
+    }
+
+    int count() {
+        return holds.size();
+    }
+
+    StepFormat formatOf(ActorType<?, ?> type, String path) {
+        return new StepFormat(type, surroundings.apply(path));
+    }
+
+    boolean isLive(String coordinator) {
+        return coordinator.equals(node) || channel().others().contains(coordinator);
+    }
+
+    /** Passes a step to a hold. The future fails with an {@link IllegalStateException} if it has ended or can't be reached. */
+    CompletableFuture<Portable<StepResult>> send(String holder, Key key, Portable<Step> step) {
+        if (holder.equals(node)) {
+            return submit(key, step);
+        }
+        var request = Unpooled.buffer();
+        var out = new Packer(request);
+        out.packLong(key.attempt());
+        out.packString(key.path());
+        out.packBinary(step.bytes());
+        return channel().send(holder, ByteBufUtil.getBytes(request)).thenApply(Portable::new);
+    }
+
+    /** Answers a step that another node has sent. */
+    public CompletableFuture<byte[]> answer(byte[] request) {
+        var in = new Unpacker(Unpooled.wrappedBuffer(request));
+        return submit(new Key(in.unpackLong(), in.unpackString()), new Portable<>(in.unpackBinary()))
+                .thenApply(Portable::bytes);
+    }
+
+    private CompletableFuture<Portable<StepResult>> submit(Key key, Portable<Step> step) {
+        var hold = holds.get(key);
+        return hold == null ? CompletableFuture.failedFuture(new IllegalStateException(LOST)) : hold.submit(step);
+    }
+
+    private PeerChannel channel() {
+        return Objects.requireNonNull(host, "host").transactionChannel();
+    }
+}

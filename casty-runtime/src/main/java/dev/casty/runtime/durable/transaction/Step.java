@@ -1,0 +1,29 @@
+package dev.casty.runtime.durable.transaction;
+
+/** What a coordinator asks of a participant. The participant answers each step with a {@link StepResult}. */
+sealed interface Step {
+    /** Only takes the hold. */
+    record Wait() implements Step {}
+
+    /** Runs a handler. The content is the message, or an {@code ObservedMessage} with it. */
+    record Handle(Object content) implements Step {}
+
+    /** Confirms the hold, and reports what the participant remembers of the transaction's id. */
+    record Confirm() implements Step {}
+
+    /** Like {@link Confirm}, and also hands over the entries. From then on, only the storage can tell the outcome. */
+    record Prepare() implements Step {}
+
+    /** Aborts, and stores the refusal that a handler has given under the transaction's id. */
+    record StoreRefusal() implements Step {}
+
+    /** Ends the hold. */
+    record End(Outcome outcome) implements Step {}
+
+    /** The ordinals are sent between nodes. */
+    enum Outcome {
+        COMMITTED,
+        ABORTED,
+        UNKNOWN
+    }
+}

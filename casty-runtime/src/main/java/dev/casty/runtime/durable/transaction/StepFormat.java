@@ -1,0 +1,196 @@
+package dev.casty.runtime.durable.transaction;
+
+import dev.casty.codec.CodecException;
+import dev.casty.codec.Packer;
+import dev.casty.codec.Surroundings;
+import dev.casty.codec.Unpacker;
+import dev.casty.runtime.actor.telemetry.ObservedMessage;
+import dev.casty.runtime.durable.effects.PriorUse;
+import dev.casty.runtime.durable.parts.StoredMessage;
+import dev.casty.runtime.durable.parts.StoredReply;
+import dev.casty.spi.ActorType;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The wire format of the steps and results of one participant. Messages and replies have the form in which a state stores them,
+ * so two releases of the application exchange them by the same rules as deliveries.
+ */
+record StepFormat(ActorType<?, ?> type, Surroundings surroundings) {
+    private static final int WAIT = 0;
+    private static final int HANDLE = 1;
+    private static final int CONFIRM = 2;
+    private static final int PREPARE = 3;
+    private static final int STORE_REFUSAL = 4;
+    private static final int END = 5;
+
+    private static final int REPLIED = 0;
+    private static final int CONFIRMED = 1;
+    private static final int FAILED = 2;
+
+    // ---- steps
+
+    byte[] write(Step step) {
+        return encode(out -> {
+            switch (step) {
+                case Step.Wait() -> out.packInt(WAIT);
+                case Step.Handle(var content) -> writeHandle(out, content);
+                case Step.Confirm() -> out.packInt(CONFIRM);
+                case Step.Prepare() -> out.packInt(PREPARE);
+                case Step.StoreRefusal() -> out.packInt(STORE_REFUSAL);
+                case Step.End(var outcome) -> {
+                    out.packInt(END);
+                    writeConstant(out, outcome);
+                }
+            }
+        });
+    }
+
+    private void writeHandle(Packer out, Object content) {
+        var message = ObservedMessage.unwrap(content);
+        int number = numberOf(message);
+        var bytes = encode(nested -> type.codecs().message(number).write(nested, message));
+        out.packInt(HANDLE);
+        writeValue(out, StoredMessage.of(message, type.codecs(), number, bytes));
+        var headers = ObservedMessage.headersOf(content);
+        out.packInt(headers.size());
+        headers.forEach((name, value) -> {
+            out.packString(name);
+            out.packString(value);
+        });
+    }
+
+    /** {@code observe} gets a message and its headers, and returns the content of its step. */
+    Step readStep(byte[] bytes, BiFunction<Object, Map<String, String>, Object> observe) {
+        var in = reader(bytes);
+        return switch (in.unpackInt()) {
+            case WAIT -> new Step.Wait();
+            case HANDLE -> new Step.Handle(observe.apply(readValue(in).decode(type, surroundings), readHeaders(in)));
+            case CONFIRM -> new Step.Confirm();
+            case PREPARE -> new Step.Prepare();
+            case STORE_REFUSAL -> new Step.StoreRefusal();
+            case END -> new Step.End(readConstant(in, Step.Outcome.values()));
+            default -> throw new CodecException("unknown step of a transaction");
+        };
+    }
+
+    private static Map<String, String> readHeaders(Unpacker in) {
+        var headers = new HashMap<String, String>();
+        for (int left = in.unpackInt(); left > 0; left--) {
+            headers.put(in.unpackString(), in.unpackString());
+        }
+        return headers;
+    }
+
+    // ---- results
+
+    byte[] write(Step step, StepResult result) {
+        return encode(out -> {
+            switch (result) {
+                case StepResult.Replied(var reply) -> {
+                    out.packInt(REPLIED);
+                    if (step instanceof Step.Handle(var content)) {
+                        writeValue(
+                                out,
+                                StoredReply.done(reply, type.codecs(), numberOf(content), this::encode)
+                                        .value());
+                    }
+                }
+                case StepResult.Confirmed confirmed -> {
+                    out.packInt(CONFIRMED);
+                    out.packLong(confirmed.generation());
+                    out.packBoolean(confirmed.hasRun());
+                    out.packBoolean(confirmed.priorUse().exists());
+                    writeCause(out, confirmed.priorUse().refusal());
+                    new EntryFormat(type).write(out, confirmed.entries());
+                }
+                case StepResult.Failed failed -> {
+                    out.packInt(FAILED);
+                    writeConstant(out, failed.kind());
+                    out.packString(failed.text());
+                    writeCause(out, failed.cause());
+                }
+            }
+        });
+    }
+
+    StepResult readResult(Step step, byte[] bytes) {
+        var in = reader(bytes);
+        return switch (in.unpackInt()) {
+            case REPLIED ->
+                step instanceof Step.Handle(var content)
+                        ? new StepResult.Replied(new StoredReply(StoredReply.State.DONE, readValue(in), "")
+                                .reply(type.codecs(), numberOf(content), surroundings))
+                        : StepResult.DONE;
+            case CONFIRMED ->
+                new StepResult.Confirmed(
+                        in.unpackLong(),
+                        in.unpackBoolean(),
+                        new PriorUse(in.unpackBoolean(), readCause(in)),
+                        new EntryFormat(type).read(in));
+            case FAILED ->
+                new StepResult.Failed(readConstant(in, StepResult.Kind.values()), in.unpackString(), readCause(in));
+            default -> throw new CodecException("unknown result of a transaction's step");
+        };
+    }
+
+    private void writeCause(Packer out, @Nullable Throwable cause) {
+        out.packBoolean(cause != null);
+        if (cause != null) {
+            var stored = StoredReply.refused(cause, type.codecs(), this::encode);
+            writeValue(out, stored.value());
+            out.packString(stored.reason());
+        }
+    }
+
+    private @Nullable Throwable readCause(Unpacker in) {
+        return in.unpackBoolean()
+                ? new StoredReply(StoredReply.State.REFUSED, readValue(in), in.unpackString())
+                        .exception(type.codecs(), surroundings)
+                : null;
+    }
+
+    // ---- values
+
+    private int numberOf(Object content) {
+        return type.messages().indexOf(ObservedMessage.unwrap(content).getClass());
+    }
+
+    private static void writeValue(Packer out, StoredMessage value) {
+        out.packString(value.type());
+        out.packString(value.signature());
+        out.packBinary(value.bytes());
+    }
+
+    private static StoredMessage readValue(Unpacker in) {
+        return new StoredMessage(in.unpackString(), in.unpackString(), in.unpackBinary());
+    }
+
+    @SuppressWarnings("EnumOrdinal") // part of the protocol
+    static void writeConstant(Packer out, Enum<?> constant) {
+        out.packInt(constant.ordinal());
+    }
+
+    static <E> E readConstant(Unpacker in, E[] constants) {
+        int ordinal = in.unpackInt();
+        if (ordinal < 0 || ordinal >= constants.length) {
+            throw new CodecException("unknown constant in a transaction's step: " + ordinal);
+        }
+        return constants[ordinal];
+    }
+
+    private byte[] encode(Consumer<Packer> writer) {
+        var buffer = Unpooled.buffer();
+        writer.accept(new Packer(buffer, surroundings));
+        return ByteBufUtil.getBytes(buffer);
+    }
+
+    private Unpacker reader(byte[] bytes) {
+        return new Unpacker(Unpooled.wrappedBuffer(bytes), surroundings);
+    }
+}

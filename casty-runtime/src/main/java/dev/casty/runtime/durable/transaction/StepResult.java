@@ -1,0 +1,41 @@
+package dev.casty.runtime.durable.transaction;
+
+import dev.casty.runtime.durable.effects.PriorUse;
+import dev.casty.runtime.storage.commit.CommitEntry;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A participant's answer to a {@link Step}. */
+sealed interface StepResult {
+    StepResult DONE = new Replied(null);
+
+    /** The step has succeeded. Only a handler gives a reply. */
+    record Replied(@Nullable Object reply) implements StepResult {}
+
+    /**
+     * The hold is confirmed.
+     *
+     * @param generation the generation of the journal in which the state was read
+     * @param hasRun whether a handler has run, as opposed to a stored reply being repeated
+     * @param entries the entries to commit, which are empty unless the participant is prepared and has changed
+     */
+    record Confirmed(long generation, boolean hasRun, PriorUse priorUse, List<CommitEntry> entries)
+            implements StepResult {}
+
+    /** The transaction must abort. Only after a refusal does the hold continue. */
+    record Failed(Kind kind, String text, @Nullable Throwable cause) implements StepResult {}
+
+    /** The ordinals are sent between nodes. */
+    enum Kind {
+        /** A handler has refused its message, now or in an earlier run. The cause is the refusal. */
+        REFUSED,
+        /** The id belongs to another message. */
+        CONFLICT,
+        /** The id has been used, but its reply is not stored. */
+        NO_REPLY,
+        /** Another attempt would fail too. */
+        PERMANENT,
+        /** Another attempt may succeed. */
+        TEMPORARY
+    }
+}

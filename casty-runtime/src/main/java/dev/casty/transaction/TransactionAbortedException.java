@@ -1,0 +1,25 @@
+package dev.casty.transaction;
+
+import dev.casty.AskException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Thrown if a transaction has changed nothing, so that it is safe to run again. If a handler has failed, its exception is the
+ * cause.
+ *
+ * @since 0.1.0
+ */
+public final class TransactionAbortedException extends AskException {
+    private static final long serialVersionUID = 1;
+
+    /** Creates the exception. */
+    public TransactionAbortedException(String message, @Nullable Throwable cause) {
+        super(message, cause);
+    }
+
+    /** Returns false, because the changes and effects of any handler that has run were discarded. */
+    @Override
+    public boolean mayHaveBeenProcessed() {
+        return false;
+    }
+}

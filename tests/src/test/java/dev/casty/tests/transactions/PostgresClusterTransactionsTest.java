@@ -1,0 +1,12 @@
+package dev.casty.tests.transactions;
+
+import dev.casty.depth.Slow;
+import java.util.function.Consumer;
+
+@Slow
+class PostgresClusterTransactionsTest extends TransactionContract {
+    @Override
+    void deploy(Consumer<Deployment> test) {
+        Deployment.postgres(2, test);
+    }
+}

@@ -1,0 +1,12 @@
+package dev.casty.tests.transactions;
+
+import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
+import java.util.function.Consumer;
+
+class SimulatedClusterTransactionsTest extends TransactionContract {
+    @Override
+    void deploy(Consumer<Deployment> test) {
+        Seeds.forEach(Depth.of(1, 2, 50), seed -> Deployment.simulatedCluster(seed, test));
+    }
+}
