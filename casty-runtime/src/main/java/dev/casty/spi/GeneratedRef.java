@@ -153,7 +153,7 @@ public abstract class GeneratedRef implements ActorRef {
         return target.askAsync(Objects.requireNonNull(message, "message"), Objects.requireNonNull(timeout, "timeout"));
     }
 
-    /** Implements {@code in(transaction).ask}. */
+    /** Implements {@code within(transaction).ask}. */
     @SuppressWarnings({"unchecked", "NullAway", "TypeParameterUnusedInFormals"}) // T carries its own nullability
     protected final <T extends @Nullable Object> T askIn(Transaction transaction, Object message) {
         if (!(Objects.requireNonNull(transaction, "transaction") instanceof TransactionTarget running)) {

@@ -12,9 +12,17 @@ import org.jspecify.annotations.Nullable;
 public final class TransactionAbortedException extends AskException {
     private static final long serialVersionUID = 1;
 
-    /** Creates the exception. */
-    public TransactionAbortedException(String message, @Nullable Throwable cause) {
+    private final boolean isTemporary;
+
+    /** Creates the exception, with the given result for {@link #isTemporary}. */
+    public TransactionAbortedException(String message, @Nullable Throwable cause, boolean isTemporary) {
         super(message, cause);
+        this.isTemporary = isTemporary;
+    }
+
+    /** Returns whether the reason was a timeout, a failover or the storage, so that the same transaction may succeed later. */
+    public boolean isTemporary() {
+        return isTemporary;
     }
 
     /** Returns false, because the changes and effects of any handler that has run were discarded. */

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>{@code
  * system.transaction(payer, payee).once(requestId).run(tx -> {
- *     payer.in(tx).ask(new Debit(100)); // may throw InsufficientFunds
- *     payee.in(tx).ask(new Credit(100));
+ *     payer.within(tx).ask(new Debit(100)); // may throw InsufficientFunds
+ *     payee.within(tx).ask(new Credit(100));
  * });
  * }</pre>
  *

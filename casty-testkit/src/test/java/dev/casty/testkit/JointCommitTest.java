@@ -83,16 +83,16 @@ class JointCommitTest {
     @Test
     void aJournalThatWritesSingleEntriesRefusesSeveralByName() {
         var memory = new MemoryJournal().open();
-        for (var journal : List.of(memory, new ForwardingJournal(memory) {})) {
-            assertThat(commit(journal, entry(null, "a", 1), entry(null, "b", 1)).exceptionNow())
-                    .hasMessageContaining("a memory journal can't commit the entries of several actors");
-        }
+        assertThat(commit(new ForwardingJournal(memory) {}, entry(null, "a", 1), entry(null, "b", 1))
+                        .exceptionNow())
+                .hasMessageContaining("a memory journal can't commit the entries of several actors");
         assertThat(memory.keys()).isEmpty();
     }
 
     @Test
-    void aCommitHasOneEntryForEachKey() {
+    void theEntriesOfOneKeyMustBeConsecutive() {
+        assertThat(commit(shared, entry(FIRST, "a", 1), entry(FIRST, "a", 2))).isCompletedWithValue(true);
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> commit(shared, entry(FIRST, "a", 1), entry(FIRST, "a", 2)));
+                .isThrownBy(() -> commit(shared, entry(FIRST, "a", 3), entry(FIRST, "a", 5)));
     }
 }

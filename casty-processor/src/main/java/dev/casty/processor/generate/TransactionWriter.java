@@ -15,7 +15,7 @@ import dev.casty.processor.model.Reply;
 import javax.lang.model.element.Modifier;
 
 /**
- * Generates the {@code in} method of a durable keyed actor's ref, and the class that it returns. That has methods only for the
+ * Generates the {@code within} method of a durable keyed actor's ref, and the class that it returns. That has methods only for the
  * messages that are answered at once, and that can be stored with their replies.
  */
 final class TransactionWriter {
@@ -23,7 +23,7 @@ final class TransactionWriter {
 
     private TransactionWriter() {}
 
-    // public InTransaction in(Transaction transaction) {
+    // public InTransaction within(Transaction transaction) {
     //     return new InTransaction(transaction);
     // }
     static void emit(ActorModel actor, TypeSpec.Builder ref) {
@@ -32,7 +32,7 @@ final class TransactionWriter {
             return;
         }
         var name = MemberNames.nested(actor, actor.ref().name(), "InTransaction");
-        ref.addMethod(MethodSpec.methodBuilder("in")
+        ref.addMethod(MethodSpec.methodBuilder("within")
                         .addJavadoc("Returns the asks that are part of a transaction, in which this actor must"
                                 + " participate.\n")
                         .addModifiers(Modifier.PUBLIC)

@@ -16,6 +16,8 @@ import dev.casty.journal.JournalUnavailableException;
 import dev.casty.query.InvalidQueryException;
 import dev.casty.query.ViewNotReadyException;
 import dev.casty.saga.SagaFailedException;
+import dev.casty.transaction.TransactionAbortedException;
+import dev.casty.transaction.TransactionInDoubtException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.Ordered;
@@ -122,6 +124,10 @@ public final class AskProblems {
             case ActorStoppedException stopped -> HttpStatus.SERVICE_UNAVAILABLE;
             case AskInterruptedException interrupted -> HttpStatus.SERVICE_UNAVAILABLE;
             case AskTimeoutException timeout -> HttpStatus.GATEWAY_TIMEOUT;
+            case TransactionInDoubtException inDoubt -> HttpStatus.SERVICE_UNAVAILABLE;
+            case TransactionAbortedException aborted when aborted.isTemporary() -> HttpStatus.SERVICE_UNAVAILABLE;
+            case TransactionAbortedException aborted
+            when aborted.getCause() instanceof UnhandledMessageException -> HttpStatus.CONFLICT;
             default -> HttpStatus.INTERNAL_SERVER_ERROR;
         };
     }

@@ -31,7 +31,7 @@ public final class SeededBug {
         this.folder = Path.of(folder);
     }
 
-    static SeededBug inCluster() {
+    public static SeededBug inCluster() {
         return new SeededBug("../casty-cluster/src/main/java/dev/casty/cluster");
     }
 

@@ -88,7 +88,7 @@ final class Account {
             case ERASE -> ctx.erase();
             case ASK -> other.ask(new Balance());
             case TRANSACTION ->
-                ctx.system().transaction(other).run(tx -> other.in(tx).ask(new Credit(1)));
+                ctx.system().transaction(other).run(tx -> other.within(tx).ask(new Credit(1)));
         }
     }
 

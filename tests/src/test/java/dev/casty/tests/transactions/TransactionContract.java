@@ -40,8 +40,8 @@ abstract class TransactionContract {
     /** The credit comes first, so that a refusal has something to undo. */
     private static Function<Transaction, Long> transfer(Deployment app, int from, int to, long cents) {
         return tx -> {
-            app.account(to).in(tx).ask(new Credit(cents));
-            return app.account(from).in(tx).ask(new Debit(cents));
+            app.account(to).within(tx).ask(new Credit(cents));
+            return app.account(from).within(tx).ask(new Debit(cents));
         };
     }
 
@@ -55,10 +55,10 @@ abstract class TransactionContract {
     void statesRowsAndEventsChangeTogether() {
         test(app -> {
             long left = over(app, 3, 1, 2, 7).call(tx -> {
-                long balance = app.account(3).in(tx).ask(new Debit(35));
-                app.account(1).in(tx).ask(new Credit(10));
-                app.account(7).in(tx).ask(new Credit(20));
-                assertThat(app.account(1).in(tx).ask(new Credit(5))).isEqualTo(115);
+                long balance = app.account(3).within(tx).ask(new Debit(35));
+                app.account(1).within(tx).ask(new Credit(10));
+                app.account(7).within(tx).ask(new Credit(20));
+                assertThat(app.account(1).within(tx).ask(new Credit(5))).isEqualTo(115);
                 return balance;
             });
 
@@ -88,9 +88,9 @@ abstract class TransactionContract {
                     }))
                     .isExactlyInstanceOf(ArithmeticException.class);
             assertThatThrownBy(() -> over(app, 1, 2).run(tx -> {
-                        app.account(1).in(tx).ask(new Debit(60));
+                        app.account(1).within(tx).ask(new Debit(60));
                         try {
-                            app.account(1).in(tx).ask(new Debit(60));
+                            app.account(1).within(tx).ask(new Debit(60));
                         } catch (InsufficientFunds caught) {
                             // The transaction is aborted nonetheless.
                         }
@@ -108,13 +108,13 @@ abstract class TransactionContract {
     void effectsFollowOnlyACommit() {
         test(app -> {
             assertThatThrownBy(() -> over(app, 1, 2).run(tx -> {
-                        app.account(1).in(tx).ask(new Account.Notify(7));
-                        app.account(2).in(tx).ask(new Debit(101));
+                        app.account(1).within(tx).ask(new Account.Notify(7));
+                        app.account(2).within(tx).ask(new Debit(101));
                     }))
                     .isInstanceOf(InsufficientFunds.class);
             over(app, 3, 4).run(tx -> {
-                app.account(3).in(tx).ask(new Account.Notify(8));
-                app.account(4).in(tx).ask(new Debit(1));
+                app.account(3).within(tx).ask(new Account.Notify(8));
+                app.account(4).within(tx).ask(new Debit(1));
             });
 
             app.await().accept(() -> app.balances(3, 8).equals(List.of(101L, 2L)));
@@ -126,20 +126,20 @@ abstract class TransactionContract {
     void aDeletionIsPartOfTheTransaction() {
         test(app -> {
             assertThatThrownBy(() -> over(app, 1, 2).run(tx -> {
-                        app.account(1).in(tx).ask(new Account.Close());
-                        app.account(2).in(tx).ask(new Debit(101));
+                        app.account(1).within(tx).ask(new Account.Close());
+                        app.account(2).within(tx).ask(new Debit(101));
                     }))
                     .isInstanceOf(InsufficientFunds.class);
             assertThatThrownBy(() -> over(app, 1).run(tx -> {
-                        app.account(1).in(tx).ask(new Account.Close());
-                        app.account(1).in(tx).ask(new Credit(1));
+                        app.account(1).within(tx).ask(new Account.Close());
+                        app.account(1).within(tx).ask(new Credit(1));
                     }))
                     .isInstanceOf(TransactionAbortedException.class)
                     .hasMessageContaining("has deleted its state");
             Consumer<Transaction> close = tx -> {
-                long rest = app.account(1).in(tx).ask(new Balance());
-                app.account(2).in(tx).ask(new Credit(rest));
-                app.account(1).in(tx).ask(new Account.Close());
+                long rest = app.account(1).within(tx).ask(new Balance());
+                app.account(2).within(tx).ask(new Credit(rest));
+                app.account(1).within(tx).ask(new Account.Close());
             };
 
             over(app, 1, 2).once("close").run(close);
@@ -174,9 +174,9 @@ abstract class TransactionContract {
     void aRefusalIsRepeatedAlthoughItsReasonIsGone() {
         test(app -> {
             Consumer<Transaction> twice = tx -> {
-                app.account(4).in(tx).ask(new Debit(10));
-                app.account(3).in(tx).ask(new Debit(70));
-                app.account(3).in(tx).ask(new Debit(70));
+                app.account(4).within(tx).ask(new Debit(10));
+                app.account(3).within(tx).ask(new Debit(70));
+                app.account(3).within(tx).ask(new Debit(70));
             };
             Runnable check = () -> {
                 assertThatThrownBy(() -> over(app, 1, 2).once("a").call(transfer(app, 1, 2, 130)))
@@ -206,8 +206,8 @@ abstract class TransactionContract {
                     int number = 10 + 2 * List.of(How.values()).indexOf(how) + (isOnce ? 1 : 0);
                     var plain = over(app, 1, number);
                     assertThatThrownBy(() -> (isOnce ? plain.once(how.name()) : plain).run(tx -> {
-                                app.account(1).in(tx).ask(new Debit(1));
-                                app.account(number).in(tx).ask(new Misbehave(how));
+                                app.account(1).within(tx).ask(new Debit(1));
+                                app.account(number).within(tx).ask(new Misbehave(how));
                             }))
                             .as("%s", how)
                             .isInstanceOf(TransactionAbortedException.class)
@@ -230,8 +230,8 @@ abstract class TransactionContract {
             assertThatThrownBy(() -> over(app, IntStream.range(0, 101).toArray()))
                     .hasMessageContaining("1 to 100 participants");
             assertThatThrownBy(() -> over(app, 1, 2).run(tx -> {
-                        one.in(tx).ask(new Debit(5));
-                        over(app, 2).run(inner -> two.in(inner).ask(new Credit(5)));
+                        one.within(tx).ask(new Debit(5));
+                        over(app, 2).run(inner -> two.within(inner).ask(new Credit(5)));
                     }))
                     .hasMessageContaining("can't be nested");
             List<Runnable> outside = List.of(
@@ -239,12 +239,12 @@ abstract class TransactionContract {
                     () -> two.send(new Credit(5)),
                     () -> two.once("a").askAsync(new Credit(5)).join());
             outside.forEach(each -> assertThatThrownBy(() -> over(app, 1, 2).run(tx -> {
-                        one.in(tx).ask(new Debit(5));
+                        one.within(tx).ask(new Debit(5));
                         each.run();
                     }))
-                    .hasMessageContainingAll("Account.Credit was not sent", "ref.in(tx)"));
+                    .hasMessageContainingAll("Account.Credit was not sent", "ref.within(tx)"));
             var leaked = over(app, 1).call(tx -> tx);
-            assertThatThrownBy(() -> one.in(leaked).ask(new Credit(5))).hasMessageContaining("only in its block");
+            assertThatThrownBy(() -> one.within(leaked).ask(new Credit(5))).hasMessageContaining("only in its block");
 
             assertThat(app.balances(1, 2)).containsExactly(100L, 100L);
         });

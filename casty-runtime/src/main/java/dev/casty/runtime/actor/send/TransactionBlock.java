@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Marks the thread that runs the block of a transaction. A message to a keyed actor from there has almost certainly lost its
- * {@code in(tx)}, and would either wait for the transaction's own hold or survive its abort.
+ * {@code within(tx)}, and would either wait for the transaction's own hold or survive its abort.
  */
 public final class TransactionBlock {
     private static final ThreadLocal<@Nullable TransactionBlock> CURRENT = new ThreadLocal<>();
@@ -40,8 +40,9 @@ public final class TransactionBlock {
         if (isInUse && isRunning() && receiver.isKeyed()) {
             var name = Descriptions.name(message instanceof OnceKey.Request once ? once.message() : message);
             throw new IllegalStateException(
-                    name + " was not sent to " + receiver.path() + ", because it would not be part of"
-                            + " the running transaction: use ref.in(tx).ask(...), or send it after the transaction");
+                    name + " was not sent to " + receiver.path() + ", because it would not be part of the running"
+                            + " transaction: use ref.within(tx).ask(...), or send"
+                            + " it after the transaction");
         }
     }
 }

@@ -20,8 +20,10 @@ import dev.casty.telemetry.MessageInfo;
 import dev.casty.transaction.Transaction;
 import dev.casty.transaction.TransactionAbortedException;
 import dev.casty.transaction.TransactionInDoubtException;
-import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -81,11 +83,11 @@ final class Coordinator implements TransactionTarget {
             try {
                 result = inBlock(block);
             } catch (RuntimeException e) {
-                confirmAbort(e);
+                confirmAbort();
                 throw e;
             }
             if (doom != null) {
-                confirmAbort(doom);
+                confirmAbort();
                 throw doom;
             }
             commit();
@@ -187,7 +189,8 @@ final class Coordinator implements TransactionTarget {
                         ? declared.exception()
                         : new TransactionAbortedException(
                                 "the transaction was aborted, and nothing has changed: " + failed.text(),
-                                failed.cause() == null ? null : DeclaredRefusal.unwrap(failed.cause()));
+                                failed.cause() == null ? null : DeclaredRefusal.unwrap(failed.cause()),
+                                failed.kind() == Kind.TEMPORARY);
         };
     }
 
@@ -197,45 +200,48 @@ final class Coordinator implements TransactionTarget {
      * A refusal or the block's own exception may rest on what the block has read, so it needs confirmed holds just like a commit.
      * Returns if the exception is the answer, and throws if there is a better one.
      */
-    private void confirmAbort(RuntimeException thrown) {
+    private void confirmAbort() {
         if (doom != null && refuser == null) {
             return;
         }
         var reports = confirm(new Step.Confirm());
-        requireNewOrRepeated(reports, thrown);
+        var ofRefuser = refuser == null ? null : reports.get(refuser);
+        if (ofRefuser == null || ofRefuser.priorUse().refusal() == null) {
+            requireNewOrRepeated(reports.values());
+        }
         if (refuser != null
                 && attempt.hasId()
-                && reports.stream().noneMatch(each -> each.priorUse().exists())) {
+                && reports.values().stream().noneMatch(each -> each.priorUse().exists())) {
             require(refuser.perform(new Step.StoreRefusal()));
         }
         ending = refuser == null ? Ending.ABORTED : Ending.REFUSED;
     }
 
     /** An id may be stored at any participant, including those that this run of the block has not asked. */
-    private List<Confirmed> confirm(Step step) {
+    private Map<Enlistment, Confirmed> confirm(Step step) {
         if (attempt.hasId()) {
             holdAll(participants);
         }
-        var held = participants.stream().filter(Enlistment::isHeld).toList();
-        var sent = held.stream().map(each -> each.send(step)).toList();
-        var reports = new ArrayList<Confirmed>(held.size());
-        for (int i = 0; i < held.size(); i++) {
-            reports.add((Confirmed) require(held.get(i).await(sent.get(i))));
-        }
-        if (reports.stream().mapToLong(Confirmed::generation).distinct().count() > 1) {
+        var sent = new LinkedHashMap<Enlistment, Enlistment.Sent>();
+        participants.stream().filter(Enlistment::isHeld).forEach(each -> sent.put(each, each.send(step)));
+        var reports = new LinkedHashMap<Enlistment, Confirmed>();
+        sent.forEach(
+                (participant, pending) -> reports.put(participant, (Confirmed) require(participant.await(pending))));
+        if (reports.values().stream()
+                        .mapToLong(Confirmed::generation)
+                        .distinct()
+                        .count()
+                > 1) {
             throw exceptionOf(new Failed(Kind.TEMPORARY, "the database has been restarted or restored", null));
         }
         return reports;
     }
 
     /** Throws a stored refusal that the block has not met, and refuses a repetition for which a handler has run. */
-    private void requireNewOrRepeated(List<Confirmed> reports, @Nullable RuntimeException thrown) {
+    private void requireNewOrRepeated(Collection<Confirmed> reports) {
         for (var each : reports) {
             var stored = each.priorUse().refusal();
             if (stored != null) {
-                if (refuser != null && !reports.get(heldIndexOf(refuser)).hasRun() && thrown != null) {
-                    return; // the block has been given this refusal
-                }
                 var refusal = exceptionOf(new Failed(Kind.REFUSED, "it was refused: " + stored.getMessage(), stored));
                 ending = Ending.REFUSED;
                 throw refusal;
@@ -251,14 +257,9 @@ final class Coordinator implements TransactionTarget {
         }
     }
 
-    /** The participants that are held are always the first ones. */
-    private int heldIndexOf(Enlistment participant) {
-        return participants.indexOf(participant);
-    }
-
     private void commit() {
-        var reports = confirm(new Step.Prepare());
-        requireNewOrRepeated(reports, null);
+        var reports = confirm(new Step.Prepare()).values();
+        requireNewOrRepeated(reports);
         var entries = reports.stream().flatMap(each -> each.entries().stream()).toList();
         if (entries.isEmpty()) {
             isCommitting = true;

@@ -266,7 +266,7 @@ final class HeldState {
     }
 
     private static TransactionAbortedException aborted() {
-        return new TransactionAbortedException("the transaction was aborted", null);
+        return new TransactionAbortedException("the transaction was aborted", null, false);
     }
 
     private String path() {

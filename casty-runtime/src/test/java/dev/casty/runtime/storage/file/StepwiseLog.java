@@ -8,6 +8,7 @@ import dev.casty.runtime.storage.file.index.KeyIndex;
 import dev.casty.runtime.storage.file.segment.SyncMark;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Set;
 
 /** A {@link FileLog} without its thread. The test triggers each step, so runs are deterministic. */
@@ -28,6 +29,16 @@ public final class StepwiseLog implements AutoCloseable {
     public void append(String key, long sequence, Kind kind, byte[] payload, Receipt receipt) {
         var bytes = key.getBytes(StandardCharsets.UTF_8);
         writer.append(new LogWriter.Append(key, bytes, sequence, kind, payload, receipt));
+    }
+
+    /** Appends the same change to several keys, as one commit. */
+    void appendTogether(List<String> keys, long sequence, byte[] payload, Receipt receipt) {
+        writer.appendTogether(
+                keys.stream()
+                        .map(key -> new LogWriter.Append(
+                                key, key.getBytes(StandardCharsets.UTF_8), sequence, Kind.CHANGE, payload, receipt))
+                        .toList(),
+                receipt);
     }
 
     /** Writes the batch and runs the maintenance that follows it. */

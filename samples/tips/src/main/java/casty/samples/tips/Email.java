@@ -1,0 +1,31 @@
+package casty.samples.tips;
+
+import dev.casty.annotation.Actor;
+import dev.casty.annotation.Durable;
+import dev.casty.annotation.Keyed;
+import dev.casty.annotation.On;
+
+// region email
+@Actor(refusals = Refused.class)
+@Durable
+@Keyed("email")
+final class Email {
+    /** Passes the address from one owner to the next. An empty id stands for nobody. */
+    record Pass(String from, String to) {}
+
+    String owner = "";
+
+    Email(String hash) {}
+
+    @On
+    void pass(Pass pass, EmailContext ctx) {
+        if (!owner.equals(pass.from())) {
+            throw new Refused("this address is taken");
+        }
+        owner = pass.to();
+        if (owner.isEmpty()) {
+            ctx.deleteState();
+        }
+    }
+}
+// endregion email

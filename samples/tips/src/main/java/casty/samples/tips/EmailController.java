@@ -1,0 +1,58 @@
+package casty.samples.tips;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.casty.ActorSystem;
+import java.util.Locale;
+import java.util.UUID;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+@RestController
+@RequestMapping("/users/{id}/email")
+class EmailController {
+    private final ActorSystem system;
+
+    EmailController(ActorSystem system) {
+        this.system = system;
+    }
+
+    @PutMapping
+    void put(@PathVariable String id, @RequestParam String address) {
+        change(id, address.strip().toLowerCase(Locale.ROOT));
+    }
+
+    // region change
+    private void change(String id, String address) {
+        var user = UserRef.of(system, id);
+        String old = user.ask(new User.GetEmail());
+        system.transaction(user, email(old), email(address)).run(tx -> {
+            user.within(tx).ask(new User.ChangeEmail(old, address)); // refuses if `old` is outdated
+            if (!address.isEmpty() && !address.equals(old)) {
+                email(address).within(tx).ask(new Email.Pass("", id));
+            }
+            if (!old.isEmpty() && !old.equals(address)) {
+                email(old).within(tx).ask(new Email.Pass(id, ""));
+            }
+        });
+    }
+    // endregion change
+
+    // region erase
+    @DeleteMapping
+    void erase(@PathVariable String id) {
+        change(id, "");
+        UserRef.of(system, id).ask(new User.Erase());
+    }
+    // endregion erase
+
+    /** The key is a hash, because the names of actors appear in logs and can't be erased. */
+    private EmailRef email(String address) {
+        return EmailRef.of(
+                system, UUID.nameUUIDFromBytes(address.getBytes(UTF_8)).toString());
+    }
+}

@@ -1,0 +1,89 @@
+package dev.casty.tests.transactions.checker;
+
+import dev.casty.annotation.Actor;
+import dev.casty.annotation.Durable;
+import dev.casty.annotation.Keyed;
+import dev.casty.annotation.On;
+import java.util.ArrayList;
+import java.util.List;
+
+/** An account that lists the operations that have changed it, and that may own a {@link Name}. */
+@Actor(refusals = Ledger.Overdrawn.class)
+@Durable
+@Keyed("tx_ledger")
+final class Ledger {
+    static final int INITIAL_BALANCE = 10;
+    static final int NO_NAME = -1;
+
+    record Book(int operation, int amount) {}
+
+    /** Takes one cent, and delivers it to another ledger as the next operation. */
+    record Pass(int operation, int to) {}
+
+    record Rename(int name) {}
+
+    record Read() {}
+
+    record Erase() {}
+
+    /** The state before a change. */
+    record Before(List<Integer> operations, int balance, int name) {}
+
+    static final class Overdrawn extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        final int key;
+
+        @SuppressWarnings("serial") // Casty serializes it
+        final List<Integer> operations;
+
+        Overdrawn(int key, List<Integer> operations) {
+            this.key = key;
+            this.operations = operations;
+        }
+    }
+
+    private final int key;
+
+    List<Integer> operations = new ArrayList<>();
+    int balance = INITIAL_BALANCE;
+    int name = NO_NAME;
+
+    Ledger(int key) {
+        this.key = key;
+    }
+
+    @On
+    Before book(Book book) {
+        var before = read(new Read());
+        operations.add(book.operation());
+        balance += book.amount();
+        if (balance < 0) {
+            throw new Overdrawn(key, before.operations());
+        }
+        return before;
+    }
+
+    @On
+    Before pass(Pass pass, LedgerContext ctx) {
+        ctx.deliverTo(LedgerRef.of(ctx, pass.to())).send(new Book(pass.operation() + 1, 1));
+        return book(new Book(pass.operation(), -1));
+    }
+
+    @On
+    int rename(Rename rename) {
+        int before = name;
+        name = rename.name();
+        return before;
+    }
+
+    @On
+    Before read(Read read) {
+        return new Before(List.copyOf(operations), balance, name);
+    }
+
+    @On
+    void erase(Erase erase, LedgerContext ctx) {
+        ctx.erase();
+    }
+}
