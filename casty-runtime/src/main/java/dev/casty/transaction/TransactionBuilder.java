@@ -46,8 +46,8 @@ public interface TransactionBuilder {
      *
      * @throws TransactionAbortedException if nothing has changed, for any other reason
      * @throws TransactionInDoubtException if the transaction may have been committed. No other exception leaves that open
-     * @throws dev.casty.RequestConflictException if the id belongs to a transaction with other messages
-     * @throws dev.casty.NoReplyException if the id has been used, but not all of its replies are stored
+     * @throws dev.casty.RequestConflictException if the id belongs to a transaction with other asks
+     * @throws dev.casty.NoReplyException if the id has been used, but a reply has been erased or discarded
      * @throws IllegalStateException if this thread is already in a transaction
      */
     <T extends @Nullable Object> T call(Function<Transaction, T> block);

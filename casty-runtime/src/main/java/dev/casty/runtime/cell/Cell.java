@@ -15,6 +15,7 @@ import dev.casty.runtime.actor.behavior.Stash;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.AskFailure;
 import dev.casty.runtime.actor.host.Barrier;
+import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.ForwardingAddress;
 import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.host.MarkedFeature;
@@ -429,7 +430,9 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
     @Override
     public void stopSelf() {
         checkOwnThread("stop");
-        if (isMarked(Marks.IN_HOOK) || hasCold() || currentElement() instanceof Envelope) {
+        if (hasCold() && CellTransaction.isHeld(this)) {
+            hold(DeferredEffect.of(this::requestStop));
+        } else if (isMarked(Marks.IN_HOOK) || hasCold() || currentElement() instanceof Envelope) {
             requestStop();
         } else {
             // A plain message needs no work after its handler, so the actor can stop without a system message.

@@ -43,6 +43,11 @@ final class CellTransaction implements HeldActor {
         }
     }
 
+    static boolean isHeld(Cell cell) {
+        var persistence = cell.persistence();
+        return persistence != null && persistence.effects().isInTransaction();
+    }
+
     /** See {@link dev.casty.runtime.durable.DeferredEffects#requireNoTransaction}. */
     static void forbid(Cell cell, String action) {
         var persistence = cell.persistence();

@@ -310,8 +310,13 @@ public final class Persistence {
     }
 
     /** Like {@link #end}, but passes the entries to a stage, and leaves the handler open until their outcome is known. */
-    public void stage(Object instance, Consumer<Commit> stage) {
+    public void stageChanges(Object instance, Consumer<Commit> stage) {
         appender.divert(stage, () -> appendChanges(instance));
+    }
+
+    /** Passes the entries that a task appends outside of a handler to a stage. */
+    public void stage(Runnable task, Consumer<Commit> stage) {
+        appender.divert(stage, task);
     }
 
     /** Ends a handler that has no changes left to append. */

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.casty.NoReplyException;
 import dev.casty.RequestConflictException;
 import dev.casty.tests.transactions.Account.Balance;
 import dev.casty.tests.transactions.Account.Credit;
@@ -162,10 +161,10 @@ abstract class TransactionContract {
             assertThatThrownBy(() -> over(app, 1, 2).once("a").call(transfer(app, 2, 1, 5)))
                     .isInstanceOf(RequestConflictException.class);
             assertThatThrownBy(() -> over(app, 2, 3).once("a").call(transfer(app, 2, 3, 60)))
-                    .isInstanceOf(NoReplyException.class);
+                    .isInstanceOf(RequestConflictException.class);
             assertThatThrownBy(() -> over(app, 2, 3, 4).once("a").call(transfer(app, 4, 3, 60)))
                     .as("the id is stored only at a participant that this run doesn't ask")
-                    .isInstanceOf(NoReplyException.class);
+                    .isInstanceOf(RequestConflictException.class);
             assertThat(app.balances(1, 2, 3, 4)).containsExactly(160L, 40L, 100L, 100L);
         });
     }
@@ -195,6 +194,35 @@ abstract class TransactionContract {
             check.run();
 
             assertThat(app.balances(1, 2, 3, 4)).containsExactly(200L, 100L, 200L, 0L);
+        });
+    }
+
+    @Test
+    void aRepetitionTakesTheSameWayToItsRefusal() {
+        test(app -> {
+            Consumer<Transaction> translating = tx -> {
+                long before = app.account(1).within(tx).ask(new Balance())
+                        + app.account(2).within(tx).ask(new Balance());
+                try {
+                    app.account(1).within(tx).ask(new Debit(101));
+                } catch (InsufficientFunds e) {
+                    throw new IllegalArgumentException("had " + before, e);
+                }
+            };
+            Consumer<Transaction> refusing = tx -> {
+                if (app.account(3).within(tx).ask(new Balance()) < 101) {
+                    throw new InsufficientFunds(1);
+                }
+                app.account(3).within(tx).ask(new Debit(101));
+            };
+            for (int run = 0; run < 2; run++) {
+                assertThatThrownBy(() -> over(app, 1, 2).once("a").run(translating))
+                        .hasMessage("had 200");
+                assertThatThrownBy(() -> over(app, 3).once("b").run(refusing)).isInstanceOf(InsufficientFunds.class);
+                IntStream.rangeClosed(1, 3).forEach(each -> app.account(each).ask(new Credit(50)));
+            }
+
+            assertThat(app.balances(1, 2, 3)).containsOnly(200L);
         });
     }
 

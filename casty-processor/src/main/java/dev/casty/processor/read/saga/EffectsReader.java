@@ -126,7 +126,7 @@ public final class EffectsReader {
                 .toList();
         var calls = new Occurrences(source, each -> effects(each, provided)::isCall).in(name);
         var requests = new Occurrences(source, each -> effects(each, provided)::isService).in(name);
-        var asks = new Occurrences(source, each -> effects(each, provided)::isAsk).in(name);
+        var asks = new Occurrences(source, each -> effects(each, provided)::isSeparateRequest).in(name);
         boolean delivers = any(methods, each -> each.deliveries().findAny().isPresent());
         var traits = EnumSet.noneOf(Trait.class);
         add(traits, Trait.CALLS, calls != Count.NEVER);

@@ -97,6 +97,13 @@ final class MethodEffects {
         return isSelected(at, "ask", "askAsync");
     }
 
+    /** The asks of a transaction take effect together, so the transaction counts in their place. */
+    boolean isSeparateRequest(int at) {
+        return isAsk(at)
+                ? !(body.is(at - 2, ")") && isSelected(enclosingBracket(at - 2) - 1, "within"))
+                : isSelected(at, "transaction");
+    }
+
     private Tokens firstArgument(int callee) {
         var arguments = body.is(callee + 1, "(") ? body.inside(callee + 1) : Tokens.NONE;
         return arguments.slice(0, arguments.find(","));

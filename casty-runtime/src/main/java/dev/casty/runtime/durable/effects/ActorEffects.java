@@ -286,9 +286,16 @@ public final class ActorEffects {
         return requests().receive(attempt);
     }
 
-    /** Returns what is stored under the id of an attempt whose lookup has completed. */
-    public PriorUse priorUse(RequestAttempt attempt) {
-        return requests().priorUse(attempt);
+    /** Returns whether anything is stored under the id of an attempt whose lookup has completed. */
+    public boolean isKnown(RequestAttempt attempt) {
+        return requests().isKnown(attempt);
+    }
+
+    /** Commits the answers to the requests of a transaction whose changes have been rolled back. */
+    public void commitAnswers(List<RequestMessage> answered) {
+        answered.forEach(each -> requests().store(each.stored()));
+        requests().expiry.schedule();
+        activation.commitRefusal(null);
     }
 
     /** Notes what a child is about to report to its ancestor, and returns whether that differs from its last report. */

@@ -10,7 +10,6 @@ import dev.casty.runtime.actor.ask.FailureReply;
 import dev.casty.runtime.actor.delivery.DeliveryPosition;
 import dev.casty.runtime.actor.delivery.RequestTag;
 import dev.casty.runtime.actor.delivery.StoredReplyTo;
-import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.retry.RetryPolicy;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.durable.effects.context.EffectContext;
@@ -57,6 +56,7 @@ public final class RequestMessage extends EffectMessage {
     private boolean isHandling;
     private boolean isOverLimit;
     private @Nullable Answer answer;
+    private @Nullable Request stored;
 
     RequestMessage(
             RequestReceiver receiver, EffectContext activation, Ask ask, String key, Fingerprint.OfMessage content) {
@@ -119,12 +119,9 @@ public final class RequestMessage extends EffectMessage {
         return answer == null ? null : answer.failure();
     }
 
-    /** Commits a refusal as the answer, after the transaction of this request has been rolled back. */
-    public void commitRefusal(Throwable cause, DeferredEffect then) {
-        var reply = new Answer(null, cause).encode(false, fingerprint(), activation);
-        receiver.store(new Request(key, 0, 0, receiver.expiry.ofNew(tag, true), fingerprint(), reply));
-        receiver.expiry.schedule();
-        activation.commitRefusal(then);
+    /** Returns the request as it was added to the handler's change. */
+    Request stored() {
+        return Objects.requireNonNull(stored, "stored");
     }
 
     /** Forgets the reply and the {@code ReplyTo} of a handler that has been rolled back. */
@@ -242,6 +239,7 @@ public final class RequestMessage extends EffectMessage {
             var reply = given.encode(isCall(), fingerprint(), activation);
             entry = new Request(key, number, 0, expiryMillis, fingerprint(), reply);
         }
+        stored = entry;
         receiver.handled(this, entry, given);
     }
 

@@ -182,18 +182,9 @@ final class RequestReceiver {
         return false;
     }
 
-    /** See {@link ActorEffects#priorUse}. */
-    PriorUse priorUse(RequestAttempt attempt) {
-        var known = once.find(attempt);
-        if (known == null) {
-            return PriorUse.NONE;
-        }
-        var reply = known.reply();
-        return new PriorUse(
-                true,
-                reply.state() == StoredReply.State.REFUSED
-                        ? reply.exception(activation.type().codecs(), activation.host.surroundings())
-                        : null);
+    /** See {@link ActorEffects#isKnown}. */
+    boolean isKnown(RequestAttempt attempt) {
+        return once.find(attempt) != null;
     }
 
     /** Removes the replies that a caller has committed. */

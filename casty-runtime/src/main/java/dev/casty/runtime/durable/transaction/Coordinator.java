@@ -20,10 +20,9 @@ import dev.casty.telemetry.MessageInfo;
 import dev.casty.transaction.Transaction;
 import dev.casty.transaction.TransactionAbortedException;
 import dev.casty.transaction.TransactionInDoubtException;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -44,8 +43,8 @@ final class Coordinator implements TransactionTarget {
     /** The exception that has doomed the transaction, or null. */
     private @Nullable RuntimeException doom;
 
-    /** The participant whose refusal that is, or null. */
-    private @Nullable Enlistment refuser;
+    /** Whether that is a handler's refusal. */
+    private boolean isRefused;
 
     /** Whether the commit's receipt tells the participants the outcome. */
     private boolean isCommitting;
@@ -83,14 +82,15 @@ final class Coordinator implements TransactionTarget {
             try {
                 result = inBlock(block);
             } catch (RuntimeException e) {
-                confirmAbort();
+                confirmAbort(e);
                 throw e;
             }
             if (doom != null) {
-                confirmAbort();
+                confirmAbort(doom);
                 throw doom;
             }
-            commit();
+            commit(confirm(new Step.Prepare()));
+            ending = Ending.COMMITTED;
             return result;
         } finally {
             if (!isCommitting) {
@@ -149,9 +149,7 @@ final class Coordinator implements TransactionTarget {
         try {
             holdAll(participants.subList(0, participants.indexOf(participant)));
             var result = participant.perform(new Step.Handle(observed == null ? message : observed));
-            if (result instanceof Failed failed && failed.kind() == Kind.REFUSED) {
-                refuser = participant;
-            }
+            isRefused = result instanceof Failed failed && failed.kind() == Kind.REFUSED;
             reply = ((StepResult.Replied) require(result)).reply();
             return reply;
         } catch (RuntimeException e) {
@@ -200,74 +198,57 @@ final class Coordinator implements TransactionTarget {
      * A refusal or the block's own exception may rest on what the block has read, so it needs confirmed holds just like a commit.
      * Returns if the exception is the answer, and throws if there is a better one.
      */
-    private void confirmAbort() {
-        if (doom != null && refuser == null) {
+    private void confirmAbort(RuntimeException thrown) {
+        if (doom != null && !isRefused) {
             return;
         }
-        var reports = confirm(new Step.Confirm());
-        var ofRefuser = refuser == null ? null : reports.get(refuser);
-        if (ofRefuser == null || ofRefuser.priorUse().refusal() == null) {
-            requireNewOrRepeated(reports.values());
+        boolean isRefusal = isRefused || participants.stream().anyMatch(each -> each.declares(thrown));
+        if (isRefusal && attempt.hasId()) {
+            storeRefusal();
+        } else {
+            confirm(new Step.Confirm());
         }
-        if (refuser != null
-                && attempt.hasId()
-                && reports.values().stream().noneMatch(each -> each.priorUse().exists())) {
-            require(refuser.perform(new Step.StoreRefusal()));
-        }
-        ending = refuser == null ? Ending.ABORTED : Ending.REFUSED;
+        ending = isRefusal ? Ending.REFUSED : Ending.ABORTED;
     }
 
-    /** An id may be stored at any participant, including those that this run of the block has not asked. */
-    private Map<Enlistment, Confirmed> confirm(Step step) {
+    /** The refusal is only reported once every repetition is certain to end with it. */
+    private void storeRefusal() {
+        try {
+            commit(confirm(new Step.PrepareAnswers()));
+        } catch (TransactionInDoubtException e) {
+            throw exceptionOf(new Failed(Kind.TEMPORARY, "its refusal may not have been stored", e.getCause()));
+        }
+    }
+
+    /** Returns the participants' entries. An id may be stored at any of them, even one that this run of the block has not asked. */
+    private List<CommitEntry> confirm(Step step) {
         if (attempt.hasId()) {
             holdAll(participants);
         }
         var sent = new LinkedHashMap<Enlistment, Enlistment.Sent>();
         participants.stream().filter(Enlistment::isHeld).forEach(each -> sent.put(each, each.send(step)));
-        var reports = new LinkedHashMap<Enlistment, Confirmed>();
-        sent.forEach(
-                (participant, pending) -> reports.put(participant, (Confirmed) require(participant.await(pending))));
-        if (reports.values().stream()
-                        .mapToLong(Confirmed::generation)
-                        .distinct()
-                        .count()
-                > 1) {
+        var reports = new ArrayList<Confirmed>();
+        sent.forEach((participant, pending) -> reports.add((Confirmed) require(participant.await(pending))));
+        if (reports.stream().mapToLong(Confirmed::generation).distinct().count() > 1) {
             throw exceptionOf(new Failed(Kind.TEMPORARY, "the database has been restarted or restored", null));
-        }
-        return reports;
-    }
-
-    /** Throws a stored refusal that the block has not met, and refuses a repetition for which a handler has run. */
-    private void requireNewOrRepeated(Collection<Confirmed> reports) {
-        for (var each : reports) {
-            var stored = each.priorUse().refusal();
-            if (stored != null) {
-                var refusal = exceptionOf(new Failed(Kind.REFUSED, "it was refused: " + stored.getMessage(), stored));
-                ending = Ending.REFUSED;
-                throw refusal;
-            }
-        }
-        if (reports.stream().anyMatch(each -> each.priorUse().exists())
+        } else if (reports.stream().anyMatch(Confirmed::isIdKnown)
                 && reports.stream().anyMatch(Confirmed::hasRun)) {
             throw exceptionOf(new Failed(
-                    Kind.NO_REPLY,
+                    Kind.CONFLICT,
                     "the id of the transaction has been used, but not for all of its asks, so nothing has changed. The"
-                            + " id belongs to another request, or some of the replies have expired",
+                            + " id belongs to another request, or has expired at some participants",
                     null));
         }
+        return reports.stream().flatMap(each -> each.entries().stream()).toList();
     }
 
-    private void commit() {
-        var reports = confirm(new Step.Prepare()).values();
-        requireNewOrRepeated(reports);
-        var entries = reports.stream().flatMap(each -> each.entries().stream()).toList();
+    private void commit(List<CommitEntry> entries) {
         if (entries.isEmpty()) {
             isCommitting = true;
             end(Step.Outcome.COMMITTED);
         } else {
             await(submit(entries));
         }
-        ending = Ending.COMMITTED;
     }
 
     /** The receipt releases the participants, because the caller may stop waiting for it. */

@@ -1,5 +1,6 @@
 package dev.casty.runtime.durable.transaction;
 
+import dev.casty.AskCycleException;
 import dev.casty.AskException;
 import dev.casty.codec.CodecException;
 import dev.casty.runtime.actor.ask.BlockingAsk;
@@ -44,6 +45,11 @@ final class Enlistment {
         format = holds.formatOf(ref.actorType(), path);
     }
 
+    /** Whether the participant's class declares this exception as a refusal. */
+    boolean declares(RuntimeException thrown) {
+        return format.type().isRefusal(thrown);
+    }
+
     boolean isHeld() {
         return holder != null;
     }
@@ -80,8 +86,9 @@ final class Enlistment {
                             + " actor that this transaction holds",
                     failure);
         }
-        boolean mayRecover =
-                RetryingRequest.isTemporary(failure) && !Thread.currentThread().isInterrupted();
+        boolean mayRecover = RetryingRequest.isTemporary(failure)
+                && !(failure instanceof AskCycleException)
+                && !Thread.currentThread().isInterrupted();
         return new Failed(
                 mayRecover ? Kind.TEMPORARY : Kind.PERMANENT,
                 path + " could not be held: " + failure.getMessage(),

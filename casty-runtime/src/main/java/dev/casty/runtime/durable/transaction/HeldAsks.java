@@ -6,13 +6,13 @@ import dev.casty.runtime.actor.ask.RequestAttempt;
 import dev.casty.runtime.actor.delivery.RequestStatus;
 import dev.casty.runtime.actor.delivery.RequestTag;
 import dev.casty.runtime.actor.failure.DeclaredRefusal;
-import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.telemetry.Descriptions;
-import dev.casty.runtime.durable.effects.PriorUse;
 import dev.casty.runtime.durable.effects.RequestMessage;
 import dev.casty.runtime.durable.transaction.HoldRequest.Attempt;
 import dev.casty.runtime.durable.transaction.StepResult.Failed;
 import dev.casty.runtime.durable.transaction.StepResult.Kind;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +22,7 @@ import org.jspecify.annotations.Nullable;
  * the transaction's id, and the others add their position to it. Confined to the actor's thread.
  */
 final class HeldAsks {
-    /** The unit separator, which no sensible id contains. */
-    private static final char BEFORE_POSITION = 0x1f;
+    private static final String BEFORE_POSITION = ";ask=";
 
     private final Holds holds;
     private final HeldActor actor;
@@ -33,11 +32,11 @@ final class HeldAsks {
     private int count;
     private int handlersRun;
 
-    /** What was stored under the transaction's id; null until that has been looked up. */
-    private @Nullable PriorUse priorUse;
+    /** Whether the transaction's id was stored before this attempt; null until that has been looked up. */
+    private @Nullable Boolean isIdKnown;
 
-    /** The first ask of an idempotent transaction, unless it was a repetition. */
-    private @Nullable RequestMessage first;
+    /** The asks of an idempotent transaction for which a handler has run. */
+    private final List<RequestMessage> answered = new ArrayList<>(1);
 
     private @Nullable Throwable refusal;
 
@@ -123,12 +122,13 @@ final class HeldAsks {
     /** Returns null if the ask has been answered without a handler. */
     private @Nullable RequestMessage admit(RequestAttempt ask) {
         lookUp(ask);
-        boolean isFirst = priorUse == null;
-        if (isFirst) {
-            priorUse = actor.effects().priorUse(ask);
+        if (isIdKnown == null) {
+            isIdKnown = actor.effects().isKnown(ask);
         }
         var request = (RequestMessage) actor.effects().receive(ask);
-        first = isFirst ? request : first;
+        if (request != null) {
+            answered.add(request);
+        }
         return request;
     }
 
@@ -196,18 +196,18 @@ final class HeldAsks {
         return actor.endpoint().path() + " did not handle " + Descriptions.name(ask.message()) + ": it " + reason;
     }
 
-    /** Returns what was stored under the transaction's id before this attempt. May block. */
-    PriorUse priorUse() {
-        if (priorUse == null && attempt.hasId()) {
+    /** Returns whether the transaction's id was stored before this attempt. May block. */
+    boolean isIdKnown() {
+        if (isIdKnown == null && attempt.hasId()) {
             var probe = newAsk(this, 0, new Answer());
             lookUp(probe);
-            priorUse = actor.effects().priorUse(probe);
+            isIdKnown = actor.effects().isKnown(probe);
         }
-        return priorUse == null ? PriorUse.NONE : priorUse;
+        return isIdKnown != null && isIdKnown;
     }
 
-    /** Stores a handler's refusal as the answer to the first ask, so that a repetition gets no further. */
-    void storeRefusal(DeferredEffect then) {
-        Objects.requireNonNull(first, "first").commitRefusal(Objects.requireNonNull(refusal, "refusal"), then);
+    /** Stores the answers again after a rollback, so that a repetition takes the same way to the refusal. */
+    void commitAnswers() {
+        actor.effects().commitAnswers(answered);
     }
 }

@@ -2,7 +2,6 @@ package dev.casty.runtime.durable.transaction;
 
 import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalUnavailableException;
-import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.durable.transaction.HoldRequest.Attempt;
@@ -33,6 +32,11 @@ final class HeldState {
     private final List<Commit> staged = new ArrayList<>(1);
 
     private Phase phase = Phase.ENDED;
+
+    /** Whether the handlers' changes and effects have been discarded, which ends the handler. */
+    private boolean isRolledBack;
+
+    private boolean needsNewInstance;
 
     private enum Phase {
         RUNNING,
@@ -80,12 +84,9 @@ final class HeldState {
         return null;
     }
 
-    CompletableFuture<StepResult> perform(Step step) {
+    StepResult perform(Step step) {
         StepResult result;
         try {
-            if (step instanceof Step.StoreRefusal && phase == Phase.RUNNING) {
-                return storeRefusal();
-            }
             result = performNow(step);
         } catch (JournalException e) {
             result = unavailable(e);
@@ -97,7 +98,7 @@ final class HeldState {
         if (result instanceof Failed failed && failed.kind() != Kind.REFUSED) {
             abort();
         }
-        return CompletableFuture.completedFuture(result);
+        return result;
     }
 
     private StepResult performNow(Step step) throws HeldAsks.HandlerFailure {
@@ -110,7 +111,8 @@ final class HeldState {
         return switch (step) {
             case Step.Handle(var content) -> asks.handle(content);
             case Step.Confirm() -> confirm();
-            case Step.Prepare() -> prepare();
+            case Step.Prepare() -> prepare(() -> persistence.stageChanges(actor.instance(), staged::add));
+            case Step.PrepareAnswers() -> prepare(this::stageAnswers);
             default -> StepResult.DONE;
         };
     }
@@ -118,7 +120,7 @@ final class HeldState {
     // ---- preparing
 
     private Confirmed confirm() {
-        var priorUse = asks.priorUse();
+        boolean isIdKnown = asks.isIdKnown();
         if (persistence.isInDoubt() && !persistence.isAsStored()) {
             throw new JournalUnavailableException("another instance of the application has changed it", null);
         }
@@ -127,13 +129,13 @@ final class HeldState {
         if (lost != null) {
             throw lost;
         }
-        return new Confirmed(generation, asks.handlersRun() > 0, priorUse, List.of());
+        return new Confirmed(generation, asks.handlersRun() > 0, isIdKnown, List.of());
     }
 
-    private Confirmed prepare() {
+    private Confirmed prepare(Runnable stage) {
         var confirmed = confirm();
         if (confirmed.hasRun()) {
-            persistence.stage(actor.instance(), staged::add);
+            stage.run();
             if (actor.journal() instanceof StagingJournal fenced) {
                 staged.replaceAll(each -> await(fenced.stage(each)));
             }
@@ -142,8 +144,13 @@ final class HeldState {
         return new Confirmed(
                 confirmed.generation(),
                 confirmed.hasRun(),
-                confirmed.priorUse(),
+                confirmed.isIdKnown(),
                 staged.stream().flatMap(each -> each.entries().stream()).toList());
+    }
+
+    private void stageAnswers() {
+        rollBack();
+        persistence.stage(asks::commitAnswers, staged::add);
     }
 
     private Commit await(CompletableFuture<Commit> staging) {
@@ -189,7 +196,11 @@ final class HeldState {
         if (parts != null && hasEntries()) {
             actor.wakeAt(parts.wakeMillis()); // again, because a poll may have preceded the commit
         }
-        persistence.endWithoutChanges();
+        if (!isRolledBack) {
+            persistence.endWithoutChanges();
+        } else if (needsNewInstance) {
+            actor.replaceInstance(aborted());
+        }
     }
 
     /** Treats the entries like any write without a response: the journal settles their outcome before the state is read again. */
@@ -201,22 +212,29 @@ final class HeldState {
     }
 
     private void abort() {
-        if (leave() && !rollBack()) {
+        if (!leave()) {
+            return;
+        } else if (hasEntries()) {
+            discard(new JournalException("its transaction was aborted"));
+            needsNewInstance = true;
+        } else if (!isRolledBack) {
+            rollBack();
+        }
+        if (needsNewInstance) {
             actor.replaceInstance(aborted());
         }
     }
 
-    /** Returns false if the instance has to be replaced. */
-    private boolean rollBack() {
+    private void rollBack() {
+        isRolledBack = true;
         // Timers and transient fields are not rolled back in place, which is only right for a handler that has refused.
-        boolean keepsInstance = asks.handlersRun() == 0
-                || asks.handlersRun() == 1 && asks.hasRefused() && !hasEntries() && actor.rollBackInPlace(aborted());
-        if (keepsInstance) {
-            persistence.endWithoutChanges();
+        needsNewInstance = asks.handlersRun() > 0
+                && !(asks.handlersRun() == 1 && asks.hasRefused() && actor.rollBackInPlace(aborted()));
+        if (needsNewInstance) {
+            persistence.fail(aborted());
         } else {
-            discard(new JournalException("its transaction was aborted"));
+            persistence.endWithoutChanges();
         }
-        return keepsInstance;
     }
 
     /** Returns the failure of the entries, if there are any. */
@@ -232,33 +250,6 @@ final class HeldState {
         }
         actor.fail(cause);
         return new Failed(Kind.PERMANENT, path() + " " + problem + ": " + Descriptions.describe(cause), cause);
-    }
-
-    /** The entry is appended before the actor takes another message, so no repetition can miss it. */
-    private CompletableFuture<StepResult> storeRefusal() {
-        leave();
-        boolean keepsInstance = rollBack();
-        var result = new CompletableFuture<StepResult>();
-        asks.storeRefusal(new DeferredEffect() {
-            @Override
-            public void release() {
-                result.complete(StepResult.DONE);
-            }
-
-            @Override
-            public void refuse(String reason, Throwable cause) {
-                result.complete(unavailable(cause));
-            }
-
-            @Override
-            public boolean isReply() {
-                return true;
-            }
-        });
-        if (!keepsInstance) {
-            actor.replaceInstance(aborted());
-        }
-        return result;
     }
 
     private Failed unavailable(Throwable cause) {

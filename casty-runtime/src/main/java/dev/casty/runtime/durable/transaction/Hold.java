@@ -70,7 +70,7 @@ final class Hold {
             }
             var obstacle = state.begin();
             var result = obstacle == null ? perform(first) : portable(new Step.Wait(), obstacle);
-            if (ask.complete(new Grant(holds.node, result.join()))) {
+            if (ask.complete(new Grant(holds.node, result))) {
                 serve();
             }
         } finally {
@@ -85,12 +85,11 @@ final class Hold {
             if (request == null) {
                 return;
             }
-            var unused = perform(request.step()).thenAccept(request.result()::complete);
+            request.result().complete(perform(request.step()));
         }
     }
 
-    /** Only the result of a refusal that is being stored is not complete at once. */
-    private CompletableFuture<Portable<StepResult>> perform(Portable<Step> encoded) {
+    private Portable<StepResult> perform(Portable<Step> encoded) {
         Step step;
         try {
             step = encoded.value(bytes -> format().readStep(bytes, this::observe));
@@ -98,17 +97,16 @@ final class Hold {
             state.giveUp();
             return portable(new Step.Wait(), failure("can't read the message", e));
         }
-        return state.perform(step).thenCompose(result -> portable(step, result));
+        return portable(step, state.perform(step));
     }
 
     /** A result for another node is encoded here, where a failure can still be reported. */
-    private CompletableFuture<Portable<StepResult>> portable(Step step, StepResult result) {
+    private Portable<StepResult> portable(Step step, StepResult result) {
         var portable = new Portable<>(result, each -> format().write(step, each));
         try {
-            return CompletableFuture.completedFuture(isLocal() ? portable : new Portable<>(portable.bytes()));
+            return isLocal() ? portable : new Portable<>(portable.bytes());
         } catch (RuntimeException e) { // from a codec
-            return CompletableFuture.completedFuture(
-                    new Portable<>(format().write(step, failure("can't send its reply", e))));
+            return new Portable<>(format().write(step, failure("can't send its reply", e)));
         }
     }
 

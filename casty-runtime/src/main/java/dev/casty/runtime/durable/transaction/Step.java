@@ -14,8 +14,8 @@ sealed interface Step {
     /** Like {@link Confirm}, and also hands over the entries. From then on, only the storage can tell the outcome. */
     record Prepare() implements Step {}
 
-    /** Aborts, and stores the refusal that a handler has given under the transaction's id. */
-    record StoreRefusal() implements Step {}
+    /** Like {@link Prepare}, but rolls the changes back, so that only the answers are stored under the transaction's id. */
+    record PrepareAnswers() implements Step {}
 
     /** Ends the hold. */
     record End(Outcome outcome) implements Step {}

@@ -5,7 +5,6 @@ import dev.casty.codec.Packer;
 import dev.casty.codec.Surroundings;
 import dev.casty.codec.Unpacker;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
-import dev.casty.runtime.durable.effects.PriorUse;
 import dev.casty.runtime.durable.parts.StoredMessage;
 import dev.casty.runtime.durable.parts.StoredReply;
 import dev.casty.spi.ActorType;
@@ -26,7 +25,7 @@ record StepFormat(ActorType<?, ?> type, Surroundings surroundings) {
     private static final int HANDLE = 1;
     private static final int CONFIRM = 2;
     private static final int PREPARE = 3;
-    private static final int STORE_REFUSAL = 4;
+    private static final int PREPARE_ANSWERS = 4;
     private static final int END = 5;
 
     private static final int REPLIED = 0;
@@ -42,7 +41,7 @@ record StepFormat(ActorType<?, ?> type, Surroundings surroundings) {
                 case Step.Handle(var content) -> writeHandle(out, content);
                 case Step.Confirm() -> out.packInt(CONFIRM);
                 case Step.Prepare() -> out.packInt(PREPARE);
-                case Step.StoreRefusal() -> out.packInt(STORE_REFUSAL);
+                case Step.PrepareAnswers() -> out.packInt(PREPARE_ANSWERS);
                 case Step.End(var outcome) -> {
                     out.packInt(END);
                     writeConstant(out, outcome);
@@ -73,7 +72,7 @@ record StepFormat(ActorType<?, ?> type, Surroundings surroundings) {
             case HANDLE -> new Step.Handle(observe.apply(readValue(in).decode(type, surroundings), readHeaders(in)));
             case CONFIRM -> new Step.Confirm();
             case PREPARE -> new Step.Prepare();
-            case STORE_REFUSAL -> new Step.StoreRefusal();
+            case PREPARE_ANSWERS -> new Step.PrepareAnswers();
             case END -> new Step.End(readConstant(in, Step.Outcome.values()));
             default -> throw new CodecException("unknown step of a transaction");
         };
@@ -105,8 +104,7 @@ record StepFormat(ActorType<?, ?> type, Surroundings surroundings) {
                     out.packInt(CONFIRMED);
                     out.packLong(confirmed.generation());
                     out.packBoolean(confirmed.hasRun());
-                    out.packBoolean(confirmed.priorUse().exists());
-                    writeCause(out, confirmed.priorUse().refusal());
+                    out.packBoolean(confirmed.isIdKnown());
                     new EntryFormat(type).write(out, confirmed.entries());
                 }
                 case StepResult.Failed failed -> {
@@ -129,10 +127,7 @@ record StepFormat(ActorType<?, ?> type, Surroundings surroundings) {
                         : StepResult.DONE;
             case CONFIRMED ->
                 new StepResult.Confirmed(
-                        in.unpackLong(),
-                        in.unpackBoolean(),
-                        new PriorUse(in.unpackBoolean(), readCause(in)),
-                        new EntryFormat(type).read(in));
+                        in.unpackLong(), in.unpackBoolean(), in.unpackBoolean(), new EntryFormat(type).read(in));
             case FAILED ->
                 new StepResult.Failed(readConstant(in, StepResult.Kind.values()), in.unpackString(), readCause(in));
             default -> throw new CodecException("unknown result of a transaction's step");

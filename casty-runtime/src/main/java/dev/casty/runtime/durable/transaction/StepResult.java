@@ -1,6 +1,5 @@
 package dev.casty.runtime.durable.transaction;
 
-import dev.casty.runtime.durable.effects.PriorUse;
 import dev.casty.runtime.storage.commit.CommitEntry;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,9 +16,10 @@ sealed interface StepResult {
      *
      * @param generation the generation of the journal in which the state was read
      * @param hasRun whether a handler has run, as opposed to a stored reply being repeated
+     * @param isIdKnown whether the transaction's id was stored before this attempt
      * @param entries the entries to commit, which are empty unless the participant is prepared and has changed
      */
-    record Confirmed(long generation, boolean hasRun, PriorUse priorUse, List<CommitEntry> entries)
+    record Confirmed(long generation, boolean hasRun, boolean isIdKnown, List<CommitEntry> entries)
             implements StepResult {}
 
     /** The transaction must abort. Only after a refusal does the hold continue. */
