@@ -132,6 +132,31 @@ class SagaTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+        0 | .once(id.toString()) | ''
+        1 | ''                   | ''
+        1 | .once(id.toString()) | till.ask(3L);
+        """)
+    void aTransactionMustBeIdempotentAndTheOnlyRequestOfItsStep(int warnings, String once, String other) {
+        var compiled = compile("""
+            @Actor @Durable @Keyed("till") @Prefix("Till") static final class Till {
+                Till(int number) {}
+                @On void add(Long cents) {}
+            }
+            @Step(undo = "back") void pay(JobContext ctx, StepId id) {
+                var till = TillRef.of(ctx, 1);
+                ctx.system().transaction(till)%s.run(tx -> { till.within(tx).ask(1L); till.within(tx).ask(2L); });
+                %s
+            }
+            """.formatted(once, other));
+
+        assertThat(messages(compiled))
+                .filteredOn(each -> each.contains("CASTY-"))
+                .hasSize(warnings)
+                .allMatch(each -> each.contains("pay runs a transaction"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
         1 | PAY @Step void mail(StepId id) {}
         1 | PAY @Await(timeout = "1d") void signed(String name) {}
         1 | PAY @Step(pointOfNoReturn = true) void ship(StepId id) {} @Step void mail(StepId id) {}

@@ -24,6 +24,7 @@ public final class SagaStep {
     private boolean isRetired;
     private boolean hasRequest;
     private boolean isTransactional;
+    private boolean isSettledByRepetition;
     private String replacement = "";
     private Reach reach = Reach.EXTERNAL;
     private Reach undoReach = Reach.ACTORS;
@@ -131,6 +132,16 @@ public final class SagaStep {
 
     public boolean isTransactional() {
         return isTransactional;
+    }
+
+    /** Marks a step whose only request is an idempotent transaction. */
+    public SagaStep settledByRepetition() {
+        isSettledByRepetition = true;
+        return this;
+    }
+
+    public boolean isSettledByRepetition() {
+        return isSettledByRepetition;
     }
 
     /** Marks a step whose use of a service is a request with an effect, rather than a lookup. */

@@ -329,6 +329,9 @@ public final class SagaWriter {
         if (step.effects().has(Trait.IS_TRANSPARENT)) {
             all.add(".transactional()");
         }
+        if (step.effects().has(Trait.IS_SETTLED_BY_REPETITION)) {
+            all.add(".settledByRepetition()");
+        }
         var receivers = step.effects().receivers();
         boolean isMixed = step.effects().reach() == SagaModel.Reach.BOTH;
         // Unreadable code is usually a pure helper, and a request to a service has an idempotency key.

@@ -32,6 +32,9 @@ public record StepEffects(
         ASKS,
         /** A single attempt can make more than one ask. */
         ASKS_SEVERAL,
+        RUNS_TRANSACTION,
+        /** Its only request is an idempotent transaction, so another attempt reveals the outcome of all earlier ones. */
+        IS_SETTLED_BY_REPETITION,
         USES_SERVICE,
         TAKES_ID,
         LOOPS_OVER_SERVICE,

@@ -44,7 +44,12 @@ public final class SagaWarnings {
     }
 
     private Optional<Violation> unnoticedFailure() {
-        if (effects.has(Trait.CALLS, Trait.DELIVERS)) {
+        if (effects.has(Trait.RUNS_TRANSACTION) && !effects.has(Trait.IS_SETTLED_BY_REPETITION)) {
+            return warn(
+                    "runs a transaction that is not idempotent, or not its only request",
+                    "after a failed attempt, the saga can't find out whether the transaction was committed",
+                    "run it with once(id.toString()), in a step of its own");
+        } else if (effects.has(Trait.CALLS, Trait.DELIVERS)) {
             return warn(
                     "makes both calls and deliveries",
                     "if all of its calls are refused, it is not undone, although its deliveries are committed",

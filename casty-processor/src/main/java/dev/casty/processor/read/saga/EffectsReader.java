@@ -145,6 +145,15 @@ public final class EffectsReader {
                 calls != Count.NEVER || delivers || any(methods, MethodEffects::passesContext));
         add(traits, Trait.ASKS, any(methods, each -> each.asks().findAny().isPresent()));
         add(traits, Trait.ASKS_SEVERAL, asks.compareTo(Count.ONCE) > 0);
+        add(traits, Trait.RUNS_TRANSACTION, any(methods, MethodEffects::asksInTransaction));
+        add(
+                traits,
+                Trait.IS_SETTLED_BY_REPETITION,
+                traits.contains(Trait.RUNS_TRANSACTION)
+                        && any(methods, MethodEffects::usesRequestId)
+                        && !traits.contains(Trait.ASKS_SEVERAL)
+                        && calls == Count.NEVER
+                        && services.isEmpty());
         add(traits, Trait.USES_SERVICE, !services.isEmpty());
         add(traits, Trait.TAKES_ID, takesId(step));
         add(traits, Trait.LOOPS_OVER_SERVICE, requests == Count.IN_A_LOOP);

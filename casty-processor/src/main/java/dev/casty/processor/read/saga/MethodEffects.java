@@ -99,9 +99,19 @@ final class MethodEffects {
 
     /** The asks of a transaction take effect together, so the transaction counts in their place. */
     boolean isSeparateRequest(int at) {
-        return isAsk(at)
-                ? !(body.is(at - 2, ")") && isSelected(enclosingBracket(at - 2) - 1, "within"))
-                : isSelected(at, "transaction");
+        return isAsk(at) ? !isAskInTransaction(at) : isSelected(at, "transaction") && asksInTransaction();
+    }
+
+    boolean asksInTransaction() {
+        return words().anyMatch(this::isAskInTransaction);
+    }
+
+    private boolean isAskInTransaction(int at) {
+        return isAsk(at) && body.is(at - 2, ")") && isSelected(enclosingBracket(at - 2) - 1, "within");
+    }
+
+    boolean usesRequestId() {
+        return words().anyMatch(at -> isSelected(at, "once"));
     }
 
     private Tokens firstArgument(int callee) {

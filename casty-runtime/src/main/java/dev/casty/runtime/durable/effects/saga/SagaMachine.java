@@ -167,6 +167,16 @@ final class SagaMachine {
         stage = Stage.CALLING;
     }
 
+    /** Undoing a transaction that was never committed would create money, so its step is repeated until it has an answer. */
+    private boolean isTransactionInDoubt() {
+        return work.effect() == Effect.UNCERTAIN && !work.isUndo() && current().isSettledByRepetition();
+    }
+
+    /** The current step's idempotent transaction has been refused, which it wouldn't be if an earlier attempt had committed. */
+    void transactionRefused() {
+        work = work.with(Effect.NONE);
+    }
+
     /** Whether a step's external work outlasts the refusal of its calls, and its undo method or an operator has to reverse it. */
     private boolean mindsExternalWork() {
         return current().hasRequest()
@@ -179,7 +189,10 @@ final class SagaMachine {
      * no return must not start to wait for an operator after a restart.
      */
     boolean trustsRefusal() {
-        return isDoubtedOnlyForRestart() && isAtFinalStep() && !current().isPointOfNoReturn();
+        return isDoubtedOnlyForRestart()
+                && isAtFinalStep()
+                && !current().isPointOfNoReturn()
+                && !isTransactionInDoubt();
     }
 
     /**
@@ -253,7 +266,7 @@ final class SagaMachine {
         }
         return switch (stage) {
             case WAITING -> current().kind() == Kind.SLEEP ? succeeded() : failed(TIMED_OUT);
-            case ATTEMPTING -> needsAnotherAttempt() ? Next.NOTHING : failed(TIMED_OUT);
+            case ATTEMPTING -> needsAnotherAttempt() || isTransactionInDoubt() ? Next.NOTHING : failed(TIMED_OUT);
             case CALLING -> giveUpCalls(TIMED_OUT);
             case DECIDING, BLOCKED, ENDED -> Next.NOTHING;
         };
@@ -308,7 +321,8 @@ final class SagaMachine {
         } else if (stage == Stage.CALLING) {
             return givesUpStep ? giveUpCalls("was given up") : Next.NOTHING;
         }
-        return work.effect() == Effect.NONE || givesUpStep && !isAtFinalStep() ? undoWithCurrent() : Next.NOTHING;
+        boolean canGiveUp = givesUpStep && !isAtFinalStep() && !isTransactionInDoubt();
+        return work.effect() == Effect.NONE || canGiveUp ? undoWithCurrent() : Next.NOTHING;
     }
 
     // ---- the end of a step
@@ -327,7 +341,9 @@ final class SagaMachine {
     private Next failed(String failure) {
         work = work.failed(failure);
         boolean hasEffect = work.effect() != Effect.NONE;
-        if (current().isOptional()) {
+        if (isTransactionInDoubt()) {
+            return block();
+        } else if (current().isOptional()) {
             return hasEffect && current().undo() != null
                     ? moveTo(phase, step, Stage.ATTEMPTING, Work.of(true, work.effect()), Next.BEGIN)
                     : proceed();

@@ -12,6 +12,7 @@ import dev.casty.runtime.durable.effects.saga.SagaState.Stage;
 import dev.casty.runtime.durable.parts.StoredReply;
 import dev.casty.spi.GeneratedContext;
 import dev.casty.spi.SagaStep;
+import dev.casty.transaction.TransactionInDoubtException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +31,11 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
             driver.attemptFailed();
             throw e;
         }
-        if (returned.refusal() != null && machine.trustsRefusal()) {
+        if (returned.refusal() instanceof TransactionInDoubtException) {
+            machine.attemptFailed();
+        } else if (returned.refusal() != null && !returned.isAbort() && step.isSettledByRepetition()) {
+            machine.transactionRefused();
+        } else if (returned.refusal() != null && machine.trustsRefusal()) {
             weighRefusal(returned, step);
         }
         if (returned.isThrown()) {
