@@ -7,7 +7,9 @@ DECLARE
 BEGIN
     -- Flyway holds no lock during a callback, and several processes may start at once.
     PERFORM pg_advisory_xact_lock(hashtext(''casty:'' || home));
-    IF EXISTS (SELECT FROM pg_tables WHERE schemaname = home AND tablename = name_parts[cardinality(name_parts)]) THEN
+    -- Above READ COMMITTED, only to_regclass sees what another process has created during that wait.
+    IF EXISTS (SELECT FROM pg_tables WHERE schemaname = home AND tablename = name_parts[cardinality(name_parts)])
+            OR to_regclass(quote_ident(home) || ''.'' || quote_ident(name_parts[cardinality(name_parts)])) IS NOT NULL THEN
         RETURN;
     END IF;
 

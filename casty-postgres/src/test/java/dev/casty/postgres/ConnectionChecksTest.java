@@ -89,7 +89,8 @@ class ConnectionChecksTest {
     @CsvSource({"DELETE, entry", "UPDATE, actor", "INSERT, state", "UPDATE, fence"})
     void aMissingPrivilegeFailsTheStartWithTheStatementThatGrantsIt(String privilege, String table) {
         try (var user = new User(privilege + " ON $.casty_" + table)) {
-            var grant = "GRANT %s ON \"%s\".\"casty_%s\" TO %2$s".formatted(privilege, sql.schema(), table);
+            var grant = "GRANT %s ON \"%s\".\"casty_%s\" TO %s"
+                    .formatted(privilege, sql.schema(), table, sql.value("SELECT quote_ident('$')"));
 
             assertThatThrownBy(user.journal()::openShared)
                     .isInstanceOf(JournalException.class)

@@ -68,8 +68,8 @@ class PlansTest {
                     lookup.parameters().toArray());
         }
 
-        assertThat(plan.getFirst()).startsWith("Index Scan using casty_request_pkey");
-        assertThat(plan.get(1)).contains("Index Cond: (hash = ANY");
+        assertThat(plan.getFirst().replace("\"", "")).startsWith("Index Scan using casty_request_pkey");
+        assertThat(plan.get(1).replace("\"", "")).contains("Index Cond: (hash = ANY");
     }
 
     @Test

@@ -161,9 +161,11 @@ class QueryableStatesTest {
                     Double.NaN, Double.NEGATIVE_INFINITY, -0.0, Double.MIN_VALUE, -Double.MAX_VALUE, 1e21, 0.1
                 }) {
                     parcel(system, "n").ask(new Parcel.Weigh(grams));
-                    assertThat(query("SELECT (state->>'grams')::float8 FROM $ WHERE key = '/n'"))
+                    assertThat(query("SELECT encode(float8send((state->>'grams')::float8), 'hex') FROM $ WHERE"
+                                    + " key = '/n'"))
                             .singleElement()
-                            .satisfies(each -> assertThat(Double.valueOf(Double.parseDouble(each) + 0.0))
+                            .satisfies(each -> assertThat(Double.valueOf(
+                                            Double.longBitsToDouble(Long.parseUnsignedLong(each, 16)) + 0.0))
                                     .isEqualTo(Double.valueOf(grams + 0.0)));
                 }
                 for (var price : List.of("1E+19000", "-1E-16383", "1E-16384", "12.50", "9".repeat(19_000))) {

@@ -1,7 +1,10 @@
 package dev.casty.postgres;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -10,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** The scripts for the table versions can be repeated, and all ways to the newest format lead to the same tables. */
 class ScriptsTest {
     private static final String CATALOG = """
-        SELECT replace(line, '$.', '') FROM pg_class c, LATERAL (
+        SELECT replace(replace(line, '"', ''), '$.', '') FROM pg_class c, LATERAL (
             SELECT concat_ws(' ', relname, (SELECT array_agg(o ORDER BY o) FROM unnest(reloptions) o), pg_get_indexdef(c.oid))
             UNION ALL SELECT concat_ws(' ', relname, conname, pg_get_constraintdef(oid)) FROM pg_constraint WHERE conrelid = c.oid
             UNION ALL SELECT concat_ws(' ', relname, attnum, attname, atttypid, attcollation, attnotnull, attstorage, attidentity,
@@ -85,9 +88,22 @@ class ScriptsTest {
 
     @Test
     void twoProcessesCanCreateTheTablesAtOnce() throws SQLException {
+        runTwiceAtOnce("READ COMMITTED", onSearchPath("$"));
+    }
+
+    @Test
+    void twoProcessesCanRunFlywaysCallbackAtOnceEvenIfTheyAreSerializable() throws IOException, SQLException {
+        try (var file =
+                requireNonNull(getClass().getResourceAsStream("/db/casty-tables/beforeMigrate__casty_tables.sql"))) {
+            runTwiceAtOnce("SERIALIZABLE", "SET search_path = $;" + new String(file.readAllBytes(), UTF_8));
+        }
+    }
+
+    private void runTwiceAtOnce(String isolation, String script) throws SQLException {
         sql.run("CREATE SCHEMA $");
-        try (var first = sql.hold(onSearchPath("$"))) {
-            var second = CompletableFuture.runAsync(() -> sql.run("SET application_name = $;" + onSearchPath("$")));
+        try (var first = sql.hold(script)) {
+            var second = CompletableFuture.runAsync(() ->
+                    sql.run("SET TRANSACTION ISOLATION LEVEL " + isolation + "; SET application_name = $;" + script));
             Eventually.holds(() -> assertThat(
                             sql.run("SELECT wait_event_type FROM pg_stat_activity WHERE application_name = '$'"))
                     .contains("Lock"));
