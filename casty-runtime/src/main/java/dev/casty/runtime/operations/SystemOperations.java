@@ -233,7 +233,7 @@ public final class SystemOperations implements Operations {
         return steps.start(() -> rewrites.eraseInOutbox(receiver));
     }
 
-    /** See {@link Rewrites#store}. */
+    /** Commits the state of a keyed actor unless it can't start. Fails if its shard is unavailable. */
     public CompletableFuture<?> rewrite(String name) {
         return steps.start(() -> rewrites.store(name));
     }

@@ -10,7 +10,7 @@ import dev.casty.testkit.Simulation;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** After a restart, a reminder delivers to a spawned actor whose spec nobody has stored. */
+/** After a restart, a reminder delivers to a spawned actor that has no stored spec. */
 class UnspawnedReceiverTest {
     @Actor
     @Durable
