@@ -24,7 +24,7 @@ public final class SagaStep {
     private boolean isRetired;
     private boolean hasRequest;
     private boolean isTransactional;
-    private boolean isSettledByRepetition;
+    private boolean runsTransaction;
     private String replacement = "";
     private Reach reach = Reach.EXTERNAL;
     private Reach undoReach = Reach.ACTORS;
@@ -134,14 +134,14 @@ public final class SagaStep {
         return isTransactional;
     }
 
-    /** Marks a step whose only request is an idempotent transaction. */
-    public SagaStep settledByRepetition() {
-        isSettledByRepetition = true;
+    /** Marks a step that is known to run a transaction. Otherwise the saga learns that from an attempt. */
+    public SagaStep withTransaction() {
+        runsTransaction = true;
         return this;
     }
 
-    public boolean isSettledByRepetition() {
-        return isSettledByRepetition;
+    public boolean runsTransaction() {
+        return runsTransaction;
     }
 
     /** Marks a step whose use of a service is a request with an effect, rather than a lookup. */

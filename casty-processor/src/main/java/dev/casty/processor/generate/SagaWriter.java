@@ -329,16 +329,14 @@ public final class SagaWriter {
         if (step.effects().has(Trait.IS_TRANSPARENT)) {
             all.add(".transactional()");
         }
-        if (step.effects().has(Trait.IS_SETTLED_BY_REPETITION)) {
-            all.add(".settledByRepetition()");
+        if (step.effects().has(Trait.RUNS_TRANSACTION)) {
+            all.add(".withTransaction()");
         }
         var receivers = step.effects().receivers();
         boolean isMixed = step.effects().reach() == SagaModel.Reach.BOTH;
         // Unreadable code is usually a pure helper, and a request to a service has an idempotency key.
         boolean usesService = step.effects().has(Trait.USES_SERVICE);
-        if (isMixed
-                && usesService
-                && (step.isPointOfNoReturn() || step.effects().has(Trait.TAKES_ID))) {
+        if (usesService && (step.isPointOfNoReturn() || step.effects().has(Trait.TAKES_ID))) {
             all.add(".requests()");
         }
         if (isMixed && (usesService || step.effects().has(Trait.ASKS)) && step.undo() != null && !receivers.isEmpty()) {

@@ -33,8 +33,8 @@ public record StepEffects(
         /** A single attempt can make more than one ask. */
         ASKS_SEVERAL,
         RUNS_TRANSACTION,
-        /** Its only request is an idempotent transaction, so another attempt reveals the outcome of all earlier ones. */
-        IS_SETTLED_BY_REPETITION,
+        /** Its only request is an idempotent transaction. */
+        RUNS_ONLY_A_TRANSACTION,
         USES_SERVICE,
         TAKES_ID,
         LOOPS_OVER_SERVICE,

@@ -44,10 +44,11 @@ public final class SagaWarnings {
     }
 
     private Optional<Violation> unnoticedFailure() {
-        if (effects.has(Trait.RUNS_TRANSACTION) && !effects.has(Trait.IS_SETTLED_BY_REPETITION)) {
+        if (effects.has(Trait.RUNS_TRANSACTION) && !effects.has(Trait.RUNS_ONLY_A_TRANSACTION)) {
             return warn(
                     "runs a transaction that is not idempotent, or not its only request",
-                    "after a failed attempt, the saga can't find out whether the transaction was committed",
+                    "the step can only be undone as a whole, and its transaction fails unless it is the only one and"
+                            + " has an id",
                     "run it with once(id.toString()), in a step of its own");
         } else if (effects.has(Trait.CALLS, Trait.DELIVERS)) {
             return warn(

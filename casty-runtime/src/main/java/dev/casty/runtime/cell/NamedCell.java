@@ -9,6 +9,7 @@ import dev.casty.runtime.actor.behavior.Stash;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.EffectHolder;
 import dev.casty.runtime.actor.host.ForwardingAddress;
+import dev.casty.runtime.actor.host.TransactionObserver;
 import dev.casty.runtime.actor.send.ReceivingCell;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.cell.spawn.WritableFactory;
@@ -280,6 +281,12 @@ abstract class NamedCell extends ReceivingCell implements Target, EffectHolder {
         if (persistence != null) {
             persistence.effects().afterBlocking();
         }
+    }
+
+    @Override
+    public final @Nullable TransactionObserver transactionObserver() {
+        var effects = cold().effects;
+        return effects == null ? null : effects.transactionObserver();
     }
 
     @Override

@@ -8,33 +8,41 @@ import dev.casty.saga.StepId;
 import dev.casty.saga.StepRefusedException;
 
 /** Moves 100 cents from account 1 to account 2, and back, because nothing can be shipped. */
-@Saga(refusals = InsufficientFunds.class)
+@Saga
 @Keyed("tx_purchase")
 abstract class Purchase {
-    record Order() {}
+    /** A delegated payment is one whose transaction the processor can't see. */
+    record Order(boolean isDelegated) {}
 
-    enum Fault {
-        NONE,
-        BEFORE_COMMIT,
-        AFTER_COMMIT
-    }
-
-    static volatile Fault fault = Fault.NONE;
+    boolean isDelegated;
 
     Purchase(int number) {}
 
     @Start
-    void start(Order order) {}
+    void start(Order order) {
+        isDelegated = order.isDelegated();
+    }
 
-    @Step(undo = "refund", timeout = "5s")
+    @Step(undo = "refund", timeout = "5s", when = "isDirect")
     void pay(PurchaseContext ctx, StepId id) {
-        failAt(Fault.BEFORE_COMMIT);
-        move(ctx, id.toString(), 1, 2);
-        failAt(Fault.AFTER_COMMIT);
+        var from = AccountRef.of(ctx, 1);
+        var to = AccountRef.of(ctx, 2);
+        Till.failAt(Till.Fault.BEFORE_TRANSACTION);
+        ctx.system().transaction(from, to).once(id.toString()).run(tx -> {
+            from.within(tx).ask(new Account.Debit(100));
+            Till.failAt(Till.Fault.IN_BLOCK);
+            to.within(tx).ask(new Account.Credit(100));
+        });
+        Till.failAt(Till.Fault.AFTER_COMMIT);
+    }
+
+    @Step(undo = "refund", timeout = "5s", when = "isDelegated")
+    void payAtTill(PurchaseContext ctx, StepId id) {
+        Till.pay(ctx.system(), id.toString());
     }
 
     void refund(PurchaseContext ctx, StepId id) {
-        move(ctx, id.forUndo().toString(), 2, 1);
+        Till.move(ctx.system(), id.forUndo().toString(), 2, 1, () -> {});
     }
 
     @Step
@@ -42,18 +50,11 @@ abstract class Purchase {
         throw new StepRefusedException("sold out");
     }
 
-    private void move(PurchaseContext ctx, String id, int payer, int payee) {
-        var from = AccountRef.of(ctx, payer);
-        var to = AccountRef.of(ctx, payee);
-        ctx.system().transaction(from, to).once(id).run(tx -> {
-            from.within(tx).ask(new Account.Debit(100));
-            to.within(tx).ask(new Account.Credit(100));
-        });
+    boolean isDirect() {
+        return !isDelegated;
     }
 
-    private static void failAt(Fault place) {
-        if (fault == place) {
-            throw new IllegalStateException("fails " + place);
-        }
+    boolean isDelegated() {
+        return isDelegated;
     }
 }

@@ -111,7 +111,7 @@ public final class EffectsReader {
         add(traits, Trait.MESSAGES_ACTORS, takesContext);
         add(traits, Trait.USES_SERVICE, !provided(step).isEmpty());
         add(traits, Trait.TAKES_ID, takesId(step));
-        var reach = Reach.of(takesContext, !provided(step).isEmpty() || !injected.isEmpty());
+        var reach = Reach.of(takesContext, takesId(step) || !provided(step).isEmpty() || !injected.isEmpty());
         return new StepEffects(reach, Set.copyOf(traits), List.of(), List.of(), List.of());
     }
 
@@ -148,7 +148,7 @@ public final class EffectsReader {
         add(traits, Trait.RUNS_TRANSACTION, any(methods, MethodEffects::asksInTransaction));
         add(
                 traits,
-                Trait.IS_SETTLED_BY_REPETITION,
+                Trait.RUNS_ONLY_A_TRANSACTION,
                 traits.contains(Trait.RUNS_TRANSACTION)
                         && any(methods, MethodEffects::usesRequestId)
                         && !traits.contains(Trait.ASKS_SEVERAL)

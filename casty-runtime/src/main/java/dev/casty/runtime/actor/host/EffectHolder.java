@@ -17,6 +17,10 @@ public interface EffectHolder {
     /** Signals that the handler is running again. */
     void afterBlocking();
 
+    /** Returns the observer of a transaction that the running handler starts, or null. */
+    @Nullable
+    TransactionObserver transactionObserver();
+
     /** Returns the holder whose handler is running on the current thread, or null if effects are not being deferred. */
     static @Nullable EffectHolder current() {
         return InUse.inUse && Runner.currentTask() instanceof EffectHolder holder && holder.isHolding() ? holder : null;

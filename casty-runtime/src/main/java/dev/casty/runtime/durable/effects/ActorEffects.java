@@ -9,6 +9,7 @@ import dev.casty.runtime.actor.delivery.DeliveryBacklog;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
 import dev.casty.runtime.actor.delivery.StoredReplyTo;
 import dev.casty.runtime.actor.host.DeferredEffect;
+import dev.casty.runtime.actor.host.TransactionObserver;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.durable.effects.context.EffectContext;
 import dev.casty.runtime.durable.effects.context.EffectHost;
@@ -191,6 +192,10 @@ public final class ActorEffects {
     /** Returns the session of an actor that is a saga. */
     public SagaSession saga() {
         return Objects.requireNonNull(saga, "saga");
+    }
+
+    public @Nullable TransactionObserver transactionObserver() {
+        return saga == null ? null : saga.transactionObserver();
     }
 
     public DeliveryBacklog backlog() {

@@ -5,6 +5,7 @@ import dev.casty.RequestConflictException;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.Receipt;
 import dev.casty.runtime.actor.failure.DeclaredRefusal;
+import dev.casty.runtime.actor.host.TransactionObserver;
 import dev.casty.runtime.actor.send.Sending;
 import dev.casty.runtime.actor.send.TransactionBlock;
 import dev.casty.runtime.actor.telemetry.Descriptions;
@@ -35,6 +36,7 @@ final class Coordinator implements TransactionTarget {
     private final Transactions transactions;
     private final Attempt attempt;
     private final long deadlineNanos;
+    private final @Nullable TransactionObserver observer;
     private final List<Enlistment> participants;
     private final Thread thread = Thread.currentThread();
 
@@ -62,7 +64,13 @@ final class Coordinator implements TransactionTarget {
     }
 
     /** The participants must be in the order of their keys. */
-    Coordinator(Transactions transactions, List<GeneratedRef> participants, Attempt attempt, long deadlineNanos) {
+    Coordinator(
+            Transactions transactions,
+            List<GeneratedRef> participants,
+            Attempt attempt,
+            long deadlineNanos,
+            @Nullable TransactionObserver observer) {
+        this.observer = observer;
         this.transactions = transactions;
         this.attempt = attempt;
         this.deadlineNanos = deadlineNanos;
@@ -202,7 +210,9 @@ final class Coordinator implements TransactionTarget {
         if (doom != null && !isRefused) {
             return;
         }
-        boolean isRefusal = isRefused || participants.stream().anyMatch(each -> each.declares(thrown));
+        boolean isRefusal = isRefused
+                || participants.stream().anyMatch(each -> each.declares(thrown))
+                || observer != null && observer.isRefusal(thrown);
         if (isRefusal && attempt.hasId()) {
             storeRefusal();
         } else {

@@ -28,7 +28,7 @@ public final class HoldRequest implements RuntimeRequest {
      *
      * @param coordinator the name of the caller's node
      * @param requestId the id of an idempotent transaction, or an empty string
-     * @param retryMillis the transaction's timeout if an earlier attempt may have been committed, and otherwise 0
+     * @param retryMillis the time from the first attempt that may have been committed to the timeout, or 0 if there is none
      */
     record Attempt(long number, String coordinator, String requestId, long retryMillis) {
         boolean hasId() {

@@ -2,8 +2,11 @@ package dev.casty.runtime.durable.transaction;
 
 import dev.casty.runtime.actor.ask.BlockingAsk;
 import dev.casty.runtime.actor.host.EffectHolder;
+import dev.casty.runtime.actor.host.TransactionObserver;
+import dev.casty.runtime.actor.host.TransactionObserver.Outcome;
 import dev.casty.runtime.actor.send.TransactionBlock;
 import dev.casty.runtime.durable.transaction.Coordinator.Ending;
+import dev.casty.runtime.durable.transaction.HoldRequest.Attempt;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.OnceKey;
 import dev.casty.transaction.Transaction;
@@ -58,35 +61,87 @@ record TransactionRunner(Transactions transactions, List<GeneratedRef> participa
             caller.beforeBlocking(); // throws if the calling handler is itself part of a transaction
             caller.afterBlocking();
         }
-        return transactions.observe(() -> runAttempts(block));
+        var observer = caller == null ? null : caller.transactionObserver();
+        long ageMillis = observer == null ? 0 : observer.beforeTransaction(id);
+        return transactions.observe(() -> new Attempts(observer, ageMillis).run(block));
     }
 
-    private <T extends @Nullable Object> T runAttempts(Function<Transaction, T> block) {
-        var waits = transactions.holds().waits;
-        long nanos = Math.min(BlockingAsk.saturatedNanos(limit), MAX_NANOS);
-        long deadline = waits.nanoTime() + nanos;
-        boolean isInDoubt = false;
-        for (long backoff = MIN_BACKOFF_NANOS; ; backoff = Math.min(2 * backoff, MAX_BACKOFF_NANOS)) {
-            var attempt = transactions.newAttempt(id, isInDoubt ? TimeUnit.NANOSECONDS.toMillis(nanos) + 1 : 0);
-            var coordinator = new Coordinator(transactions, participants, attempt, deadline);
+    /** One call of the block, with its retries. */
+    private final class Attempts {
+        private final Waits waits = transactions.holds().waits;
+        private final long nanos = Math.min(BlockingAsk.saturatedNanos(limit), MAX_NANOS);
+        private final long deadlineNanos = waits.nanoTime() + nanos;
+        private final @Nullable TransactionObserver observer;
+
+        /** How long before this call the transaction may have been committed, or 0. */
+        private final long ageMillis;
+
+        private Outcome outcome = Outcome.ABORTED;
+
+        Attempts(@Nullable TransactionObserver observer, long ageMillis) {
+            this.observer = observer;
+            this.ageMillis = ageMillis;
+        }
+
+        <T extends @Nullable Object> T run(Function<Transaction, T> block) {
+            RuntimeException thrown = null;
             try {
-                return coordinator.run(block);
+                return repeat(block);
             } catch (RuntimeException e) {
-                var ending = coordinator.ending();
-                isInDoubt |= ending == Ending.IN_DOUBT;
-                boolean retries = attempt.hasId()
-                        && (ending == Ending.INTERRUPTED || ending == Ending.IN_DOUBT)
-                        && deadline - waits.nanoTime() > backoff
-                        && !Thread.currentThread().isInterrupted();
-                if (!retries) {
-                    throw !isInDoubt || ending == Ending.REFUSED || e instanceof TransactionInDoubtException
-                            ? e
-                            : Coordinator.inDoubt("its retry has failed: " + e.getMessage(), e);
-                }
+                thrown = e;
+                throw e;
             } finally {
-                transactions.count(coordinator.ending());
+                if (observer != null) {
+                    observer.afterTransaction(outcome, thrown);
+                }
             }
-            waits.await(new CompletableFuture<>(), waits.nanoTime() + backoff);
+        }
+
+        private <T extends @Nullable Object> T repeat(Function<Transaction, T> block) {
+            for (long backoff = MIN_BACKOFF_NANOS; ; backoff = Math.min(2 * backoff, MAX_BACKOFF_NANOS)) {
+                var coordinator = new Coordinator(transactions, participants, newAttempt(), deadlineNanos, observer);
+                try {
+                    return coordinator.run(block);
+                } catch (RuntimeException e) {
+                    if (!retries(coordinator.ending(), backoff)) {
+                        throw explain(e, coordinator.ending());
+                    }
+                } finally {
+                    record(coordinator.ending());
+                }
+                waits.await(new CompletableFuture<>(), waits.nanoTime() + backoff);
+            }
+        }
+
+        private Attempt newAttempt() {
+            boolean isRepetition = ageMillis > 0 || outcome == Outcome.IN_DOUBT;
+            return transactions.newAttempt(id, isRepetition ? ageMillis + TimeUnit.NANOSECONDS.toMillis(nanos) + 1 : 0);
+        }
+
+        private boolean retries(Ending ending, long backoffNanos) {
+            return !id.isEmpty()
+                    && (ending == Ending.INTERRUPTED || ending == Ending.IN_DOUBT)
+                    && deadlineNanos - waits.nanoTime() > backoffNanos
+                    && !Thread.currentThread().isInterrupted();
+        }
+
+        /** After an attempt that is in doubt, only a refusal shows that nothing has changed. */
+        private RuntimeException explain(RuntimeException last, Ending ending) {
+            return outcome != Outcome.IN_DOUBT
+                            || ending == Ending.REFUSED
+                            || last instanceof TransactionInDoubtException
+                    ? last
+                    : Coordinator.inDoubt("its retry has failed: " + last.getMessage(), last);
+        }
+
+        private void record(Ending ending) {
+            transactions.count(ending);
+            outcome = switch (ending) {
+                case COMMITTED -> Outcome.COMMITTED;
+                case REFUSED -> Outcome.REFUSED;
+                case IN_DOUBT -> Outcome.IN_DOUBT;
+                case ABORTED, INTERRUPTED -> outcome;
+            };
         }
     }
 }

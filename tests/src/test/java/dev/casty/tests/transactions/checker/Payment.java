@@ -5,16 +5,17 @@ import dev.casty.annotation.Saga;
 import dev.casty.annotation.Start;
 import dev.casty.annotation.Step;
 import dev.casty.saga.StepId;
+import dev.casty.saga.StepRefusedException;
 
-/** A saga whose only step is a transaction. */
+/** A saga whose step is a transaction. A trial moves nothing, and is always undone as the next operation. */
 @Saga
 @Keyed("tx_payment")
 abstract class Payment {
-    record Order(int from, int to) {}
+    record Order(int from, int to, boolean isTrial) {}
 
     private final int operation;
 
-    Order order = new Order(0, 0);
+    Order order = new Order(0, 0, false);
 
     Payment(int operation) {
         this.operation = operation;
@@ -25,13 +26,31 @@ abstract class Payment {
         order = placed;
     }
 
-    @Step
+    @Step(undo = "refund", timeout = "50ms")
     void pay(PaymentContext ctx, StepId id) {
+        book(ctx, id, operation);
+    }
+
+    void refund(PaymentContext ctx, StepId id) {
+        book(ctx, id.forUndo(), operation + 1);
+    }
+
+    @Step(when = "isTrial")
+    void giveUp() {
+        throw new StepRefusedException("only a trial");
+    }
+
+    boolean isTrial() {
+        return order.isTrial();
+    }
+
+    private void book(PaymentContext ctx, StepId id, int number) {
         var from = LedgerRef.of(ctx, order.from());
         var to = LedgerRef.of(ctx, order.to());
+        int amount = isTrial() ? 0 : 1;
         ctx.system().transaction(from, to).once(id.toString()).run(tx -> {
-            from.within(tx).ask(new Ledger.Book(operation, -1));
-            to.within(tx).ask(new Ledger.Book(operation, 1));
+            from.within(tx).ask(new Ledger.Book(number, -amount));
+            to.within(tx).ask(new Ledger.Book(number, amount));
         });
     }
 }

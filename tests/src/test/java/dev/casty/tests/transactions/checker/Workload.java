@@ -40,8 +40,8 @@ final class Workload {
     /** The idempotent transactions so far, which can be sent again. */
     private final List<Consumer<ActorSystem>> repeatable = new ArrayList<>();
 
-    /** The operations that deliver the next one. */
-    private final List<Operation> passes = new ArrayList<>();
+    /** The operations that the next one must follow, as their delivery or their undo. */
+    private final List<Operation> withSuccessor = new ArrayList<>();
 
     private long clock;
     private long lostUntil;
@@ -158,7 +158,7 @@ final class Workload {
     private Consumer<ActorSystem> pass(List<Integer> keys) {
         var operation = newOperation(Set.of(keys.get(0), keys.get(1)));
         newOperation(Set.of(keys.get(2)));
-        passes.add(operation);
+        withSuccessor.add(operation);
         return system -> {
             var first = LedgerRef.of(system, keys.get(0));
             var second = LedgerRef.of(system, keys.get(1));
@@ -181,8 +181,13 @@ final class Workload {
 
     private Consumer<ActorSystem> saga(List<Integer> keys) {
         var operation = newOperation(Set.of(keys.get(0), keys.get(1)));
-        return system -> ignoringFailures(
-                () -> PaymentRef.of(system, operation.number).ask(new Payment.Order(keys.get(0), keys.get(1))));
+        var order = new Payment.Order(keys.get(0), keys.get(1), random.nextBoolean());
+        if (order.isTrial()) {
+            newOperation(operation.writes);
+            withSuccessor.add(operation);
+        }
+        return system ->
+                ignoringFailures(() -> PaymentRef.of(system, operation.number).ask(order));
     }
 
     private Consumer<ActorSystem> rename(int key, int name) {
@@ -306,9 +311,9 @@ final class Workload {
         var stored = states.ledgers().stream()
                 .flatMap(each -> each.operations().stream())
                 .toList();
-        for (var each : passes) {
+        for (var each : withSuccessor) {
             assertThat(stored.contains(each.number + 1))
-                    .as("the delivery of %s", each)
+                    .as("the successor of %s", each)
                     .isEqualTo(stored.contains(each.number));
         }
         assertThat(states.total()).as("the money").isEqualTo(LEDGERS * Ledger.INITIAL_BALANCE);

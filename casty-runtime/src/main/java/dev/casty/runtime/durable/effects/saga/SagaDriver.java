@@ -3,6 +3,7 @@ package dev.casty.runtime.durable.effects.saga;
 import dev.casty.codec.Unpacker;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
 import dev.casty.runtime.actor.host.DeferredEffect;
+import dev.casty.runtime.actor.host.TransactionObserver.Outcome;
 import dev.casty.runtime.durable.effects.context.WaitingSagas;
 import dev.casty.runtime.durable.effects.outbox.CallSender;
 import dev.casty.runtime.durable.effects.saga.SagaMachine.Next;
@@ -88,7 +89,7 @@ final class SagaDriver<R extends @Nullable Object> {
      */
     void beginAttempt() {
         var state = state();
-        if (state.step().equals(session.attempted) && !state.step().equals(session.unattempted)) {
+        if (state.step().equals(session.attempted) && state.work().effect() != Effect.NONE) {
             machine().attemptFailed();
         }
         var required = machine().beforeAttempt();
@@ -104,10 +105,10 @@ final class SagaDriver<R extends @Nullable Object> {
     }
 
     /** Records the failure of an attempt, whose handler is about to be rolled back. */
-    void attemptFailed() {
+    void attemptFailed(@Nullable Outcome transaction) {
         var before = state();
-        machine().attemptFailed();
-        if (!state().equals(before)) {
+        machine().attemptFailed(transaction);
+        if (!state().equals(before) || !state().equals(machine().beforeAttempt())) {
             session.notes.setLedgerDespiteFailure(SagaLedger.write(state(), progress()));
         }
     }

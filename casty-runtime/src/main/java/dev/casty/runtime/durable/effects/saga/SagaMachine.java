@@ -1,5 +1,6 @@
 package dev.casty.runtime.durable.effects.saga;
 
+import dev.casty.runtime.actor.host.TransactionObserver.Outcome;
 import dev.casty.runtime.durable.effects.saga.SagaState.Completed;
 import dev.casty.runtime.durable.effects.saga.SagaState.Effect;
 import dev.casty.runtime.durable.effects.saga.SagaState.Replacements;
@@ -13,6 +14,7 @@ import dev.casty.spi.SagaStep.Reach;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes every decision of a saga, by the tables in {@code docs/decisions/sagas.md}. Each event changes the state and
@@ -147,7 +149,33 @@ final class SagaMachine {
 
     /** An attempt has thrown an exception, and will be repeated. */
     void attemptFailed() {
-        work = isExternal() && !work.isUndo() ? work.with(Effect.UNCERTAIN).withFailedAttempt() : work;
+        if (isExternal() && !work.isUndo() && !work.effect().isOfTransaction()) {
+            work = work.with(Effect.UNCERTAIN).withFailedAttempt();
+        }
+    }
+
+    /** Like {@link #attemptFailed()}, with the outcome of the attempt's transaction if it has started one. */
+    void attemptFailed(@Nullable Outcome transaction) {
+        if (transaction == null && !current().runsTransaction()) {
+            attemptFailed();
+        } else if (transaction == null || transaction == Outcome.ABORTED) {
+            // A request to a service may have succeeded, and only a committed transaction lets the undo method reverse
+            // it.
+            transactionEnded(current().hasRequest() ? Outcome.IN_DOUBT : Outcome.ABORTED);
+        } else {
+            transactionEnded(transaction);
+        }
+    }
+
+    /** A step that runs a transaction has had an effect if and only if that is committed. */
+    void transactionEnded(Outcome outcome) {
+        if (outcome == Outcome.COMMITTED || work.effect() == Effect.TRANSACTION_COMMITTED) {
+            work = work.with(Effect.TRANSACTION_COMMITTED);
+        } else if (outcome == Outcome.REFUSED || outcome == Outcome.ABORTED && work.effect() == Effect.NONE) {
+            work = work.with(Effect.NONE);
+        } else {
+            work = work.with(Effect.TRANSACTION_IN_DOUBT);
+        }
     }
 
     /**
@@ -156,25 +184,28 @@ final class SagaMachine {
      * @param failure empty unless it has refused
      */
     void attemptEnded(int calls, String failure) {
+        boolean leavesItToCalls = failure.isEmpty() && !work.effect().isOfTransaction();
         if (failure.isEmpty() && calls == 0) {
             work = work.with(Effect.COMMITTED);
-        } else if (failure.isEmpty() && isExternal() && mindsExternalWork()) {
+        } else if (leavesItToCalls && isExternal() && mindsExternalWork()) {
             work = work.with(Effect.UNCERTAIN);
-        } else if (failure.isEmpty() && !mindsExternalWork() || trustsRefusal()) {
+        } else if (leavesItToCalls && !mindsExternalWork() || trustsRefusal()) {
             work = work.with(Effect.NONE);
         }
         work = work.withCalls(calls, false).failed(failure);
         stage = Stage.CALLING;
     }
 
-    /** Undoing a transaction that was never committed would create money, so its step is repeated until it has an answer. */
+    /** Undoing a transaction that was never committed would create money, and skipping the undo of one that was would lose it. */
     private boolean isTransactionInDoubt() {
-        return work.effect() == Effect.UNCERTAIN && !work.isUndo() && current().isSettledByRepetition();
+        return !work.isUndo()
+                && (work.effect() == Effect.TRANSACTION_IN_DOUBT
+                        || work.effect() == Effect.UNCERTAIN && current().runsTransaction());
     }
 
-    /** The current step's idempotent transaction has been refused, which it wouldn't be if an earlier attempt had committed. */
-    void transactionRefused() {
-        work = work.with(Effect.NONE);
+    /** After a commit, the undo method may need the fields that the step sets from the transaction's result. */
+    private boolean mustRepeatTransaction() {
+        return isTransactionInDoubt() || work.effect() == Effect.TRANSACTION_COMMITTED;
     }
 
     /** Whether a step's external work outlasts the refusal of its calls, and its undo method or an operator has to reverse it. */
@@ -266,7 +297,7 @@ final class SagaMachine {
         }
         return switch (stage) {
             case WAITING -> current().kind() == Kind.SLEEP ? succeeded() : failed(TIMED_OUT);
-            case ATTEMPTING -> needsAnotherAttempt() || isTransactionInDoubt() ? Next.NOTHING : failed(TIMED_OUT);
+            case ATTEMPTING -> needsAnotherAttempt() || mustRepeatTransaction() ? Next.NOTHING : failed(TIMED_OUT);
             case CALLING -> giveUpCalls(TIMED_OUT);
             case DECIDING, BLOCKED, ENDED -> Next.NOTHING;
         };
@@ -321,7 +352,7 @@ final class SagaMachine {
         } else if (stage == Stage.CALLING) {
             return givesUpStep ? giveUpCalls("was given up") : Next.NOTHING;
         }
-        boolean canGiveUp = givesUpStep && !isAtFinalStep() && !isTransactionInDoubt();
+        boolean canGiveUp = givesUpStep && !isAtFinalStep() && !mustRepeatTransaction();
         return work.effect() == Effect.NONE || canGiveUp ? undoWithCurrent() : Next.NOTHING;
     }
 

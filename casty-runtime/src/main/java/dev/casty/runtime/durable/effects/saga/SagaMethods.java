@@ -45,9 +45,11 @@ record SagaMethods(SagaActor<?> saga, SagaSession session, SagaRun.Refusals refu
     }
 
     /** Makes an attempt of a step or an undo method, which a test may intercept. */
-    Returned attempt(Scope scope, SagaStep.Action action, String step, Object trigger) throws Exception {
+    Returned attempt(Scope scope, SagaStep.Action action, String step, Object trigger, StepTransaction transaction)
+            throws Exception {
         var interceptor = saga.sagaInterceptor();
         return call(scope, trigger, () -> {
+            session.transaction = transaction;
             if (interceptor != null) {
                 interceptor.before(idOf(step), scope != Scope.STEP);
             }
@@ -89,7 +91,9 @@ record SagaMethods(SagaActor<?> saga, SagaSession session, SagaRun.Refusals refu
             body.run();
             return new Returned(session.leave(), refusal.get(), false, false);
         } catch (Exception e) {
-            boolean isRefusal = e instanceof StepRefusedException || type.isRefusal(e);
+            boolean isRefusal = e instanceof StepRefusedException
+                    || type.isRefusal(e)
+                    || session.transaction != null && session.transaction.wasRefusedWith(e);
             if (isRefusal || RetryPolicy.aborts(message, type, e)) {
                 return new Returned(session.leave(), e, true, !isRefusal);
             }

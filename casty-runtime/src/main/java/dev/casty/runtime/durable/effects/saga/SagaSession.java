@@ -1,6 +1,7 @@
 package dev.casty.runtime.durable.effects.saga;
 
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
+import dev.casty.runtime.actor.host.TransactionObserver;
 import dev.casty.runtime.actor.retry.RetryPolicy;
 import dev.casty.runtime.durable.effects.context.EffectContext;
 import dev.casty.runtime.durable.effects.outbox.OutboxSender;
@@ -41,6 +42,10 @@ public final class SagaSession {
     /** Whether the current step is undone or final, so that the saga relies on its deliveries. */
     boolean reliesOnStep;
 
+    /** Watches the running attempt of a step or an undo method; null between attempts. */
+    @Nullable
+    StepTransaction transaction;
+
     private Scope scope = Scope.OUTSIDE;
     private boolean isInMethod;
     private int calls;
@@ -51,6 +56,10 @@ public final class SagaSession {
         this.sender = sender;
         notes = new SagaNotes(activation.parts);
         deadLetters = new SagaDeadLetters(activation, repairs);
+    }
+
+    public @Nullable TransactionObserver transactionObserver() {
+        return transaction;
     }
 
     void enter(Scope entered) {
@@ -69,6 +78,7 @@ public final class SagaSession {
     int leave() {
         scope = Scope.OUTSIDE;
         isInMethod = false;
+        transaction = null;
         return calls;
     }
 

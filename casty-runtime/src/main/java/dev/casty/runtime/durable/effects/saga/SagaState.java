@@ -43,7 +43,15 @@ record SagaState(
         NONE,
         /** Its external work may have happened, and none of its calls has. */
         UNCERTAIN,
-        COMMITTED
+        COMMITTED,
+        /** Like {@link #UNCERTAIN}, but that work is a transaction, whose outcome another attempt reveals. */
+        TRANSACTION_IN_DOUBT,
+        /** Its transaction is committed, and none of its calls has happened. */
+        TRANSACTION_COMMITTED;
+
+        boolean isOfTransaction() {
+            return this == TRANSACTION_IN_DOUBT || this == TRANSACTION_COMMITTED;
+        }
     }
 
     /**

@@ -12,7 +12,6 @@ import dev.casty.runtime.durable.effects.saga.SagaState.Stage;
 import dev.casty.runtime.durable.parts.StoredReply;
 import dev.casty.spi.GeneratedContext;
 import dev.casty.spi.SagaStep;
-import dev.casty.transaction.TransactionInDoubtException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -23,18 +22,17 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
         var step = machine.current();
         machine.requireKnownSteps(); // otherwise the attempt would succeed, and be repeated without end
         driver.beginAttempt();
+        var transaction = newTransaction();
         Returned returned;
         try {
             returned = methods.rolledBackIfThrown(
-                    withoutDeliveries(methods.attempt(scope(), step.action(), step.name(), trigger)));
+                    withoutDeliveries(methods.attempt(scope(), step.action(), step.name(), trigger, transaction)));
         } catch (Exception | Error e) {
-            driver.attemptFailed();
+            driver.attemptFailed(transaction.outcome());
             throw e;
         }
-        if (returned.refusal() instanceof TransactionInDoubtException) {
-            machine.attemptFailed();
-        } else if (returned.refusal() != null && !returned.isAbort() && step.isSettledByRepetition()) {
-            machine.transactionRefused();
+        if (transaction.outcome() != null) {
+            machine.transactionEnded(transaction.outcome());
         } else if (returned.refusal() != null && machine.trustsRefusal()) {
             weighRefusal(returned, step);
         }
@@ -79,7 +77,8 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
             return;
         }
         var step = machine.current();
-        var returned = methods.attempt(scope(), Objects.requireNonNull(step.undo(), "undo"), step.name(), trigger);
+        var returned = methods.attempt(
+                scope(), Objects.requireNonNull(step.undo(), "undo"), step.name(), trigger, newTransaction());
         if (returned.refusal() != null) {
             throw new IllegalStateException(
                     "the undo method of " + step.name() + " must not refuse", returned.refusal());
@@ -88,10 +87,18 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
         endIfDone();
     }
 
+    private StepTransaction newTransaction() {
+        return new StepTransaction(
+                session.activation,
+                driver.machine().current(),
+                driver.state().work(),
+                driver.status().since());
+    }
+
     private Scope scope() {
         var work = driver.state().work();
         var step = driver.machine().current();
-        session.uncommitted = work.effect() == Effect.UNCERTAIN ? step : null;
+        session.uncommitted = work.effect() == Effect.UNCERTAIN || work.effect().isOfTransaction() ? step : null;
         session.reliesOnStep =
                 step.undo() == null ? driver.machine().isAtFinalStep() : step.undoReach() != SagaStep.Reach.NONE;
         return work.isUndo() ? Scope.UNDO : Scope.STEP;
