@@ -2,6 +2,7 @@ package dev.casty.cluster.node;
 
 import dev.casty.ActorSystem;
 import dev.casty.AskException;
+import dev.casty.cluster.UnknownTypeException;
 import dev.casty.cluster.failure.AskFailures;
 import dev.casty.cluster.routing.ActorPaths;
 import dev.casty.cluster.routing.HandoverOrdering;
@@ -199,5 +200,10 @@ final class ClusterHost implements SystemHost {
     @Override
     public @Nullable OpenJournal sharedJournal() {
         return wiring.local().ownJournal() instanceof SharedJournalView view ? view.journal() : null;
+    }
+
+    @Override
+    public boolean isUnknownMessage(AskException failure) {
+        return failure instanceof UnknownTypeException;
     }
 }

@@ -47,8 +47,7 @@ public final class SagaWarnings {
         if (effects.has(Trait.RUNS_TRANSACTION) && !effects.has(Trait.RUNS_ONLY_A_TRANSACTION)) {
             return warn(
                     "runs a transaction that is not idempotent, or not its only request",
-                    "the step can only be undone as a whole, and its transaction fails unless it is the only one and"
-                            + " has an id",
+                    "a step's transaction is rejected without an id, and the step is undone only if it was committed",
                     "run it with once(id.toString()), in a step of its own");
         } else if (effects.has(Trait.CALLS, Trait.DELIVERS)) {
             return warn(

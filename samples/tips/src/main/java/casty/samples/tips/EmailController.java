@@ -30,13 +30,14 @@ class EmailController {
     private void change(String id, String address) {
         var user = UserRef.of(system, id);
         String old = user.ask(new User.GetEmail());
-        system.transaction(user, email(old), email(address)).run(tx -> {
+        var previous = email(old.isEmpty() ? address : old); // so that new users share no participant
+        system.transaction(user, previous, email(address)).run(tx -> {
             user.within(tx).ask(new User.ChangeEmail(old, address)); // refuses if `old` is outdated
             if (!address.isEmpty() && !address.equals(old)) {
                 email(address).within(tx).ask(new Email.Pass("", id));
             }
             if (!old.isEmpty() && !old.equals(address)) {
-                email(old).within(tx).ask(new Email.Pass(id, ""));
+                previous.within(tx).ask(new Email.Pass(id, ""));
             }
         });
     }

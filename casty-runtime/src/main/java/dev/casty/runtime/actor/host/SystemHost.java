@@ -89,4 +89,7 @@ public interface SystemHost {
     /** Returns the journal that commits the fenced entries of any node, or null if the nodes share none. */
     @Nullable
     OpenJournal sharedJournal();
+
+    /** Whether an ask has failed because the receiver's node doesn't know the type of its message or its actor. */
+    boolean isUnknownMessage(AskException failure);
 }

@@ -85,6 +85,13 @@ final class Enlistment {
                     path + " was not available before the timeout. It may be slow, or wait for an"
                             + " actor that this transaction holds",
                     failure);
+        } else if (holds.isUnknownMessage(failure)) {
+            return new Failed(
+                    Kind.PERMANENT,
+                    path
+                            + " is on a node that lacks its class, or whose earlier release of Casty has no"
+                            + " transactions: upgrade all nodes first",
+                    failure);
         }
         boolean mayRecover = RetryingRequest.isTemporary(failure)
                 && !(failure instanceof AskCycleException)

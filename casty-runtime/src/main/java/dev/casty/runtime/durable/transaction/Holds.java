@@ -1,5 +1,6 @@
 package dev.casty.runtime.durable.transaction;
 
+import dev.casty.AskException;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Surroundings;
 import dev.casty.codec.Unpacker;
@@ -63,6 +64,10 @@ public final class Holds {
 
     StepFormat formatOf(ActorType<?, ?> type, String path) {
         return new StepFormat(type, surroundings.apply(path));
+    }
+
+    boolean isUnknownMessage(AskException failure) {
+        return host != null && host.isUnknownMessage(failure);
     }
 
     boolean isLive(String coordinator) {
