@@ -33,6 +33,13 @@ final class ActorClasses {
         return Syntax.descendants(actor, each -> !isActor(trees, each));
     }
 
+    /** Returns whether a tree is, or is part of, a {@code @Durable} actor. */
+    static boolean isDurable(Trees trees, TreePath code) {
+        return enclosingActor(trees, code)
+                .filter(each -> Names.hasAny(each, List.of("Durable")))
+                .isPresent();
+    }
+
     /** Returns the innermost class with {@code @Actor} that is, or contains, a tree. */
     static Optional<TypeElement> enclosingActor(Trees trees, TreePath code) {
         return Syntax.ancestors(code)

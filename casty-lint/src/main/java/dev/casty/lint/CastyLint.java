@@ -30,7 +30,9 @@ public final class CastyLint implements Plugin {
                 new RealTimeCheck(),
                 new DeliveryAskCheck(),
                 new NonDurableDeliveryCheck(),
-                new EscapingStateCheck(task.getElements()));
+                new EscapingStateCheck(task.getElements()),
+                new EarlyReleaseCheck(),
+                new StartHookCheck());
         task.addTaskListener(new CheckRunner(Trees.instance(task), checks));
     }
 }

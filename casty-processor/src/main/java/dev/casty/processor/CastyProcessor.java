@@ -39,7 +39,7 @@ public final class CastyProcessor extends AbstractProcessor {
 
     @Override
     public Set<String> getSupportedOptions() {
-        return Set.of(RoundProcessor.PRINT, SchemaGate.FILE, SchemaGate.UPDATE);
+        return Set.of(DefaultsOption.NAME, RoundProcessor.PRINT, SchemaGate.FILE, SchemaGate.UPDATE);
     }
 
     @Override

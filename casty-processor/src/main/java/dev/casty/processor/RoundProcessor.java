@@ -75,6 +75,7 @@ final class RoundProcessor {
     private final NameCollisionCheck nameCollisions = new NameCollisionCheck();
     private final KeyPrefixCheck keyPrefixes = new KeyPrefixCheck();
     private final SchemaGate schemaGate;
+    private final int defaults;
 
     /** The top-level classes of all rounds. They are kept by name because elements are recreated in each round. */
     private final Set<String> sources = new LinkedHashSet<>();
@@ -91,7 +92,8 @@ final class RoundProcessor {
         this.environment = environment;
         this.names = new GeneratedNames(new SourceFiles(environment.getElementUtils()));
         this.reporter = new Reporter(environment.getMessager());
-        this.schemaGate = new SchemaGate(environment);
+        this.defaults = DefaultsOption.read(environment);
+        this.schemaGate = new SchemaGate(environment, defaults > DefaultsOption.ORIGINAL);
     }
 
     /** The outcome for one actor or union. An incomplete result may improve in the next round. */
@@ -152,7 +154,7 @@ final class RoundProcessor {
                 || results.stream().anyMatch(each -> !each.violations().isEmpty());
         finish(results, hasErrors);
         if (round.processingOver()) {
-            schemaGate.finish(round.errorRaised() || hasErrors, sources);
+            schemaGate.finish(round.errorRaised() || hasErrors, compilation);
             if (prints("diagram")) {
                 note(DiagramWriter.write(diagramActors.values(), diagramUnions.values()));
             }
@@ -205,7 +207,7 @@ final class RoundProcessor {
             var actor = ActorReader.read(compilation, type);
             if (awaitsLombok(type)) {
                 // Lombok may fix whatever looks wrong now, so report nothing yet.
-                return new Result(actor.declaration(), false, List.of(), Generator.generate(actor, false));
+                return new Result(actor.declaration(), false, List.of(), Generator.generate(actor, false, defaults));
             }
             var violations = Stream.of(
                             actorValidator.validate(actor),
@@ -225,7 +227,8 @@ final class RoundProcessor {
             }
             // Schema violations don't affect code generation.
             var errors = isValid ? schemaGate.check(actor, compilation) : violations;
-            return new Result(actor.declaration(), actor.resolved(), errors, Generator.generate(actor, isValid));
+            return new Result(
+                    actor.declaration(), actor.resolved(), errors, Generator.generate(actor, isValid, defaults));
         }
         if (ProjectionReader.isProjection(type)) {
             var projection = ProjectionReader.read(compilation, type);

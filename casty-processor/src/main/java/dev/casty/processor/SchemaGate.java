@@ -4,9 +4,11 @@ import dev.casty.processor.evolution.Evolution;
 import dev.casty.processor.evolution.Findings;
 import dev.casty.processor.evolution.NullMarks;
 import dev.casty.processor.evolution.ProjectionRule;
+import dev.casty.processor.evolution.RemovedActors;
 import dev.casty.processor.evolution.SchemaRules;
 import dev.casty.processor.evolution.UnmigratedMessageRule;
 import dev.casty.processor.model.ActorModel;
+import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.ProjectionModel;
 import dev.casty.processor.model.declaration.Declaration;
 import dev.casty.processor.read.ModuleFolder;
@@ -20,7 +22,6 @@ import dev.casty.processor.schema.ProjectionFacts;
 import dev.casty.processor.schema.SchemaException;
 import dev.casty.processor.schema.SchemaFile;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -50,6 +51,7 @@ final class SchemaGate {
     private final ProcessingEnvironment environment;
     private final Optional<Path> named;
     private final boolean isUpdating;
+    private final boolean expectsFile;
     private final SchemaUpdates updates;
 
     /** The contents of each file; empty if it is unusable, which is reported once. */
@@ -68,8 +70,10 @@ final class SchemaGate {
         List<Violation> with(SchemaFile file, Baseline baseline);
     }
 
-    SchemaGate(ProcessingEnvironment environment) {
+    /** {@code expectsFile} makes a missing file a warning instead of a note. */
+    SchemaGate(ProcessingEnvironment environment, boolean expectsFile) {
         this.environment = environment;
+        this.expectsFile = expectsFile;
         var options = environment.getOptions();
         named = Optional.ofNullable(options.get(FILE))
                 .filter(each -> !each.isBlank())
@@ -91,12 +95,31 @@ final class SchemaGate {
     List<Violation> check(ActorModel actor, Compilation compilation) {
         var violations =
                 check(actor.declaration(), compilation, (file, baseline) -> check(actor, compilation, file, baseline));
+        if (actor.durability() instanceof Durable) {
+            reportMissingFile(actor.declaration(), compilation);
+        }
         if (!described.contains(ActorFacts.subject(actor))) {
             // Only a note, because the messages may be newer than the migration, or the migration long finished.
             UnmigratedMessageRule.withoutSchema(actor)
                     .ifPresent(each -> addRemark(Kind.NOTE, DiagnosticFormatter.of(each)));
         }
         return violations;
+    }
+
+    private void reportMissingFile(Declaration declaration, Compilation compilation) {
+        if (named.isEmpty()
+                && !isUpdating
+                && fileOfExternalSource(declaration, compilation).isEmpty()) {
+            ModuleFolder.of(compilation, declaration.origin().element(), environment.getFiler())
+                    .filter(each -> !each.isTest() && fileIn(each).isEmpty())
+                    .ifPresent(each -> addRemark(
+                            expectsFile ? Kind.WARNING : Kind.NOTE,
+                            "[" + Code.UNUSABLE_SCHEMA
+                                    + "] changes that make stored states unreadable are not detected, because "
+                                    + each.path().resolve(FILE)
+                                    + " doesn't exist. Create it as an empty file, and compile once with -A" + UPDATE
+                                    + "=true"));
+        }
     }
 
     /** Returns the changes to a projection's identity, or else what the file is missing. */
@@ -307,10 +330,16 @@ final class SchemaGate {
     }
 
     /** Called in the last round. */
-    void finish(boolean hasErrors, Collection<String> sources) {
+    void finish(boolean hasErrors, Compilation compilation) {
+        if (!hasErrors && named.isEmpty()) { // a named file may be shared with modules that the compiler can't see
+            baselines.values().stream()
+                    .flatMap(Optional::stream)
+                    .flatMap(each -> RemovedActors.in(each.schema(), new SourceDeclarationLookup(compilation)).stream())
+                    .forEach(each -> addRemark(expectsFile ? Kind.WARNING : Kind.NOTE, each));
+        }
         remarks.forEach(each -> environment.getMessager().printMessage(each.kind(), each.text()));
         if (!hasErrors) {
-            updates.writeOnSuccess(sources);
+            updates.writeOnSuccess(compilation.sources());
         }
     }
 }

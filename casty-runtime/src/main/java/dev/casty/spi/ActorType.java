@@ -74,9 +74,19 @@ public abstract class ActorType<A, R extends ActorRef> {
         return standsFor().codecs().isRefusal(thrown.getClass());
     }
 
+    /** Returns the value of {@code -Acasty.defaults} with which the class was compiled. */
+    public int defaults() {
+        return 1;
+    }
+
+    /** Returns whether the class is durable, rolls back every refusal, and retries its deliveries without a limit. */
+    public final boolean hasLosslessDefaults() {
+        return durable() && defaults() >= 2;
+    }
+
     /**
      * Returns whether an instance may hold state that is derived from its persisted fields, so that restoring those
-     * fields is not enough to roll back a refusal. Only meaningful for a durable actor with refusals, or a saga.
+     * fields is not enough to roll back a refusal. Only meaningful for a durable actor whose refusals roll back.
      */
     public boolean mayHoldDerivedState() {
         return false;

@@ -7,8 +7,11 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -22,29 +25,35 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * afterwards: the synchronization gets {@link #afterCompletion} without {@link #beforeCompletion}.
  */
 final class OutboxSynchronization implements TransactionSynchronization {
+    private static final Logger LOG = LoggerFactory.getLogger(TransactionalOutbox.class);
+
     private final DataSource dataSource;
     private final ConnectionHolder holder;
     private final Connection connection;
     private final Runnable wake;
+    private final AtomicBoolean hasWarned;
 
     private @Nullable Integer completion;
     private boolean hasUncommitted;
 
-    private OutboxSynchronization(DataSource dataSource, ConnectionHolder holder, Runnable wake) {
+    private OutboxSynchronization(
+            DataSource dataSource, ConnectionHolder holder, Runnable wake, AtomicBoolean hasWarned) {
         this.dataSource = dataSource;
         this.holder = holder;
         this.wake = wake;
+        this.hasWarned = hasWarned;
         connection = holder.getConnection();
     }
 
     /** Returns the instance for the current transaction, and registers it on first use. */
-    static OutboxSynchronization of(DataSource dataSource, ConnectionHolder holder, Runnable wake) {
+    static OutboxSynchronization of(
+            DataSource dataSource, ConnectionHolder holder, Runnable wake, AtomicBoolean hasWarned) {
         for (var each : TransactionSynchronizationManager.getSynchronizations()) {
             if (each instanceof OutboxSynchronization known && known.holder == holder) {
                 return known;
             }
         }
-        var created = new OutboxSynchronization(dataSource, holder, wake);
+        var created = new OutboxSynchronization(dataSource, holder, wake, hasWarned);
         TransactionSynchronizationManager.registerSynchronization(created);
         return created;
     }
@@ -92,6 +101,7 @@ final class OutboxSynchronization implements TransactionSynchronization {
             } else {
                 connection.commit();
                 wake.run();
+                warnOnce();
             }
         } catch (SQLException e) {
             throw new JournalException(
@@ -99,6 +109,16 @@ final class OutboxSynchronization implements TransactionSynchronization {
                             + " lost. Send them before the commit: "
                             + e.getMessage(),
                     e);
+        }
+    }
+
+    private void warnOnce() {
+        if (!hasWarned.getAndSet(true)) {
+            LOG.warn(
+                    "An outbox message was sent after its transaction's commit, so a crash in between would lose it."
+                        + " Send it before the commit, for example from a listener with phase BEFORE_COMMIT. This is"
+                        + " logged once",
+                    new Throwable("the end of that transaction"));
         }
     }
 

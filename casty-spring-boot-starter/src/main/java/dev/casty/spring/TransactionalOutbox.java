@@ -4,6 +4,7 @@ import dev.casty.ActorRef;
 import dev.casty.postgres.PostgresOutbox;
 import dev.casty.spi.GeneratedRef;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.springframework.jdbc.datasource.ConnectionHolder;
@@ -22,6 +23,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 public final class TransactionalOutbox {
     private final Supplier<PostgresOutbox> outbox;
     private final DataSource dataSource;
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
 
     TransactionalOutbox(Supplier<PostgresOutbox> outbox, DataSource dataSource) {
         this.outbox = outbox;
@@ -44,7 +46,7 @@ public final class TransactionalOutbox {
     public <R extends ActorRef> R deliverTo(R receiver) {
         var holder = currentConnection(receiver);
         var opened = outbox.get();
-        var transaction = OutboxSynchronization.of(dataSource, holder, opened::wake);
+        var transaction = OutboxSynchronization.of(dataSource, holder, opened::wake, hasWarned);
         var enqueuing = GeneratedRef.of(opened.deliverTo(transaction.connection(), receiver));
         return (R) enqueuing.actorType().ref(transaction.guard(enqueuing.target()));
     }

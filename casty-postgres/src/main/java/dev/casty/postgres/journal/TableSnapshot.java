@@ -156,9 +156,21 @@ public final class TableSnapshot implements AutoCloseable {
                 hasEventTable() && connection.queryLong("SELECT count(*) FROM (SELECT FROM {event} LIMIT 1) e") > 0);
     }
 
+    /** Returns the number of outbox messages that have not been passed to their receivers. */
+    public long outboxMessages() {
+        return query(() -> hasTable("outbox")
+                ? connection.queryLong(
+                        "SELECT count(*) FROM " + connection.tables().name("outbox"))
+                : 0);
+    }
+
     private boolean hasEventTable() throws SQLException {
+        return hasTable("event");
+    }
+
+    private boolean hasTable(String name) throws SQLException {
         return connection.queryLong(
-                        "SELECT count(to_regclass(?))", connection.tables().name("event"))
+                        "SELECT count(to_regclass(?))", connection.tables().name(name))
                 > 0;
     }
 

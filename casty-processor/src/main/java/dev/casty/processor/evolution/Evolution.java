@@ -54,6 +54,10 @@ public record Evolution(
 
     /** Returns an actor's name and the types in its lines, which are often nested in its class. */
     Set<String> relatedTypes(String subject) {
+        return relatedTypes(recorded, subject);
+    }
+
+    static Set<String> relatedTypes(Schema recorded, String subject) {
         var types = recorded.of(subject).stream()
                 .flatMap(Fact::mentionedTypes)
                 .filter(each -> recorded.hasSubject(each.text()))

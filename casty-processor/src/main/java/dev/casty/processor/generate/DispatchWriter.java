@@ -58,7 +58,7 @@ final class DispatchWriter {
 
     // @Generated("dev.casty.processor")
     // final class CartDispatch extends ActorType<Cart, CartRef> {
-    static JavaFile write(ActorModel actor, KotlinDefaults defaults) {
+    static JavaFile write(ActorModel actor, KotlinDefaults defaults, int defaultsVersion) {
         var file = new SourceFile(actor.declaration(), actor.javaLangNames(), actor.warnings());
         var type = file.classBuilder(actor.dispatch().name())
                 .addJavadoc(
@@ -69,6 +69,9 @@ final class DispatchWriter {
                         actor.declaration().name(),
                         actor.ref().name()));
         MemberEmitter.emitAll(RULES, actor, type);
+        if (defaultsVersion > 1) {
+            addDefaults(actor, defaultsVersion, type);
+        }
         addCodecs(actor, defaults, type);
         return file.build(type);
     }
@@ -185,9 +188,29 @@ final class DispatchWriter {
     //     return true;
     // }
     private static void addDerivedState(ActorModel actor, TypeSpec.Builder dispatch) {
-        boolean rollsBackInPlace = !actor.refusals().isEmpty() || !actor.steps().isEmpty();
-        if (rollsBackInPlace && actor.mayHoldDerivedState()) {
+        if (declaresRefusals(actor)) {
+            addDerivedStateIfAny(actor, dispatch);
+        }
+    }
+
+    private static boolean declaresRefusals(ActorModel actor) {
+        return !actor.refusals().isEmpty() || !actor.steps().isEmpty();
+    }
+
+    private static void addDerivedStateIfAny(ActorModel actor, TypeSpec.Builder dispatch) {
+        if (actor.mayHoldDerivedState()) {
             dispatch.addMethod(getter("mayHoldDerivedState", TypeName.BOOLEAN, CodeBlock.of("true")));
+        }
+    }
+
+    // @Override
+    // public int defaults() {
+    //     return 2;
+    // }
+    private static void addDefaults(ActorModel actor, int version, TypeSpec.Builder dispatch) {
+        dispatch.addMethod(getter("defaults", TypeName.INT, CodeBlock.of("$L", version)));
+        if (!declaresRefusals(actor)) { // ctx.refuse rolls back too
+            addDerivedStateIfAny(actor, dispatch);
         }
     }
 

@@ -158,8 +158,11 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
 
     @Override
     void handle(Object element) {
-        if (hasCold() && !Revalidation.admits(this, element)) {
-            return;
+        if (hasCold()) {
+            if (!Revalidation.admits(this, element)) {
+                return;
+            }
+            CellLimits.warnIfBypassed(this, element);
         }
         if (instance == null) {
             Dormancy.handle(this, element);
@@ -585,6 +588,7 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
     public boolean rollsBackInPlace(Object recovered) {
         return plan().durable()
                 && (recovered instanceof SagaActor<?>
+                        || type().hasLosslessDefaults()
                         || !type().standsFor().codecs().refusals().isEmpty());
     }
 

@@ -97,6 +97,7 @@ final class CellTransaction implements HeldActor {
         if (counters != null) {
             HandlerInvoker.count(ask, cell.type(), counters, null);
         }
+        CellLimits.warnIfBypassed(cell, ask);
         cell.cold().element = request == null ? ask : request;
         cell.mark(request == null ? 0 : Marks.EFFECT);
         try {

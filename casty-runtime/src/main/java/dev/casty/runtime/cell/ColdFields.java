@@ -67,6 +67,10 @@ final class ColdFields {
     @Nullable
     StashedAsks stashedAsks;
 
+    /** The argument of {@code ctx.refuse}, until the handler returns and is rolled back. */
+    @Nullable
+    Throwable refusal;
+
     @Nullable
     Timers timers;
     /** Unless the cell {@link NamedCell#isReplaceable}, only asks from other nodes are tracked. */

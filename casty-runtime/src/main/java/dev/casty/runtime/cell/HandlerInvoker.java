@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 final class HandlerInvoker {
     private static final String STOPPED = "the actor has stopped";
 
-    /** The outcome of a delivery or a reminder whose handler has thrown a refusal, and has been rolled back. */
+    /** The outcome of a delivery or a reminder whose handler has refused it, and has been rolled back. */
     private record RefusedEffect(Throwable refusal) {}
 
     private HandlerInvoker() {}
@@ -118,7 +118,9 @@ final class HandlerInvoker {
         } catch (RuntimeException e) {
             return refuseOrRethrow(cell, message, e);
         }
-        if (outcome == Outcome.ACKNOWLEDGED) {
+        if (cell.isMarked(Marks.REFUSED)) {
+            return refuseAfterReturn(cell, message);
+        } else if (outcome == Outcome.ACKNOWLEDGED) {
             if (ask != null && !cell.isMarked(Marks.ANSWERED | Marks.STASHED)) {
                 Replier.answer(cell, ask, null);
             }
@@ -133,6 +135,21 @@ final class HandlerInvoker {
         if (!cell.type().isRefusal(thrown) || cell.isMarked(Marks.STASHED) || message instanceof CallResult) {
             throw thrown;
         }
+        return refuse(cell, message, thrown);
+    }
+
+    private static Object refuseAfterReturn(Cell cell, Object message) {
+        var cause = Objects.requireNonNull(cell.cold().refusal, "refusal");
+        cell.cold().refusal = null;
+        if (cell.isMarked(Marks.STASHED)) {
+            throw new IllegalStateException(
+                    cell.path() + " must not both stash and refuse " + Descriptions.name(message), cause);
+        }
+        return refuse(cell, message, cause);
+    }
+
+    private static Object refuse(Cell cell, Object message, Throwable thrown) {
+        cell.unmark(Marks.REFUSED);
         Lifecycle.rollBackInPlace(cell, thrown);
         var refusal = Replier.mark(cell, thrown);
         if (cell.isMarked(Marks.EFFECT) && !(cell.element() instanceof RequestMessage)) {
@@ -474,6 +491,9 @@ final class HandlerInvoker {
         static final int STOPS = 1 << 4;
         /** The instance is replaced when the handler returns, because a rollback may have left derived state stale. */
         static final int STALE = 1 << 5;
+
+        /** The handler has called {@code ctx.refuse}, and is rolled back when it returns. */
+        static final int REFUSED = 1 << 6;
 
         private Marks() {}
     }

@@ -77,6 +77,7 @@ final class Lifecycle {
             recover(cell, instance);
             // Only now, so that no hook can save or send the fields of an instance whose recovery failed.
             cell.instance(instance);
+            CellLimits.watch(cell);
             runAndCommit(cell, instance, () -> {
                 if (restart == null) {
                     cell.type().start(instance, cell.context());

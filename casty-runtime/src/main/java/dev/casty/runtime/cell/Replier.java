@@ -115,7 +115,13 @@ final class Replier {
     }
 
     static void refuse(Cell cell, Throwable cause) {
-        answerWithRefusal(cell, unansweredMessage(cell, "refuse"), mark(cell, cause));
+        var message = unansweredMessage(cell, "refuse");
+        if (cell.type().hasLosslessDefaults() && cell.plan().durable()) {
+            cell.cold().refusal = cause;
+            cell.mark(Marks.ANSWERED | Marks.REFUSED);
+        } else {
+            answerWithRefusal(cell, message, mark(cell, cause));
+        }
     }
 
     /** Returns a {@link DeclaredRefusal} if the actor declares the exception. Thread-safe. */

@@ -97,14 +97,25 @@ public record CopyCommand(List<JournalLocation> from, JournalLocation to, Set<St
         }
         converter.warnings().forEach(each -> out.println(text(each)));
         requests.warnings().forEach(each -> out.println(text(each)));
-        if (sources.stream()
-                .anyMatch(each -> each instanceof DatabaseStates tables
-                        && tables.reading().hasLoggedEvents())) {
+        for (var each : sources) {
+            if (each instanceof DatabaseStates tables) {
+                warnOfOtherTables(tables, out);
+            }
+        }
+        return ExitStatus.OK;
+    }
+
+    private static void warnOfOtherTables(DatabaseStates source, PrintStream out) {
+        if (source.reading().hasLoggedEvents()) {
             out.println(
                     "Warning: a copy has no event log, so histories and rebuilt projections lack all earlier events."
                             + " To move a database with its log, use pg_dump");
         }
-        return ExitStatus.OK;
+        long waiting = source.reading().outboxMessages();
+        if (waiting > 0) {
+            out.println("Warning: the copy lacks " + Text.count(waiting, "outbox message", "outbox messages")
+                    + ". Let the application drain its outbox and copy again, or use pg_dump");
+        }
     }
 
     private TargetJournalKind targetKind(List<StoredStates> sources) {

@@ -53,6 +53,11 @@ public record RetryPolicy(
         return Math.clamp(supervision.maxRestarts(), 1, MAX_DEFAULT_ATTEMPTS);
     }
 
+    /** Like {@link #defaultAttempts(Supervision)}, for a message whose failure would be reported to no caller. */
+    public static int defaultAttempts(Supervision supervision, ActorType<?, ?> receiver) {
+        return receiver.hasLosslessDefaults() ? UNLIMITED : defaultAttempts(supervision);
+    }
+
     /** Returns the policy of a delivery or a reply with these terms. */
     public static RetryPolicy of(DeliveryTerms terms) {
         var defaults = terms.defaultAttempts() == 0

@@ -127,10 +127,26 @@ final class OnceAdmission {
     /** Records the numbers that a source leaves behind when its mark moves to a request. */
     void advance(RequestMessage request, @Nullable Request mark) {
         var skipped = new SkippedNumbers(table, request.tag.name());
-        skipped.advance(mark == null ? -1 : mark.number(), request.tag.number());
+        long from = mark == null ? -1 : mark.number();
+        if (request.tag.number() > from + 1) {
+            skipped.firstFailureBetween(from, request.tag.number()).ifPresent(this::warnOfSkippedFailure);
+        }
+        skipped.advance(from, request.tag.number());
         if (mark != null && mark.reply().state() == StoredReply.State.REFUSED) {
             skipped.addFailure(mark.number(), mark.reply());
         }
+    }
+
+    private void warnOfSkippedFailure(long number) {
+        activation
+                .system
+                .events()
+                .warn(
+                        activation.type().actorClass(),
+                        activation.path + " will never handle the number " + number
+                                + " of an ordered source, because that failed and the sender has continued with a"
+                                + " later one. Retry a failed number before the next, or send it with once(id) if it"
+                                + " is still needed");
     }
 
     /** Records a number of a source whose handler has thrown. */

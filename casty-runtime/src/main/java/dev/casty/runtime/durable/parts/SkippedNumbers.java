@@ -9,6 +9,7 @@ import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
@@ -52,6 +53,14 @@ public final class SkippedNumbers {
 
     public boolean contains(long number) {
         return contains(gaps, number) || contains(failures, number);
+    }
+
+    /** Returns the lowest number between two others whose handler has failed. */
+    public OptionalLong firstFailureBetween(long above, long below) {
+        return read(failures).stream()
+                .mapToLong(Range::first)
+                .filter(each -> above < each && each < below)
+                .min();
     }
 
     /** Records that the mark moves to a number whose handler has returned. It moves from -1 if the source is new. */

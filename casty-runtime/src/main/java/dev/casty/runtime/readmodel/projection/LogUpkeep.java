@@ -211,6 +211,8 @@ final class LogUpkeep {
                 + (status.progress() < 1 ? " is being built" : " is more than five minutes behind");
         return runsHere.test(status.name()) || !status.error().isEmpty()
                 ? lag
-                : lag + ", and this process doesn't run it. Remove it only if its class was deleted for good";
+                : lag
+                        + ", and this process doesn't run it. Remove it only if its class was deleted for good. Until"
+                        + " then, the log keeps the events that it has not read";
     }
 }

@@ -243,7 +243,7 @@ public final class EffectContext {
     }
 
     int ownAttempts() {
-        return RetryPolicy.defaultAttempts(host.plan().supervision());
+        return RetryPolicy.defaultAttempts(host.plan().supervision(), type());
     }
 
     /** Records a failure of this actor's handler for a reply or a stashed message. */

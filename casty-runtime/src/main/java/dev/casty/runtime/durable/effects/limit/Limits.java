@@ -6,6 +6,7 @@ import dev.casty.LimitOverride;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
 import dev.casty.runtime.actor.event.EventBus;
 import dev.casty.runtime.actor.host.Platform;
+import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.durable.effects.limit.grant.LimiterType;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.LimitSettings;
@@ -14,6 +15,8 @@ import dev.casty.telemetry.Measure;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -35,6 +38,7 @@ public final class Limits {
     private final boolean isOnlyProcess;
     private final Supplier<ActorSystem> system;
     private final LimitOverrides overrides = new LimitOverrides();
+    private final Set<String> bypassed = ConcurrentHashMap.newKeySet();
     private final Map<String, PermitQueue> queues = new ConcurrentSkipListMap<>();
 
     public Limits(Platform platform, EventBus events, Supplier<ActorSystem> system, boolean isOnlyProcess) {
@@ -59,6 +63,17 @@ public final class Limits {
             } finally {
                 queue.handlerReturned(delivered);
             }
+        }
+    }
+
+    /** Warns, once for each limit, of a message that reaches its handler without a permit. */
+    public void bypassed(LimitSettings limit, String path, Object message) {
+        if (bypassed.add(limit.name())) {
+            events.warn(
+                    Limits.class,
+                    path + " handles " + Descriptions.name(message) + " without a permit of the limit " + limit.name()
+                            + ", because only deliveries, calls and saga steps wait for one. Use ctx.deliverTo or"
+                            + " ctx.call. This is logged once");
         }
     }
 

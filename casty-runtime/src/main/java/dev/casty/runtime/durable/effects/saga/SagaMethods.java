@@ -26,7 +26,7 @@ record SagaMethods(SagaActor<?> saga, SagaSession session, SagaRun.Refusals refu
     /**
      * The outcome of a method that has not failed.
      *
-     * @param isThrown whether the refusal was thrown, rather than passed to {@code ctx.refuse}
+     * @param isThrown whether the refusal was thrown, or passed to a {@code ctx.refuse} that rolls back in the same way
      * @param isAbort whether it only counts as a refusal because {@code @Retry(abortOn)} lists it
      */
     record Returned(int calls, @Nullable Throwable refusal, boolean isThrown, boolean isAbort) {
@@ -89,7 +89,8 @@ record SagaMethods(SagaActor<?> saga, SagaSession session, SagaRun.Refusals refu
         session.enter(scope);
         try {
             body.run();
-            return new Returned(session.leave(), refusal.get(), false, false);
+            return new Returned(
+                    session.leave(), refusal.get(), refusal.get() != null && type.hasLosslessDefaults(), false);
         } catch (Exception e) {
             boolean isRefusal = e instanceof StepRefusedException
                     || type.isRefusal(e)

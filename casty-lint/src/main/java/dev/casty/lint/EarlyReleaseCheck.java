@@ -1,0 +1,61 @@
+package dev.casty.lint;
+
+import com.sun.source.tree.BlockTree;
+import com.sun.source.tree.CaseTree;
+import com.sun.source.tree.IfTree;
+import com.sun.source.util.TreePath;
+import dev.casty.lint.ClassIndex.Reached;
+import java.util.List;
+
+/** Warns about a blocking ask that releases a durable handler's earlier messages before the handler's change is committed. */
+final class EarlyReleaseCheck implements Check {
+    private static final String CODE = "CASTY-0610";
+
+    @Override
+    public void check(ClassIndex index, TreePath actor, Warnings warnings) {
+        if (ActorClasses.isDurable(index.trees(), actor)) {
+            Handler.in(index, actor).forEach(each -> checkHandler(index, each.method(), warnings));
+        }
+    }
+
+    private static void checkHandler(ClassIndex index, TreePath handler, Warnings warnings) {
+        var asks = BlockingAsks.in(index, handler).stream()
+                .map(each -> each.tree().getLeaf())
+                .toList();
+        var code = index.reachable(handler, each -> !Callbacks.isDeferred(index, each));
+        for (int at = 0; at < code.size() && !asks.isEmpty(); at++) {
+            var ask = code.get(at);
+            if (asks.contains(ask.tree().getLeaf())
+                    && code.subList(0, at).stream()
+                            .anyMatch(each -> isSend(index, each.tree()) && precedes(each, ask))) {
+                warnings.print(
+                        CODE,
+                        ask.site(),
+                        "this blocking ask releases the messages that the handler has sent, before its change is"
+                                + " committed",
+                        List.of("send them after the ask or with ctx.deliverTo(...), or replace the ask with"
+                                + " ctx.call(...)"));
+                return;
+            }
+        }
+    }
+
+    private static boolean isSend(ClassIndex index, TreePath call) {
+        return Syntax.methodName(call).equals("send")
+                && Syntax.receiver(call)
+                        .filter(ref -> index.hasType(ref, Names.REF))
+                        .filter(ref -> !Names.isDeliverTo(index.trees().getElement(index.resolve(ref))))
+                        .isPresent();
+    }
+
+    /** Only a send whose block also contains the ask counts, because any other may be on a different path. */
+    private static boolean precedes(Reached send, Reached ask) {
+        var block = Syntax.ancestors(send.site())
+                .map(TreePath::getLeaf)
+                .filter(each -> each instanceof BlockTree || each instanceof CaseTree || each instanceof IfTree)
+                .findFirst();
+        return Syntax.ancestors(ask.site())
+                .anyMatch(each -> block.filter(found -> found == each.getLeaf() && !(found instanceof IfTree))
+                        .isPresent());
+    }
+}
