@@ -585,6 +585,11 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
     }
 
     @Override
+    public boolean isDurable() {
+        return plan().durable();
+    }
+
+    @Override
     public boolean rollsBackInPlace(Object recovered) {
         return plan().durable()
                 && (recovered instanceof SagaActor<?>

@@ -15,6 +15,7 @@ abstract class Purchase {
     record Order(boolean isDelegated) {}
 
     boolean isDelegated;
+    boolean hasPaid;
 
     Purchase(int number) {}
 
@@ -33,6 +34,7 @@ abstract class Purchase {
             Till.failAt(Till.Fault.IN_BLOCK);
             to.within(tx).ask(new Account.Credit(100));
         });
+        hasPaid = true;
         Till.failAt(Till.Fault.AFTER_COMMIT);
     }
 
@@ -42,7 +44,9 @@ abstract class Purchase {
     }
 
     void refund(PurchaseContext ctx, StepId id) {
-        Till.move(ctx.system(), id.forUndo().toString(), 2, 1, () -> {});
+        if (hasPaid || isDelegated) {
+            Till.move(ctx.system(), id.forUndo().toString(), 2, 1, () -> {});
+        }
     }
 
     @Step

@@ -112,6 +112,44 @@ class SagaStepsTest {
     }
 
     @Test
+    void aStepThatHasCaughtItsRefusalIsNotRefunded() {
+        Deployment.simulated(1, app -> {
+            order(app, true, 0, Fault.CATCHES_REFUSAL);
+            app.sleep().accept(Duration.ofMinutes(5));
+
+            assertThat(phase(app)).isEqualTo(Phase.UNDOING);
+            assertThat(app.balances(1, 2)).containsExactly(0L, SHOP);
+        });
+    }
+
+    @Test
+    void aRetryThatSkipsACommittedTransactionWaitsForAnOperator() {
+        Deployment.simulated(1, app -> {
+            order(app, true, 100, Fault.AFTER_COMMIT);
+            Till.fault = Fault.SKIPS_TRANSACTION;
+            app.sleep().accept(Duration.ofMinutes(5));
+
+            assertThat(purchase(app).ask(new GetStatus()).needsOperator()).isTrue();
+        });
+    }
+
+    @Test
+    void aRefusedRefundIsRetriedUntilItSucceeds() {
+        Deployment.simulated(1, app -> {
+            order(app, true, 100, Fault.AFTER_COMMIT);
+            app.account(2).ask(new Account.Debit(SHOP + 100));
+            removeFault();
+            app.sleep().accept(Duration.ofMinutes(1));
+            assertThat(phase(app)).isEqualTo(Phase.UNDOING);
+
+            app.account(2).ask(new Account.Credit(100));
+            app.sleep().accept(Duration.ofMinutes(1));
+
+            assertThat(app.balances(1, 2)).containsExactly(100L, 0L);
+        });
+    }
+
+    @Test
     void aStepThatFailsUntilItsIdHasExpiredDoesNotPayAgain() {
         Deployment.simulated(1, app -> {
             order(app, true, 500, Fault.AFTER_COMMIT);

@@ -11,6 +11,9 @@ final class Till {
         IN_BLOCK,
         AFTER_COMMIT,
         NO_ID,
+        CATCHES_REFUSAL,
+        SKIPS_TRANSACTION,
+
         SECOND_TRANSACTION
     }
 
@@ -29,9 +32,15 @@ final class Till {
             if (fault == Fault.NO_ID) {
                 system.transaction(AccountRef.of(system, 1)).run(tx -> {});
             }
-            move(system, id, 1, 2, () -> failAt(Fault.IN_BLOCK));
+            if (fault != Fault.SKIPS_TRANSACTION) {
+                move(system, id, 1, 2, () -> failAt(Fault.IN_BLOCK));
+            }
             if (fault == Fault.SECOND_TRANSACTION) {
-                move(system, id + "/again", 1, 2, () -> {});
+                move(system, id, 3, 4, () -> {});
+            }
+        } catch (InsufficientFunds e) {
+            if (fault != Fault.CATCHES_REFUSAL) {
+                throw e;
             }
         } catch (IllegalStateException e) {
             rejection = String.valueOf(e.getMessage());

@@ -15,6 +15,7 @@ import dev.casty.transaction.TransactionAbortedException;
 import dev.casty.transaction.TransactionBuilder;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -223,6 +224,38 @@ abstract class TransactionContract {
             }
 
             assertThat(app.balances(1, 2, 3)).containsOnly(200L);
+        });
+    }
+
+    @Test
+    void aRepetitionWithFewerAsksOrAnotherOutcomeIsAConflict() {
+        test(app -> {
+            Function<List<Integer>, Consumer<Transaction>> basket = prices ->
+                    tx -> prices.forEach(each -> transfer(app, 1, 2, each).apply(tx));
+            Consumer<Transaction> overLimit = basket.apply(List.of(10)).andThen(tx -> {
+                throw new InsufficientFunds(1);
+            });
+            assertThatThrownBy(() -> over(app, 1, 2).once("refused").run(basket.apply(List.of(60, 70))))
+                    .isInstanceOf(InsufficientFunds.class);
+            assertThatThrownBy(() -> over(app, 1, 2).once("limit").run(overLimit))
+                    .isInstanceOf(InsufficientFunds.class);
+            over(app, 1, 2).once("one").run(basket.apply(List.of(10)));
+            over(app, 1, 2).once("two").run(basket.apply(List.of(10, 20)));
+
+            Map.of(
+                            "refused",
+                            basket.apply(List.of(60)),
+                            "limit",
+                            basket.apply(List.of(10)),
+                            "one",
+                            overLimit,
+                            "two",
+                            basket.apply(List.of(10)))
+                    .forEach((id, block) -> assertThatThrownBy(
+                                    () -> over(app, 1, 2).once(id).run(block))
+                            .as(id)
+                            .isInstanceOf(RequestConflictException.class));
+            assertThat(app.balances(1, 2)).containsExactly(60L, 140L);
         });
     }
 

@@ -31,6 +31,11 @@ public interface ActorEndpoint extends ActorInfo {
         return false;
     }
 
+    /** Whether this actor is known to be durable. */
+    default boolean isDurable() {
+        return false;
+    }
+
     /** Returns the path, qualified by the node if the path alone does not identify the actor. */
     default String location() {
         return path();

@@ -21,8 +21,14 @@ public interface TransactionObserver {
      */
     long beforeTransaction(String id);
 
+    /** Returns the journal generation in which the caller's state was read; negative if the journal has none. */
+    long generation();
+
     /** Whether an exception of the block is the caller's final answer, so that repetitions must end with it too. */
     boolean isRefusal(RuntimeException thrown);
+
+    /** Whether a refusal is stored under the id. A caller that retries until it succeeds would otherwise get it forever. */
+    boolean keepsRefusals();
 
     void afterTransaction(Outcome outcome, @Nullable RuntimeException thrown);
 }

@@ -8,7 +8,7 @@ import dev.casty.spi.OnceKey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Marks the thread that runs the block of a transaction. A message to a keyed actor from there has almost certainly lost its
+ * Marks the thread that runs the block of a transaction. A message to a keyed or durable actor from there has almost certainly lost its
  * {@code within(tx)}, and would either wait for the transaction's own hold or survive its abort.
  */
 public final class TransactionBlock {
@@ -36,8 +36,17 @@ public final class TransactionBlock {
         return block != null && block.task == Runner.currentTask();
     }
 
+    /** Throws if a handler makes a delivery or a call in its transaction's block, which an abort wouldn't discard. */
+    public static void checkDelivery(String sender) {
+        if (isRunning()) {
+            throw new IllegalStateException(
+                    sender + " must not deliver or call in the block of a transaction, because that would not be part"
+                            + " of it: do so after the transaction, or in a participant's handler");
+        }
+    }
+
     static void checkSend(ActorEndpoint receiver, Object message) {
-        if (isInUse && isRunning() && receiver.isKeyed()) {
+        if (isInUse && isRunning() && (receiver.isKeyed() || receiver.isDurable())) {
             var name = Descriptions.name(message instanceof OnceKey.Request once ? once.message() : message);
             throw new IllegalStateException(
                     name + " was not sent to " + receiver.path() + ", because it would not be part of the running"

@@ -10,6 +10,7 @@ import dev.casty.runtime.actor.delivery.DeliveryTerms;
 import dev.casty.runtime.actor.delivery.StoredReplyTo;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.TransactionObserver;
+import dev.casty.runtime.actor.send.TransactionBlock;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.durable.effects.context.EffectContext;
 import dev.casty.runtime.durable.effects.context.EffectHost;
@@ -24,8 +25,10 @@ import dev.casty.runtime.durable.effects.repair.ActorRepair;
 import dev.casty.runtime.durable.effects.repair.EffectListing;
 import dev.casty.runtime.durable.effects.saga.SagaSession;
 import dev.casty.runtime.durable.effects.wakeup.WakeUpPoller;
+import dev.casty.runtime.durable.parts.RequestTable;
 import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.durable.parts.StoredMessage;
+import dev.casty.runtime.durable.parts.StoredReply;
 import dev.casty.spi.GeneratedRef;
 import java.time.Duration;
 import java.time.Instant;
@@ -173,6 +176,7 @@ public final class ActorEffects {
     }
 
     private void deliver(GeneratedRef to, Object message, DeliveryTerms.Kind kind, long timeoutMillis) {
+        TransactionBlock.checkDelivery(activation.path);
         if (saga == null) {
             sender().deliver(to, message, kind, timeoutMillis);
         } else {
@@ -296,9 +300,18 @@ public final class ActorEffects {
         return requests().isKnown(attempt);
     }
 
-    /** Commits the answers to the requests of a transaction whose changes have been rolled back. */
-    public void commitAnswers(List<RequestMessage> answered) {
+    /** Commits the answers to the requests of a transaction whose changes have been rolled back, and an id that marks them. */
+    public void commitAnswers(List<RequestMessage> answered, String markerId) {
         answered.forEach(each -> requests().store(each.stored()));
+        var last = answered.getLast().stored();
+        requests()
+                .store(new RequestTable.Request(
+                        RequestTable.ID + markerId,
+                        last.number(),
+                        0,
+                        last.expiresMillis(),
+                        last.message(),
+                        StoredReply.none("")));
         requests().expiry.schedule();
         activation.commitRefusal(null);
     }

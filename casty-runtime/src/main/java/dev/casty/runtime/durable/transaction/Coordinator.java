@@ -11,6 +11,7 @@ import dev.casty.runtime.actor.send.TransactionBlock;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.durable.transaction.HoldRequest.Attempt;
 import dev.casty.runtime.durable.transaction.StepResult.Confirmed;
+import dev.casty.runtime.durable.transaction.StepResult.EarlierRun;
 import dev.casty.runtime.durable.transaction.StepResult.Failed;
 import dev.casty.runtime.durable.transaction.StepResult.Kind;
 import dev.casty.runtime.storage.commit.Commit;
@@ -97,7 +98,7 @@ final class Coordinator implements TransactionTarget {
                 confirmAbort(doom);
                 throw doom;
             }
-            commit(confirm(new Step.Prepare()));
+            commit(confirm(new Step.Prepare(), EarlierRun.COMMITTED));
             ending = Ending.COMMITTED;
             return result;
         } finally {
@@ -194,7 +195,11 @@ final class Coordinator implements TransactionTarget {
                 failed.kind() == Kind.REFUSED && failed.cause() instanceof DeclaredRefusal declared
                         ? declared.exception()
                         : new TransactionAbortedException(
-                                "the transaction was aborted, and nothing has changed: " + failed.text(),
+                                (attempt.hasId()
+                                                ? "this run of the transaction was aborted and has changed nothing, so"
+                                                        + " repeat it with the same id: "
+                                                : "the transaction was aborted, and nothing has changed: ")
+                                        + failed.text(),
                                 failed.cause() == null ? null : DeclaredRefusal.unwrap(failed.cause()),
                                 failed.kind() == Kind.TEMPORARY);
         };
@@ -213,10 +218,10 @@ final class Coordinator implements TransactionTarget {
         boolean isRefusal = isRefused
                 || participants.stream().anyMatch(each -> each.declares(thrown))
                 || observer != null && observer.isRefusal(thrown);
-        if (isRefusal && attempt.hasId()) {
+        if (isRefusal && attempt.hasId() && (observer == null || observer.keepsRefusals())) {
             storeRefusal();
         } else {
-            confirm(new Step.Confirm());
+            confirm(new Step.Confirm(), EarlierRun.REFUSED);
         }
         ending = isRefusal ? Ending.REFUSED : Ending.ABORTED;
     }
@@ -224,14 +229,17 @@ final class Coordinator implements TransactionTarget {
     /** The refusal is only reported once every repetition is certain to end with it. */
     private void storeRefusal() {
         try {
-            commit(confirm(new Step.PrepareAnswers()));
+            commit(confirm(new Step.PrepareAnswers(), EarlierRun.REFUSED));
         } catch (TransactionInDoubtException e) {
             throw exceptionOf(new Failed(Kind.TEMPORARY, "its refusal may not have been stored", e.getCause()));
         }
     }
 
-    /** Returns the participants' entries. An id may be stored at any of them, even one that this run of the block has not asked. */
-    private List<CommitEntry> confirm(Step step) {
+    /** Returns the participants' entries. An id may be stored at any of them, even one that this run of the block has not asked.
+     *
+     * @param expected how an earlier run must have ended, if this one is its repetition
+     */
+    private List<CommitEntry> confirm(Step step, EarlierRun expected) {
         if (attempt.hasId()) {
             holdAll(participants);
         }
@@ -241,15 +249,36 @@ final class Coordinator implements TransactionTarget {
         sent.forEach((participant, pending) -> reports.add((Confirmed) require(participant.await(pending))));
         if (reports.stream().mapToLong(Confirmed::generation).distinct().count() > 1) {
             throw exceptionOf(new Failed(Kind.TEMPORARY, "the database has been restarted or restored", null));
-        } else if (reports.stream().anyMatch(Confirmed::isIdKnown)
-                && reports.stream().anyMatch(Confirmed::hasRun)) {
+        } else if (reports.stream().anyMatch(each -> isCallerOutdated(each.generation()))) {
             throw exceptionOf(new Failed(
-                    Kind.CONFLICT,
-                    "the id of the transaction has been used, but not for all of its asks, so nothing has changed. The"
-                            + " id belongs to another request, or has expired at some participants",
+                    Kind.PERMANENT,
+                    "the database has been restarted or restored, and may have lost the saga that runs it",
                     null));
         }
+        checkRepetition(reports, expected);
         return reports.stream().flatMap(each -> each.entries().stream()).toList();
+    }
+
+    private boolean isCallerOutdated(long generation) {
+        return observer != null && observer.generation() >= 0 && observer.generation() != generation;
+    }
+
+    /** Stored answers only show the outcome of a block that makes the same asks, and ends in the same way. */
+    private void checkRepetition(List<Confirmed> reports, EarlierRun expected) {
+        var earlier = reports.stream()
+                .map(Confirmed::earlier)
+                .filter(each -> each != EarlierRun.NONE)
+                .toList();
+        if (!earlier.isEmpty()
+                && (reports.stream().anyMatch(Confirmed::hasRun)
+                        || earlier.stream().anyMatch(each -> each != expected))) {
+            throw exceptionOf(new Failed(
+                    Kind.CONFLICT,
+                    "the id of the transaction belongs to an earlier request with other asks or another outcome, or"
+                            + " has expired at some participants. This run has changed nothing, but the earlier one may"
+                            + " have",
+                    null));
+        }
     }
 
     private void commit(List<CommitEntry> entries) {

@@ -9,6 +9,7 @@ import dev.casty.runtime.actor.failure.DeclaredRefusal;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.durable.effects.RequestMessage;
 import dev.casty.runtime.durable.transaction.HoldRequest.Attempt;
+import dev.casty.runtime.durable.transaction.StepResult.EarlierRun;
 import dev.casty.runtime.durable.transaction.StepResult.Failed;
 import dev.casty.runtime.durable.transaction.StepResult.Kind;
 import java.util.ArrayList;
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class HeldAsks {
     private static final String BEFORE_POSITION = ";ask=";
+
+    /** Follows the id in the marker that is stored with the answers of a refused transaction. */
+    private static final String REFUSED = ";refused";
 
     private final Holds holds;
     private final HeldActor actor;
@@ -97,7 +101,7 @@ final class HeldAsks {
 
     StepResult handle(Object content) throws HandlerFailure {
         var answer = new Answer();
-        var ask = newAsk(content, count++, answer);
+        var ask = newAsk(content, idAt(count++), answer);
         if (actor.persistence().isDeleting()) {
             return new Failed(Kind.PERMANENT, describe(ask, "has deleted its state earlier in the transaction"), null);
         }
@@ -113,8 +117,11 @@ final class HeldAsks {
         return resultOf(ask, answer);
     }
 
-    private RequestAttempt newAsk(Object content, int position, Answer answer) {
-        var id = position == 0 ? attempt.requestId() : attempt.requestId() + BEFORE_POSITION + position;
+    private String idAt(int position) {
+        return position == 0 ? attempt.requestId() : attempt.requestId() + BEFORE_POSITION + position;
+    }
+
+    private RequestAttempt newAsk(Object content, String id, Answer answer) {
         var tag = new RequestTag(RequestTag.Kind.ID, id, attempt.retryMillis());
         return new RequestAttempt(content, actor.endpoint(), tag, holds.system.eventBus(), answer);
     }
@@ -196,18 +203,24 @@ final class HeldAsks {
         return actor.endpoint().path() + " did not handle " + Descriptions.name(ask.message()) + ": it " + reason;
     }
 
-    /** Returns whether the transaction's id was stored before this attempt. May block. */
-    boolean isIdKnown() {
-        if (isIdKnown == null && attempt.hasId()) {
-            var probe = newAsk(this, 0, new Answer());
-            lookUp(probe);
-            isIdKnown = actor.effects().isKnown(probe);
+    /** Returns what was stored under the transaction's id before this attempt. May block. */
+    EarlierRun earlierRun() {
+        if (!attempt.hasId() || !(isIdKnown == null ? isStored(idAt(0)) : isIdKnown)) {
+            return EarlierRun.NONE;
+        } else if (count == 0 || isStored(idAt(count))) {
+            return EarlierRun.LONGER;
         }
-        return isIdKnown != null && isIdKnown;
+        return isStored(attempt.requestId() + REFUSED) ? EarlierRun.REFUSED : EarlierRun.COMMITTED;
+    }
+
+    private boolean isStored(String id) {
+        var probe = newAsk(this, id, new Answer());
+        lookUp(probe);
+        return actor.effects().isKnown(probe);
     }
 
     /** Stores the answers again after a rollback, so that a repetition takes the same way to the refusal. */
     void commitAnswers() {
-        actor.effects().commitAnswers(answered);
+        actor.effects().commitAnswers(answered, attempt.requestId() + REFUSED);
     }
 }

@@ -120,7 +120,7 @@ final class HeldState {
     // ---- preparing
 
     private Confirmed confirm() {
-        boolean isIdKnown = asks.isIdKnown();
+        var earlier = asks.earlierRun();
         if (persistence.isInDoubt() && !persistence.isAsStored()) {
             throw new JournalUnavailableException("another instance of the application has changed it", null);
         }
@@ -129,7 +129,7 @@ final class HeldState {
         if (lost != null) {
             throw lost;
         }
-        return new Confirmed(generation, asks.handlersRun() > 0, isIdKnown, List.of());
+        return new Confirmed(generation, asks.handlersRun() > 0, earlier, List.of());
     }
 
     private Confirmed prepare(Runnable stage) {
@@ -144,7 +144,7 @@ final class HeldState {
         return new Confirmed(
                 confirmed.generation(),
                 confirmed.hasRun(),
-                confirmed.isIdKnown(),
+                confirmed.earlier(),
                 staged.stream().flatMap(each -> each.entries().stream()).toList());
     }
 

@@ -63,12 +63,12 @@ final class Hold {
         return request.result();
     }
 
-    void run(Ask ask, Portable<Step> first) {
+    void run(Ask ask, Portable<Step> first, boolean hasRoom) {
         try {
             if (ask.isDone() || isOverdue(0)) {
                 return; // the coordinator has given up
             }
-            var obstacle = state.begin();
+            var obstacle = hasRoom ? state.begin() : lackOfRoom();
             var result = obstacle == null ? perform(first) : portable(new Step.Wait(), obstacle);
             if (ask.complete(new Grant(holds.node, result))) {
                 serve();
@@ -77,6 +77,14 @@ final class Hold {
             close();
             state.giveUp();
         }
+    }
+
+    private Failed lackOfRoom() {
+        return new Failed(
+                Kind.TEMPORARY,
+                path() + " can't be held, because the states that transactions hold on its node would exceed "
+                        + (Holds.MAX_HELD_BYTES >> 20) + " MiB, a quarter of the heap",
+                null);
     }
 
     private void serve() {

@@ -15,12 +15,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The holds on the actors of one system, and the way from a coordinator to a hold on any node. Thread-safe. */
 public final class Holds {
     static final String LOST = "its hold has ended, because of a timeout or because its node has lost it";
+
+    /** A held actor can't be evicted, and its commit needs room for copies of its changes. */
+    static final long MAX_HELD_BYTES = Runtime.getRuntime().maxMemory() / 4;
 
     final String node;
     final SenderSystem system;
@@ -29,6 +33,7 @@ public final class Holds {
     private final @Nullable SystemHost host;
     private final Function<String, Surroundings> surroundings;
     private final Map<Key, Hold> holds = new ConcurrentHashMap<>();
+    private final AtomicLong heldBytes = new AtomicLong();
 
     /** An actor can have two holds for a moment, if one belongs to a cell that has lost its state. */
     record Key(long attempt, String path) {}
@@ -50,11 +55,14 @@ public final class Holds {
     public void serve(HeldActor actor, Ask ask, HoldRequest request) {
         var key = new Key(request.attempt.number(), actor.endpoint().path());
         var hold = new Hold(this, actor, request.attempt, ask.nanosLeft());
+        long bytes = actor.persistence().heapBytes();
+        long others = heldBytes.getAndAdd(bytes);
         holds.put(key, hold);
         try {
-            hold.run(ask, request.step);
+            hold.run(ask, request.step, others == 0 || others + bytes <= MAX_HELD_BYTES);
         } finally {
             holds.remove(key, hold);
+            heldBytes.addAndGet(-bytes);
         }
     }
 

@@ -104,7 +104,7 @@ record StepFormat(ActorType<?, ?> type, Surroundings surroundings) {
                     out.packInt(CONFIRMED);
                     out.packLong(confirmed.generation());
                     out.packBoolean(confirmed.hasRun());
-                    out.packBoolean(confirmed.isIdKnown());
+                    writeConstant(out, confirmed.earlier());
                     new EntryFormat(type).write(out, confirmed.entries());
                 }
                 case StepResult.Failed failed -> {
@@ -127,7 +127,10 @@ record StepFormat(ActorType<?, ?> type, Surroundings surroundings) {
                         : StepResult.DONE;
             case CONFIRMED ->
                 new StepResult.Confirmed(
-                        in.unpackLong(), in.unpackBoolean(), in.unpackBoolean(), new EntryFormat(type).read(in));
+                        in.unpackLong(),
+                        in.unpackBoolean(),
+                        readConstant(in, StepResult.EarlierRun.values()),
+                        new EntryFormat(type).read(in));
             case FAILED ->
                 new StepResult.Failed(readConstant(in, StepResult.Kind.values()), in.unpackString(), readCause(in));
             default -> throw new CodecException("unknown result of a transaction's step");

@@ -16,14 +16,23 @@ sealed interface StepResult {
      *
      * @param generation the generation of the journal in which the state was read
      * @param hasRun whether a handler has run, as opposed to a stored reply being repeated
-     * @param isIdKnown whether the transaction's id was stored before this attempt
+     * @param earlier what was stored under the transaction's id before this attempt
      * @param entries the entries to commit, which are empty unless the participant is prepared and has changed
      */
-    record Confirmed(long generation, boolean hasRun, boolean isIdKnown, List<CommitEntry> entries)
+    record Confirmed(long generation, boolean hasRun, EarlierRun earlier, List<CommitEntry> entries)
             implements StepResult {}
 
     /** The transaction must abort. Only after a refusal does the hold continue. */
     record Failed(Kind kind, String text, @Nullable Throwable cause) implements StepResult {}
+
+    /** What a participant knows of an earlier run with the same id. The ordinals are sent between nodes. */
+    enum EarlierRun {
+        NONE,
+        COMMITTED,
+        REFUSED,
+        /** It made more asks to this participant than the current one. */
+        LONGER
+    }
 
     /** The ordinals are sent between nodes. */
     enum Kind {

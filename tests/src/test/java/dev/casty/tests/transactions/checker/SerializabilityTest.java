@@ -35,6 +35,11 @@ class SerializabilityTest {
     }
 
     @Test
+    void aSagaThatARestoreHasLostDoesNotCommitItsTransaction() {
+        Scenarios.inCluster(6001);
+    }
+
+    @Test
     void inACluster() {
         check(Depth.of(3, 15, 10_000), Scenarios::inCluster);
     }

@@ -196,6 +196,15 @@ final class SagaMachine {
         stage = Stage.CALLING;
     }
 
+    /** Follows {@link #attemptEnded} if the attempt has run a transaction, and its changes are kept. */
+    void committedAfterTransaction(Outcome outcome) {
+        if (outcome == Outcome.COMMITTED && work.calls() == 0) {
+            work = work.with(Effect.COMMITTED);
+        } else if (outcome != Outcome.COMMITTED && work.failure().isEmpty()) {
+            work = work.with(Effect.COMMITTED_WITHOUT_TRANSACTION);
+        }
+    }
+
     /** Undoing a transaction that was never committed would create money, and skipping the undo of one that was would lose it. */
     private boolean isTransactionInDoubt() {
         return !work.isUndo()
@@ -204,7 +213,7 @@ final class SagaMachine {
     }
 
     /** After a commit, the undo method may need the fields that the step sets from the transaction's result. */
-    private boolean mustRepeatTransaction() {
+    boolean mustRepeatTransaction() {
         return isTransactionInDoubt() || work.effect() == Effect.TRANSACTION_COMMITTED;
     }
 
@@ -233,7 +242,8 @@ final class SagaMachine {
      * @param moreCalls the number of calls that this method has made
      */
     void answered(CallOutcome outcome, String failure, int moreCalls) {
-        if (outcome == CallOutcome.DONE || outcome == CallOutcome.UNKNOWN) {
+        boolean mayHaveEffect = outcome == CallOutcome.DONE || outcome == CallOutcome.UNKNOWN;
+        if (mayHaveEffect && work.effect() != Effect.COMMITTED_WITHOUT_TRANSACTION) {
             work = work.with(Effect.COMMITTED);
         }
         boolean isRejected = outcome == CallOutcome.DONE && !failure.isEmpty();
@@ -365,14 +375,15 @@ final class SagaMachine {
         if (!canTakeBackCurrent()) {
             reason = ""; // a cancellation came too late
         }
-        completed.add(new Completed(step, Effect.COMMITTED, current().undo() != null));
+        var effect = work.effect() == Effect.COMMITTED_WITHOUT_TRANSACTION ? work.effect() : Effect.COMMITTED;
+        completed.add(new Completed(step, effect, current().undo() != null));
         return proceed();
     }
 
     private Next failed(String failure) {
         work = work.failed(failure);
         boolean hasEffect = work.effect() != Effect.NONE;
-        if (isTransactionInDoubt()) {
+        if (isTransactionInDoubt() || work.effect() == Effect.TRANSACTION_COMMITTED && work.calls() == 0) {
             return block();
         } else if (current().isOptional()) {
             return hasEffect && current().undo() != null

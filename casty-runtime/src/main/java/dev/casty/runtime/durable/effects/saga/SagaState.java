@@ -47,7 +47,9 @@ record SagaState(
         /** Like {@link #UNCERTAIN}, but that work is a transaction, whose outcome another attempt reveals. */
         TRANSACTION_IN_DOUBT,
         /** Its transaction is committed, and none of its calls has happened. */
-        TRANSACTION_COMMITTED;
+        TRANSACTION_COMMITTED,
+        /** An attempt is committed, but it has caught the refusal or the abort of its transaction. */
+        COMMITTED_WITHOUT_TRANSACTION;
 
         boolean isOfTransaction() {
             return this == TRANSACTION_IN_DOUBT || this == TRANSACTION_COMMITTED;

@@ -3,6 +3,7 @@ package dev.casty.runtime.durable.effects.saga;
 import dev.casty.Result;
 import dev.casty.runtime.actor.delivery.RequestTag;
 import dev.casty.runtime.actor.host.CallResult;
+import dev.casty.runtime.actor.host.TransactionObserver.Outcome;
 import dev.casty.runtime.durable.effects.saga.SagaMachine.CallOutcome;
 import dev.casty.runtime.durable.effects.saga.SagaMachine.Next;
 import dev.casty.runtime.durable.effects.saga.SagaMethods.Returned;
@@ -25,15 +26,13 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
         var transaction = newTransaction();
         Returned returned;
         try {
-            returned = methods.rolledBackIfThrown(
-                    withoutDeliveries(methods.attempt(scope(), step.action(), step.name(), trigger, transaction)));
+            var attempt = methods.attempt(scope(), step.action(), step.name(), trigger, transaction);
+            returned = methods.rolledBackIfThrown(settled(withoutDeliveries(attempt), transaction.outcome()));
         } catch (Exception | Error e) {
             driver.attemptFailed(transaction.outcome());
             throw e;
         }
-        if (transaction.outcome() != null) {
-            machine.transactionEnded(transaction.outcome());
-        } else if (returned.refusal() != null && machine.trustsRefusal()) {
+        if (transaction.outcome() == null && returned.refusal() != null && machine.trustsRefusal()) {
             weighRefusal(returned, step);
         }
         if (returned.isThrown()) {
@@ -41,7 +40,29 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
         }
         recordRefusal(returned.refusal());
         machine.attemptEnded(returned.calls(), returned.failure());
+        if (transaction.outcome() != null && !returned.isThrown()) {
+            machine.committedAfterTransaction(transaction.outcome());
+        }
         endIfDone();
+    }
+
+    /** Reports the attempt's transaction, and decides whether the attempt can be committed with that outcome. */
+    private Returned settled(Returned returned, @Nullable Outcome transaction) {
+        var machine = driver.machine();
+        if (transaction != null) {
+            machine.transactionEnded(transaction);
+        }
+        if (transaction == Outcome.COMMITTED && returned.calls() == 0 && !session.hasDelivered()) {
+            // A refusal keeps the fields, because the undo method may need what the transaction has returned.
+            return new Returned(0, returned.refusal(), false, returned.isAbort());
+        } else if (transaction != Outcome.COMMITTED && machine.mustRepeatTransaction()) {
+            var cause = new IllegalStateException(
+                    "it has ended without the outcome of its transaction, which an attempt may have committed");
+            return new Returned(0, Objects.requireNonNullElse(returned.refusal(), cause), true, false);
+        }
+        return transaction == Outcome.COMMITTED && returned.refusal() != null
+                ? new Returned(0, returned.refusal(), true, false)
+                : returned;
     }
 
     /** An exception in {@code abortOn}, such as a duplicate key, may be the very trace of an earlier attempt. */

@@ -63,7 +63,9 @@ final class StepTransaction implements TransactionObserver {
         if (requestId.isEmpty() || !step.reach().isExternal()) {
             throw rejection("the step " + step.name() + " may be repeated. Give it a StepId parameter, and use"
                     + " once(id.toString())");
-        } else if (!id.isEmpty() && !id.equals(requestId)) {
+        } else if (outcome == Outcome.COMMITTED
+                || outcome == Outcome.REFUSED
+                || !id.isEmpty() && !id.equals(requestId)) {
             throw rejection("the step " + step.name() + " has already run another one, and can only be undone as a"
                     + " whole. Use one step for each transaction");
         }
@@ -76,6 +78,10 @@ final class StepTransaction implements TransactionObserver {
         } else if (work.effect() == Effect.UNCERTAIN || work.effect() == Effect.TRANSACTION_IN_DOUBT) {
             throw rejection("it undoes the step " + step.name() + ", which may not have taken effect. Check that,"
                     + " reverse the step by hand if it has, and then skip it");
+        } else if (work.effect() == Effect.COMMITTED_WITHOUT_TRANSACTION) {
+            throw rejection("it undoes the step " + step.name()
+                    + ", which has caught the failure of its own transaction. Skip it, and let the undo method"
+                    + " check whether there is anything to reverse");
         }
     }
 
@@ -84,9 +90,19 @@ final class StepTransaction implements TransactionObserver {
     }
 
     @Override
+    public long generation() {
+        return activation.host.persistence().generation();
+    }
+
+    @Override
     public boolean isRefusal(RuntimeException thrown) {
         return !work.isUndo()
                 && (thrown instanceof StepRefusedException || activation.type().isRefusal(thrown));
+    }
+
+    @Override
+    public boolean keepsRefusals() {
+        return !work.isUndo();
     }
 
     @Override
