@@ -12,7 +12,7 @@
   <artifactId>casty-depth</artifactId>
 
   <name>Casty Depth</name>
-  <description>Test support shared by all modules: test depth, seeds, free ports, PgBouncer and a browser driver.</description>
+  <description>Test support shared by all modules: test depth, seeds, quiet output, free ports, PgBouncer and a browser driver.</description>
 
   <properties>
     <!-- Not published, but installed, because a build with only -pl casty-runtime resolves it from the local
@@ -24,6 +24,11 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
       <scope>provided</scope>
     </dependency>
     <dependency>

@@ -18,7 +18,6 @@
     <exec.skip>false</exec.skip>
     <exec.mainClass>casty.samples.auction.AuctionService</exec.mainClass>
     <maven.compiler.parameters>true</maven.compiler.parameters>
-    <casty.schema.update>false</casty.schema.update>
   </properties>
 
   <dependencyManagement>
@@ -102,20 +101,6 @@
   <build>
     <finalName>auction</finalName>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-compile</id>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <arg>-Acasty.schema.update=${casty.schema.update}</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <!-- Builds an executable jar for `java -jar`. -->
         <groupId>org.springframework.boot</groupId>

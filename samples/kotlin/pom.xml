@@ -55,6 +55,9 @@
                   <version>${casty.version}</version>
                 </annotationProcessorPath>
               </annotationProcessorPaths>
+              <annotationProcessorArgs>
+                <annotationProcessorArg>casty.defaults=2</annotationProcessorArg>
+              </annotationProcessorArgs>
               <!-- Keeps generated types, such as CartRef and CartContext, in the stubs. -->
               <correctErrorTypes>true</correctErrorTypes>
               <mapDiagnosticLocations>true</mapDiagnosticLocations>

@@ -19,6 +19,8 @@
     <!-- Not published. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- -Dcasty.schema.update=true records compatible changes in each sample's casty.schema. -->
+    <casty.schema.update>false</casty.schema.update>
     <sample.parent>${project.basedir}/../parent</sample.parent>
   </properties>
 
@@ -59,6 +61,9 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
+          <compilerArgs combine.children="append">
+            <arg>-Acasty.defaults=2</arg>
+          </compilerArgs>
           <annotationProcessorPaths combine.children="append">
             <path>
               <groupId>dev.casty</groupId>
@@ -67,6 +72,16 @@
             </path>
           </annotationProcessorPaths>
         </configuration>
+        <executions>
+          <execution>
+            <id>default-compile</id>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-Acasty.schema.update=${casty.schema.update}</arg>
+              </compilerArgs>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

@@ -61,6 +61,11 @@
       <artifactId>spring-boot-starter-webmvc-test</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.casty</groupId>
+      <artifactId>casty-depth</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -356,7 +356,9 @@ public interface ActorContext<R extends ActorRef> {
      * letter.
      *
      * <p>If the cause is one of the actor's declared {@code refusals}, the ask throws it unwrapped, and a message that
-     * was sent becomes a dead letter. Unlike throwing the refusal, this method keeps the handler's changes.
+     * was sent becomes a dead letter. *
+     * <p>A durable actor that was compiled with {@code -Acasty.defaults=2} is rolled back when the handler returns, as if it had thrown
+     * a refusal. Any other actor keeps the handler's changes.
      *
      * @throws IllegalStateException if the message has already been answered, or if no message is being handled
      */

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -136,6 +137,34 @@ class SchemaBuildTest {
         assertThat(compile(till("src/main/java"), UPDATE))
                 .anyMatch(each -> each.startsWith("WARNING") && each.contains(file + " doesn't exist"));
         assertThat(file).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, NOTE", "2, WARNING"})
+    void aDurableActorWithoutAFileIsReported(int defaults, String kind) throws IOException {
+        Files.delete(file);
+
+        assertThat(compile(till("src/main/java"), "-proc:only", "-Acasty.defaults=" + defaults))
+                .anyMatch(each -> each.startsWith(kind + ": [CASTY-0224]") && each.contains(file + " doesn't exist"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, NOTE", "2, WARNING"})
+    void theDeletionOfADurableActorIsReported(int defaults, String kind) throws IOException {
+        compile(till("src"), UPDATE);
+        assertThat(compile(till("src"), "-Acasty.defaults=" + defaults)).isEmpty();
+        Files.writeString(file, "test.Safe keeps gold: int\n", StandardOpenOption.APPEND);
+
+        assertThat(compile(till("src"), "-Acasty.defaults=" + defaults))
+                .singleElement()
+                .asString()
+                .startsWith(kind + ": [CASTY-0222] the durable actor test.Safe no longer exists");
+    }
+
+    @Test
+    void anUnknownVersionOfTheDefaultsIsAnError() {
+        assertThat(compile(till("src"), "-Acasty.defaults=3"))
+                .contains("ERROR: -Acasty.defaults must be a version from 1 to 2, but was 3");
     }
 
     @Test

@@ -25,11 +25,14 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.ConnectionHolder;
@@ -156,7 +159,8 @@ class TransactionalOutboxTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aMessageFromACallbackIsDeliveredOrRefusedWhateverThePoolsAutoCommit(boolean autoCommit) {
+    @ExtendWith(OutputCaptureExtension.class)
+    void aMessageFromACallbackIsDeliveredOrRefusedWhateverThePoolsAutoCommit(boolean autoCommit, CapturedOutput log) {
         try (var pool = new HikariDataSource()) {
             pool.setJdbcUrl(server.url());
             pool.setAutoCommit(autoCommit);
@@ -192,6 +196,7 @@ class TransactionalOutboxTest {
                         pooled.executeWithoutResult(status -> add(context, 5));
 
                         assertThat(refusal.get()).isInstanceOf(IllegalTransactionStateException.class);
+                        assertThat(log.getOut()).containsOnlyOnce("was sent after its transaction's commit");
                         await().atMost(Duration.ofMinutes(1))
                                 .untilAsserted(() ->
                                         assertThat(purse.ask(new Purse.Coins())).containsExactly(1, 2, 3, 4, 5));

@@ -7,9 +7,13 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.Emits;
 import dev.casty.annotation.EventLog;
+import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
 import dev.casty.annotation.Prefix;
+import dev.casty.postgres.PostgresOutbox;
 import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +37,21 @@ class LoggedEventsTest {
         }
     }
 
+    @Actor
+    @Durable
+    @Keyed("inbox")
+    @Prefix("Inbox")
+    static final class Inbox {
+        int notes;
+
+        Inbox(int number) {}
+
+        @On
+        void take(Diary.Note note) {
+            notes++;
+        }
+    }
+
     @TempDir
     Path directory;
 
@@ -45,6 +64,21 @@ class LoggedEventsTest {
     private String eventsIn(String journal) {
         var shown = run("show", journal, "/diary");
         return shown.substring(shown.indexOf("events:"));
+    }
+
+    @Test
+    void aCopyWarnsOfTheOutboxMessagesThatItLacks() throws SQLException {
+        var url = TestServer.url();
+        var journal = TestServer.journal(url);
+        try (var system = ActorSystem.builder().journal(journal).build();
+                var outbox = PostgresOutbox.open(journal, system);
+                var connection = DriverManager.getConnection(url)) {
+            connection.setAutoCommit(false);
+            outbox.deliverTo(connection, InboxRef.of(system, 1)).send(new Diary.Note("Monday"));
+            connection.commit();
+        }
+
+        assertThat(run("copy", url, directory.resolve("files").toString())).contains("the copy lacks 1 outbox message");
     }
 
     @Test

@@ -14,6 +14,7 @@ import dev.casty.depth.Seeds;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.Simulation;
 import dev.casty.tests.guarantees.program.Storage;
+import dev.casty.tests.outage.CapturedLog;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -177,6 +178,24 @@ class OnceTest {
         assertThatThrownBy(() -> wallet().once("orders", 0).ask(new Wallet.Flaky(1)))
                 .isInstanceOf(NoReplyException.class)
                 .hasRootCauseMessage("flaky");
+    }
+
+    @Test
+    void continuingPastAFailedNumberIsLogged() {
+        try (var log = new CapturedLog()) {
+            wallet().once("orders", 1).ask(new Wallet.Credit(1));
+            wallet().once("orders", 5).ask(new Wallet.Credit(1));
+            faults.failures = 1;
+            assertThatThrownBy(() -> wallet().once("orders", 6).ask(new Wallet.Flaky(1)))
+                    .hasRootCauseMessage("flaky");
+            wallet().once("orders", 7).ask(new Wallet.Credit(1));
+
+            assertThat(log.lines())
+                    .filteredOn(each -> each.contains("will never handle"))
+                    .singleElement()
+                    .asString()
+                    .contains("the number 6");
+        }
     }
 
     @Test

@@ -14,6 +14,7 @@ import dev.casty.inspect.Inspector;
 import dev.casty.inspect.Phase;
 import dev.casty.inspect.RunningHandler;
 import dev.casty.journal.MemoryJournal;
+import dev.casty.testkit.Simulation;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -146,18 +147,23 @@ class InspectorTest {
 
     @Test
     void aReportListsTimersAndChildren() {
-        var clerk = clerk("clerk");
-        clerk.ask(new Clerk.Remind(Duration.ofHours(1)));
-        clerk.ask(new Clerk.Hire("child"));
-        var report = report("/clerk");
-        assertThat(report.answered()).isTrue();
-        assertThat(report.handler()).isNull();
-        assertThat(report.summary().hasChildren()).isTrue();
-        assertThat(report.timers()).singleElement().satisfies(timer -> {
-            assertThat(timer.message()).isEqualTo("Clerk.Ping");
-            assertThat(timer.due()).isBetween(Duration.ofMinutes(59), Duration.ofHours(1));
-            assertThat(timer.interval()).isNull();
-        });
+        try (var sim = Simulation.seeded(1)) {
+            var clerk = sim.system().actor("clerk", ClerkRef.spec());
+            clerk.ask(new Clerk.Remind(Duration.ofHours(1)));
+            clerk.ask(new Clerk.Hire("child"));
+            var pending = sim.system().inspector().actor("/clerk");
+            sim.advance(Duration.ofSeconds(1));
+
+            var report = pending.resultNow().orElseThrow();
+            assertThat(report.answered()).isTrue();
+            assertThat(report.handler()).isNull();
+            assertThat(report.summary().hasChildren()).isTrue();
+            assertThat(report.timers()).singleElement().satisfies(timer -> {
+                assertThat(timer.message()).isEqualTo("Clerk.Ping");
+                assertThat(timer.due()).isBetween(Duration.ofMinutes(59), Duration.ofHours(1));
+                assertThat(timer.interval()).isNull();
+            });
+        }
     }
 
     @Test

@@ -22,7 +22,7 @@ import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests inspection of a durable actor's state and history. */
+/** Tests inspection of a durable actor's state and history. A running actor must answer within 500 ms, so that is done in virtual time. */
 class StateTest {
     private static void with(Journal journal, BiConsumer<ActorSystem, TillRef> test) {
         try (var system = ActorSystem.builder().journal(journal).build()) {
@@ -36,10 +36,13 @@ class StateTest {
 
     @Test
     void theFieldsOfADurableActorAreReadable() {
-        with(new MemoryJournal(), (system, till) -> {
-            till.ask(new Till.Sell("pen", new BigDecimal("2.50")));
-            var report = system.inspector().actor("/till").join().orElseThrow();
-            assertThat(report.state())
+        Simulation.run(1, new MemoryJournal(), sim -> {
+            sim.system().actor("till", TillRef.spec()).ask(new Till.Sell("pen", new BigDecimal("2.50")));
+
+            var report = sim.system().inspector().actor("/till");
+            sim.runUntilIdle();
+
+            assertThat(report.resultNow().orElseThrow().state())
                     .containsExactly(
                             new StateField(
                                     "sold",
@@ -50,7 +53,6 @@ class StateTest {
         });
     }
 
-    /** In virtual time, because the inspector waits only briefly for an actor, and a slow machine can exceed that. */
     @Test
     void aLargeCollectionIsTruncated() {
         Simulation.run(1, new MemoryJournal(), sim -> {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.ActorRef;
 import dev.casty.ActorSystem;
 import dev.casty.AskException;
+import dev.casty.saga.GetStatus;
+import dev.casty.saga.SagaStatus.Phase;
 import dev.casty.tests.transactions.checker.Ledger.Before;
 import dev.casty.tests.transactions.checker.Operation.Status;
 import dev.casty.transaction.Transaction;
@@ -13,6 +15,7 @@ import dev.casty.transaction.TransactionBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -42,6 +45,9 @@ final class Workload {
 
     /** The operations that the next one must follow, as their delivery or their undo. */
     private final List<Operation> withSuccessor = new ArrayList<>();
+
+    private final Set<Operation> trials = new HashSet<>();
+    private final Set<Integer> erased = new HashSet<>();
 
     private long clock;
     private long lostUntil;
@@ -77,8 +83,7 @@ final class Workload {
             case 10 -> ask(key, Set.of(key), (ledger, number) -> ledger.ask(new Ledger.Book(number, 0)));
             case 11 -> pass(keys);
             case 12 -> saga(keys);
-            case 13 ->
-                system -> ignoringFailures(() -> LedgerRef.of(system, key).ask(new Ledger.Erase()));
+            case 13 -> erase(key);
             default -> rename(key, random.nextInt(NAMES));
         };
     }
@@ -184,10 +189,16 @@ final class Workload {
         var order = new Payment.Order(keys.get(0), keys.get(1), random.nextBoolean());
         if (order.isTrial()) {
             newOperation(operation.writes);
+            trials.add(operation);
             withSuccessor.add(operation);
         }
         return system ->
                 ignoringFailures(() -> PaymentRef.of(system, operation.number).ask(order));
+    }
+
+    private Consumer<ActorSystem> erase(int key) {
+        erased.add(key);
+        return system -> ignoringFailures(() -> LedgerRef.of(system, key).ask(new Ledger.Erase()));
     }
 
     private Consumer<ActorSystem> rename(int key, int name) {
@@ -314,8 +325,18 @@ final class Workload {
         for (var each : withSuccessor) {
             assertThat(stored.contains(each.number + 1))
                     .as("the successor of %s", each)
-                    .isEqualTo(stored.contains(each.number));
+                    .isEqualTo(stored.contains(each.number) && !lacksErasedReply(system, each));
         }
         assertThat(states.total()).as("the money").isEqualTo(LEDGERS * Ledger.INITIAL_BALANCE);
+    }
+
+    /** A saga that has to repeat its transaction is stuck at that step if an erasure has removed one of the replies. */
+    private boolean lacksErasedReply(ActorSystem system, Operation operation) {
+        return trials.contains(operation)
+                && !Collections.disjoint(erased, operation.writes)
+                && PaymentRef.of(system, operation.number)
+                                .ask(new GetStatus(), PATIENCE)
+                                .phase()
+                        == Phase.RUNNING;
     }
 }

@@ -1,0 +1,175 @@
+package casty.samples.readme;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.casty.Result;
+import dev.casty.annotation.Actor;
+import dev.casty.annotation.Durable;
+import dev.casty.annotation.Keyed;
+import dev.casty.annotation.On;
+import dev.casty.annotation.OnResult;
+import dev.casty.annotation.Prefix;
+import dev.casty.annotation.Retry;
+import dev.casty.journal.MemoryJournal;
+import dev.casty.testkit.Simulation;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The samples are compiled with {@code -Acasty.defaults=2}. */
+class DefaultsTest {
+    /** A message that fails until a given time. */
+    record Add(Instant worksFrom) {}
+
+    record AddOrGiveUp(Instant worksFrom) {}
+
+    record AddAndRefuse() {}
+
+    record Read() {}
+
+    @Actor
+    @Durable
+    @Keyed("purse")
+    @Prefix("Purse")
+    static final class Purse {
+        int coins;
+
+        Purse(int number) {}
+
+        @On
+        int add(Add add, PurseContext ctx) {
+            if (ctx.clock().instant().isBefore(add.worksFrom())) {
+                throw new IllegalStateException("not yet");
+            }
+            return ++coins;
+        }
+
+        @On
+        @Retry(maxAttempts = 2)
+        void addOrGiveUp(AddOrGiveUp add, PurseContext ctx) {
+            add(new Add(add.worksFrom()), ctx);
+        }
+
+        @On
+        void addAndRefuse(AddAndRefuse add, PurseContext ctx) {
+            coins++;
+            ctx.refuse(new IllegalArgumentException("no"));
+            ctx.deliverTo(PurseRef.of(ctx, 2)).send(new Add(Instant.EPOCH));
+        }
+
+        @On
+        int read(Read read) {
+            return coins;
+        }
+    }
+
+    enum Way {
+        DELIVERY,
+        LIMITED_DELIVERY,
+        REFUSED_DELIVERY,
+        CALL
+    }
+
+    @Actor
+    @Durable
+    @Prefix("Payer")
+    static final class Payer {
+        record Pay(Way way) {}
+
+        boolean hasResult;
+
+        @On
+        void pay(Pay pay, PayerContext ctx) {
+            var purse = PurseRef.of(ctx, 1);
+            var later = ctx.clock().instant().plus(Duration.ofMinutes(30));
+            switch (pay.way()) {
+                case DELIVERY -> ctx.deliverTo(purse).send(new Add(later));
+                case LIMITED_DELIVERY -> ctx.deliverTo(purse).send(new AddOrGiveUp(later));
+                case REFUSED_DELIVERY -> ctx.deliverTo(purse).send(new AddAndRefuse());
+                case CALL -> ctx.call(purse, new Add(later));
+            }
+        }
+
+        @OnResult(Purse.class)
+        void added(Add call, Result<Integer> result) {
+            hasResult = true;
+        }
+
+        @On
+        boolean hasResult(Read read) {
+            return hasResult;
+        }
+    }
+
+    private final Simulation sim = Simulation.seeded(1, new MemoryJournal());
+
+    @AfterEach
+    void close() {
+        sim.close();
+    }
+
+    @Test
+    void aDeliveryIsRetriedUntilItSucceedsAlsoAcrossACrash() {
+        pay(Way.DELIVERY);
+        sim.crash();
+        sim.advance(Duration.ofHours(1));
+
+        assertThat(coins(1)).isEqualTo(1);
+        assertThat(deadLetters()).isZero();
+    }
+
+    @Test
+    void aDeclaredLimitStillApplies() {
+        pay(Way.LIMITED_DELIVERY);
+
+        assertThat(deadLetters()).isEqualTo(1);
+    }
+
+    @Test
+    void aCallStillFailsAfterAFewAttempts() {
+        assertThat(pay(Way.CALL).ask(new Read())).isTrue();
+    }
+
+    @Test
+    void refuseRollsBackWhatTheHandlerDoesBeforeAndAfterIt() {
+        var purse = PurseRef.of(sim.system(), 1);
+        assertThatThrownBy(() -> purse.ask(new AddAndRefuse())).hasRootCauseMessage("no");
+        assertThatThrownBy(() -> purse.once("a").ask(new AddAndRefuse())).hasRootCauseMessage("no");
+        assertThatThrownBy(() -> purse.once("a").ask(new AddAndRefuse())).hasRootCauseMessage("no");
+        assertThatThrownBy(() -> sim.system()
+                        .transaction(purse)
+                        .run(tx -> purse.within(tx).ask(new AddAndRefuse())))
+                .hasRootCauseMessage("no");
+        sim.advance(Duration.ofMinutes(1));
+
+        assertThat(coins(1)).isZero();
+        assertThat(coins(2)).isZero();
+    }
+
+    @Test
+    void aRefusedDeliveryIsKeptAsADeadLetter() {
+        pay(Way.REFUSED_DELIVERY);
+
+        assertThat(coins(1)).isZero();
+        assertThat(deadLetters()).isEqualTo(1);
+    }
+
+    private PayerRef pay(Way way) {
+        var payer = sim.system().actor("payer", PayerRef.spec());
+        payer.ask(new Payer.Pay(way));
+        sim.advance(Duration.ofMinutes(5));
+        return payer;
+    }
+
+    private int coins(int purse) {
+        return PurseRef.of(sim.system(), purse).ask(new Read());
+    }
+
+    private int deadLetters() {
+        var history = sim.system().inspector().history("/payer");
+        sim.advance(Duration.ofSeconds(1));
+        return history.resultNow().orElseThrow().pending().refused().size();
+    }
+}
