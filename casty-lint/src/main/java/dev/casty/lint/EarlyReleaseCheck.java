@@ -6,6 +6,7 @@ import com.sun.source.tree.IfTree;
 import com.sun.source.util.TreePath;
 import dev.casty.lint.ClassIndex.Reached;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Warns about a blocking ask that releases a durable handler's earlier messages before the handler's change is committed. */
 final class EarlyReleaseCheck implements Check {
@@ -44,8 +45,15 @@ final class EarlyReleaseCheck implements Check {
         return Syntax.methodName(call).equals("send")
                 && Syntax.receiver(call)
                         .filter(ref -> index.hasType(ref, Names.REF))
-                        .filter(ref -> !Names.isDeliverTo(index.trees().getElement(index.resolve(ref))))
+                        .filter(ref -> !mayDeliver(index, ref))
                         .isPresent();
+    }
+
+    private static boolean mayDeliver(ClassIndex index, TreePath ref) {
+        return Stream.concat(
+                        Stream.of(index.resolve(ref)),
+                        index.element(ref).stream().flatMap(each -> index.values(each).stream()))
+                .anyMatch(each -> Names.isDeliverTo(index.trees().getElement(each)));
     }
 
     /** Only a send whose block also contains the ask counts, because any other may be on a different path. */
