@@ -79,7 +79,7 @@ public abstract class ActorType<A, R extends ActorRef> {
         return 1;
     }
 
-    /** Returns whether the class is durable, rolls back every refusal, and retries its deliveries without a limit. */
+    /** Returns whether the class is durable, and has version 2 of the defaults or a later one. */
     public final boolean hasLosslessDefaults() {
         return durable() && defaults() >= 2;
     }

@@ -15,6 +15,7 @@ import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.Simulation;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -57,6 +58,10 @@ class DefaultsTest {
             coins++;
             ctx.refuse(new IllegalArgumentException("no"));
             ctx.deliverTo(PurseRef.of(ctx, 2)).send(new Add(Instant.EPOCH));
+            ctx.pipeToSelf(
+                    CompletableFuture.completedFuture(Instant.EPOCH),
+                    (self, time) -> self.send(new Add(time)),
+                    (self, failure) -> {});
         }
 
         @On

@@ -206,6 +206,9 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
             cell.cold().continuations++;
         }
         var continuation = new Continuation<R, T>(cell, done, failed);
+        if (cell.isHolding() && (cell.type().hasLosslessDefaults() || CellTransaction.isHeld(cell))) {
+            cell.hold(continuation.cancellation());
+        }
         if (!(stage instanceof FutureAsk.Reply reply && reply.continueWith(continuation))) {
             stage.whenComplete(continuation::onOutcome);
         }

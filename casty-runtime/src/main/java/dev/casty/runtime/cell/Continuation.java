@@ -3,6 +3,7 @@ package dev.casty.runtime.cell;
 import dev.casty.SystemEvent;
 import dev.casty.runtime.actor.ask.FutureAsk;
 import dev.casty.runtime.actor.behavior.BehaviorStack;
+import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.mailbox.Envelope;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.durable.ActorInstance;
@@ -36,6 +37,8 @@ final class Continuation<R, T extends @Nullable Object> extends Envelope impleme
     private @Nullable Object outcome;
 
     private boolean hasFailed;
+
+    private volatile boolean isCanceled;
 
     Continuation(Cell cell, BiConsumer<R, T> done, BiConsumer<R, Throwable> failed) {
         this.cell = cell;
@@ -99,6 +102,28 @@ final class Continuation<R, T extends @Nullable Object> extends Envelope impleme
     @Override
     public Object message() {
         return Objects.requireNonNullElse(outcome, "null");
+    }
+
+    /** Returns an effect that cancels the callbacks if their handler is rolled back. They might otherwise refund what it never paid. */
+    DeferredEffect cancellation() {
+        return new DeferredEffect() {
+            @Override
+            public void release() {}
+
+            @Override
+            public void refuse(String reason, Throwable cause) {
+                isCanceled = true;
+            }
+
+            @Override
+            public boolean mayReleaseOnAnyThread() {
+                return true;
+            }
+        };
+    }
+
+    boolean isCanceled() {
+        return isCanceled;
     }
 
     /** Whether the callbacks belong to an earlier incarnation of a keyed actor. */

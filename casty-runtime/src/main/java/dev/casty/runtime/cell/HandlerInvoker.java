@@ -340,6 +340,9 @@ final class HandlerInvoker {
             cell.deadLetter(
                     continuation.message(), "another instance has changed the actor since it called pipeToSelf");
             return;
+        } else if (continuation.isCanceled()) {
+            cell.deadLetter(continuation.message(), "the handler that called pipeToSelf was rolled back");
+            return;
         }
         var observed = continuation.observed();
         var running = observed == null ? null : observed.begun();

@@ -35,6 +35,8 @@ final class CrossThreadEffects {
     /** The last failure of a handler. */
     private @Nullable Failure<Throwable> handlerFailure;
 
+    private long transactionStep = -1;
+
     /** Created on first use, because most actors produce all their effects in their own turns. */
     private volatile @Nullable Queue<Submission> submitted;
 
@@ -86,7 +88,14 @@ final class CrossThreadEffects {
 
     /** Records that the running handler has failed. */
     void fail(Throwable cause) {
-        handlerFailure = new Failure<>(step, cause);
+        if (step != transactionStep) {
+            handlerFailure = new Failure<>(step, cause);
+        }
+    }
+
+    /** Records that the running step is a transaction. Its handlers can't defer a reply, so effects from other threads aren't theirs. */
+    void beginTransaction() {
+        transactionStep = step;
     }
 
     void setBlocked(boolean isBlocked) {

@@ -95,6 +95,9 @@ public final class DeferredEffects {
 
     public void setInTransaction(boolean isHeld) {
         isInTransaction = isHeld;
+        if (isHeld) {
+            crossThread.beginTransaction();
+        }
     }
 
     /** Throws if a transaction holds the actor. The action completes "a handler must not". */

@@ -459,6 +459,13 @@ public final class Persistence {
         effects.endFailed();
     }
 
+    /** Discards the effects of the running hook if it has seen the fields of a failed handler. */
+    public void discardIfRolledBack(Throwable cause) {
+        if (rolledBack) {
+            discard(cause);
+        }
+    }
+
     /**
      * Rolls back what the running handler has done so far, and keeps the instance. The handler may go on to make new
      * changes, which are committed as usual.

@@ -255,6 +255,9 @@ abstract class TransactionContract {
                                     () -> over(app, 1, 2).once(id).run(block))
                             .as(id)
                             .isInstanceOf(RequestConflictException.class));
+            assertThatThrownBy(() -> app.account(1).once("refused").ask(new Debit(60)))
+                    .as("a plain request must not get the reply of a handler that was rolled back")
+                    .isInstanceOf(RequestConflictException.class);
             assertThat(app.balances(1, 2)).containsExactly(60L, 140L);
         });
     }

@@ -25,6 +25,7 @@ import dev.casty.runtime.durable.effects.repair.ActorRepair;
 import dev.casty.runtime.durable.effects.repair.EffectListing;
 import dev.casty.runtime.durable.effects.saga.SagaSession;
 import dev.casty.runtime.durable.effects.wakeup.WakeUpPoller;
+import dev.casty.runtime.durable.parts.Fingerprint;
 import dev.casty.runtime.durable.parts.RequestTable;
 import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.durable.parts.StoredMessage;
@@ -37,6 +38,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -300,18 +302,21 @@ public final class ActorEffects {
         return requests().isKnown(attempt);
     }
 
-    /** Commits the answers to the requests of a transaction whose changes have been rolled back, and an id that marks them. */
-    public void commitAnswers(List<RequestMessage> answered, String markerId) {
-        answered.forEach(each -> requests().store(each.stored()));
-        var last = answered.getLast().stored();
+    /**
+     * Commits the answers of a transaction whose changes have been rolled back, under new ids. The transaction's own id gets an
+     * entry that conflicts with every message.
+     */
+    public void commitAnswers(String id, List<RequestMessage> answered, IntFunction<String> newIds) {
+        long expiry = answered.getLast().stored().expiresMillis();
         requests()
                 .store(new RequestTable.Request(
-                        RequestTable.ID + markerId,
-                        last.number(),
-                        0,
-                        last.expiresMillis(),
-                        last.message(),
-                        StoredReply.none("")));
+                        RequestTable.ID + id, 0, 0, expiry, Fingerprint.ofType(""), StoredReply.none("")));
+        for (int at = 0; at < answered.size(); at++) {
+            var each = answered.get(at).stored();
+            requests()
+                    .store(new RequestTable.Request(
+                            RequestTable.ID + newIds.apply(at), 0, 0, expiry, each.message(), each.reply()));
+        }
         requests().expiry.schedule();
         activation.commitRefusal(null);
     }

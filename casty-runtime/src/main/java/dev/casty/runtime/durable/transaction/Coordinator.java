@@ -24,9 +24,12 @@ import dev.casty.transaction.TransactionAbortedException;
 import dev.casty.transaction.TransactionInDoubtException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +43,9 @@ final class Coordinator implements TransactionTarget {
     private final @Nullable TransactionObserver observer;
     private final List<Enlistment> participants;
     private final Thread thread = Thread.currentThread();
+
+    /** In the order of their first asks, which becomes that of their events in the log. */
+    private final Set<Enlistment> asked = new LinkedHashSet<>();
 
     private volatile boolean isInBlock;
 
@@ -157,6 +163,7 @@ final class Coordinator implements TransactionTarget {
         RuntimeException failure = null;
         try {
             holdAll(participants.subList(0, participants.indexOf(participant)));
+            asked.add(participant);
             var result = participant.perform(new Step.Handle(observed == null ? message : observed));
             isRefused = result instanceof Failed failed && failed.kind() == Kind.REFUSED;
             reply = ((StepResult.Replied) require(result)).reply();
@@ -195,7 +202,7 @@ final class Coordinator implements TransactionTarget {
                 failed.kind() == Kind.REFUSED && failed.cause() instanceof DeclaredRefusal declared
                         ? declared.exception()
                         : new TransactionAbortedException(
-                                (attempt.hasId()
+                                (attempt.hasId() && failed.kind() != Kind.REFUSED
                                                 ? "this run of the transaction was aborted and has changed nothing, so"
                                                         + " repeat it with the same id: "
                                                 : "the transaction was aborted, and nothing has changed: ")
@@ -244,7 +251,10 @@ final class Coordinator implements TransactionTarget {
             holdAll(participants);
         }
         var sent = new LinkedHashMap<Enlistment, Enlistment.Sent>();
-        participants.stream().filter(Enlistment::isHeld).forEach(each -> sent.put(each, each.send(step)));
+        Stream.concat(asked.stream(), participants.stream())
+                .distinct()
+                .filter(Enlistment::isHeld)
+                .forEach(each -> sent.put(each, each.send(step)));
         var reports = new ArrayList<Confirmed>();
         sent.forEach((participant, pending) -> reports.add((Confirmed) require(participant.await(pending))));
         if (reports.stream().mapToLong(Confirmed::generation).distinct().count() > 1) {

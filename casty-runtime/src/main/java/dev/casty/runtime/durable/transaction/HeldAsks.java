@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 final class HeldAsks {
     private static final String BEFORE_POSITION = ";ask=";
 
-    /** Follows the id in the marker that is stored with the answers of a refused transaction. */
-    private static final String REFUSED = ";refused";
+    /** The answers of a refused transaction have ids of their own, so that no other request takes them for successes. */
+    private static final String BEFORE_REFUSED_POSITION = ";refused=";
 
     private final Holds holds;
     private final HeldActor actor;
@@ -36,8 +36,8 @@ final class HeldAsks {
     private int count;
     private int handlersRun;
 
-    /** Whether the transaction's id was stored before this attempt; null until that has been looked up. */
-    private @Nullable Boolean isIdKnown;
+    /** How an earlier run with the transaction's id has ended; null until that has been looked up. */
+    private @Nullable EarlierRun earlier;
 
     /** The asks of an idempotent transaction for which a handler has run. */
     private final List<RequestMessage> answered = new ArrayList<>(1);
@@ -118,7 +118,22 @@ final class HeldAsks {
     }
 
     private String idAt(int position) {
+        if (earlier() == EarlierRun.REFUSED) {
+            return refusedIdAt(position);
+        }
         return position == 0 ? attempt.requestId() : attempt.requestId() + BEFORE_POSITION + position;
+    }
+
+    private String refusedIdAt(int position) {
+        return attempt.requestId() + BEFORE_REFUSED_POSITION + position;
+    }
+
+    private EarlierRun earlier() {
+        if (earlier == null) {
+            boolean isKnown = attempt.hasId() && isStored(attempt.requestId());
+            earlier = !isKnown ? EarlierRun.NONE : isStored(refusedIdAt(0)) ? EarlierRun.REFUSED : EarlierRun.COMMITTED;
+        }
+        return earlier;
     }
 
     private RequestAttempt newAsk(Object content, String id, Answer answer) {
@@ -129,9 +144,7 @@ final class HeldAsks {
     /** Returns null if the ask has been answered without a handler. */
     private @Nullable RequestMessage admit(RequestAttempt ask) {
         lookUp(ask);
-        if (isIdKnown == null) {
-            isIdKnown = actor.effects().isKnown(ask);
-        }
+
         var request = (RequestMessage) actor.effects().receive(ask);
         if (request != null) {
             answered.add(request);
@@ -205,12 +218,7 @@ final class HeldAsks {
 
     /** Returns what was stored under the transaction's id before this attempt. May block. */
     EarlierRun earlierRun() {
-        if (!attempt.hasId() || !(isIdKnown == null ? isStored(idAt(0)) : isIdKnown)) {
-            return EarlierRun.NONE;
-        } else if (count == 0 || isStored(idAt(count))) {
-            return EarlierRun.LONGER;
-        }
-        return isStored(attempt.requestId() + REFUSED) ? EarlierRun.REFUSED : EarlierRun.COMMITTED;
+        return earlier() != EarlierRun.NONE && (count == 0 || isStored(idAt(count))) ? EarlierRun.LONGER : earlier();
     }
 
     private boolean isStored(String id) {
@@ -221,6 +229,6 @@ final class HeldAsks {
 
     /** Stores the answers again after a rollback, so that a repetition takes the same way to the refusal. */
     void commitAnswers() {
-        actor.effects().commitAnswers(answered, attempt.requestId() + REFUSED);
+        actor.effects().commitAnswers(attempt.requestId(), answered, this::refusedIdAt);
     }
 }
