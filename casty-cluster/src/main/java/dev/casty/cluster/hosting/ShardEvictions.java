@@ -3,6 +3,7 @@ package dev.casty.cluster.hosting;
 import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.runtime.actor.host.HostedActor;
+import dev.casty.runtime.time.ExponentialBackoff;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * <p>An actor that is always busy is interrupted after a timeout. Confined to the event loop.
  */
 final class ShardEvictions {
-    private static final long MIN_BACKOFF_NANOS = 10_000_000;
-    private static final long MAX_BACKOFF_NANOS = 160_000_000;
+    private static final long MIN_BACKOFF_MILLIS = 10;
+    private static final long MAX_BACKOFF_MILLIS = 160;
     /** How many shards may be past WORKING at once, unless time runs out. This limits how many asks are held. */
     private static final int MAX_INTERRUPTED = 64;
 
@@ -50,9 +51,9 @@ final class ShardEvictions {
         private final Shard shard;
         private final Runnable stop;
         private final Runnable evicted;
+        private final ExponentialBackoff backoff = ExponentialBackoff.ofMillis(MIN_BACKOFF_MILLIS, MAX_BACKOFF_MILLIS);
 
         private Stage stage = Stage.WORKING;
-        private long backoffNanos = MIN_BACKOFF_NANOS;
         /** The actors that have yet to answer the current poll, or null between polls. */
         private @Nullable AtomicInteger polling;
 
@@ -118,14 +119,13 @@ final class ShardEvictions {
             }
             if (isWorking || stage == Stage.WORKING && interrupted >= MAX_INTERRUPTED) {
                 polling = null;
-                loop.schedule(backoffNanos, () -> {
+                loop.schedule(backoff.nextNanos(), () -> {
                     if (polledStage == Stage.WORKING) {
                         paced(this::poll);
                     } else if (isCurrent() && stage == polledStage) {
                         poll();
                     }
                 });
-                backoffNanos = Math.min(2 * backoffNanos, MAX_BACKOFF_NANOS);
             } else if (stage == Stage.WORKING) {
                 finish();
             } else {
@@ -137,7 +137,7 @@ final class ShardEvictions {
             if (isCurrent() && stage == Stage.WORKING) {
                 stage = Stage.FINISHING;
                 interrupted++;
-                backoffNanos = MIN_BACKOFF_NANOS;
+                backoff.reset();
                 var all = actors.apply(shard);
                 all.forEach(HostedActor::beginRetirement);
                 loop.schedule(finishNanos, this::stop);

@@ -1,5 +1,6 @@
 package dev.casty.cluster.session;
 
+import dev.casty.runtime.time.ExponentialBackoff;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
 
@@ -14,9 +15,9 @@ import java.util.List;
  */
 public final class ReliableSession {
     /** The initial retransmission timeout, which doubles with each retry. */
-    private static final long MIN_RETRY_NANOS = 250_000_000;
+    private static final long MIN_RETRY_MILLIS = 250;
 
-    private static final long MAX_RETRY_NANOS = 4_000_000_000L;
+    private static final long MAX_RETRY_MILLIS = 4_000;
     /** How long an acknowledgement is delayed in the hope of piggybacking it. */
     private static final long ACKNOWLEDGE_NANOS = 20_000_000;
     /** The number of received bytes that triggers an immediate acknowledgement. */
@@ -29,7 +30,7 @@ public final class ReliableSession {
     private final Effects effects;
     private final RetransmitQueue outgoing = new RetransmitQueue();
     private final ReorderBuffer incoming;
-    private long retryNanos = MIN_RETRY_NANOS;
+    private final ExponentialBackoff timeout = ExponentialBackoff.ofMillis(MIN_RETRY_MILLIS, MAX_RETRY_MILLIS);
     private long retryAt = NEVER;
     private long acknowledgeAt = NEVER;
     private long unacknowledgedBytes;
@@ -100,7 +101,7 @@ public final class ReliableSession {
         for (var next = outgoing.next(); next != null; next = outgoing.next()) {
             transmit(next);
             if (retryAt == NEVER) {
-                retryAt = now + retryNanos;
+                retryAt = now + timeout.currentNanos();
             }
         }
     }
@@ -145,8 +146,8 @@ public final class ReliableSession {
         acknowledgedBy = Math.max(acknowledgedBy, frame.session());
         long freed = outgoing.acknowledge(frame.acknowledged());
         if (freed > 0) {
-            retryNanos = MIN_RETRY_NANOS;
-            retryAt = outgoing.hasUnacknowledged() ? now + retryNanos : NEVER;
+            timeout.reset();
+            retryAt = outgoing.hasUnacknowledged() ? now + timeout.currentNanos() : NEVER;
             effects.acknowledged(freed);
             sendWaiting(now);
         }
@@ -200,7 +201,7 @@ public final class ReliableSession {
 
     private void resend(long now) {
         outgoing.unacknowledged().forEach(this::transmit);
-        retryAt = outgoing.hasUnacknowledged() ? now + retryNanos : NEVER;
+        retryAt = outgoing.hasUnacknowledged() ? now + timeout.currentNanos() : NEVER;
     }
 
     /** Runs the work that is due. Call it at or after {@link #nextDeadline}. */
@@ -209,14 +210,14 @@ public final class ReliableSession {
             effects.sendFrame(header(0).toFrame());
         }
         if (retryAt <= now) {
-            retryNanos = Math.min(MAX_RETRY_NANOS, retryNanos * 2);
+            timeout.increase();
             resend(now);
         }
     }
 
     /** Returns whether a retransmission timeout has expired with no acknowledgement since. */
     public boolean isStalled() {
-        return retryNanos > MIN_RETRY_NANOS;
+        return timeout.hasIncreased();
     }
 
     /** Returns when {@link #tick} is next due, or {@link Long#MAX_VALUE} if nothing is pending. */

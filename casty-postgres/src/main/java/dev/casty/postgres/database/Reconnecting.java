@@ -1,5 +1,6 @@
 package dev.casty.postgres.database;
 
+import dev.casty.runtime.time.ExponentialBackoff;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.util.concurrent.CompletableFuture;
@@ -19,11 +20,14 @@ public final class Reconnecting<T extends ConnectionHolder> implements AutoClose
     private static final long MAX_PAUSE_MILLIS = 500;
 
     private final DatabaseConnection.Work<T> opener;
+    private final ExponentialBackoff backoff = ExponentialBackoff.ofMillis(FIRST_PAUSE_MILLIS, MAX_PAUSE_MILLIS);
 
     /** The connection or the running attempt; null if there is neither. */
     private @Nullable CompletableFuture<T> current;
 
-    private long pauseMillis;
+    /** False for the first attempt after a success, which starts without a pause. */
+    private boolean isRetry;
+
     private @Nullable SQLException lastFailure;
 
     /** Connects on first use. */
@@ -88,12 +92,12 @@ public final class Reconnecting<T extends ConnectionHolder> implements AutoClose
     }
 
     private CompletableFuture<T> connect() {
-        long pause = pauseMillis;
-        pauseMillis = Math.clamp(2 * pause, FIRST_PAUSE_MILLIS, MAX_PAUSE_MILLIS);
+        long pauseMillis = isRetry ? TimeUnit.NANOSECONDS.toMillis(backoff.nextNanos()) : 0;
+        isRetry = true;
         var result = new CompletableFuture<T>();
         Thread.ofPlatform().name("casty-postgres-connect").daemon().start(() -> {
             try {
-                RetryDelays.sleep(pause);
+                RetryDelays.sleep(pauseMillis);
                 result.complete(opener.run());
             } catch (SQLException | RuntimeException | Error e) {
                 result.completeExceptionally(e);
@@ -104,7 +108,8 @@ public final class Reconnecting<T extends ConnectionHolder> implements AutoClose
 
     /** Resets the backoff. Connecting alone doesn't, because an error may recur on every new connection. */
     public void succeeded() {
-        pauseMillis = 0;
+        isRetry = false;
+        backoff.reset();
     }
 
     /** Abandons the connection. The cause is what {@link #get} reports until it has a newer error or a connection. */

@@ -1,6 +1,7 @@
 package dev.casty.postgres.outbox;
 
 import dev.casty.postgres.outbox.OutboxTransfer.Outcome;
+import dev.casty.runtime.time.ExponentialBackoff;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -15,7 +16,7 @@ final class PollPacer {
     private static final long MAX_PAUSE_MILLIS = 500;
     private static final int PAUSE_PER_ROUND = 4;
 
-    private long backoffMillis = MIN_BACKOFF_MILLIS;
+    private final ExponentialBackoff backoff = ExponentialBackoff.ofMillis(MIN_BACKOFF_MILLIS, POLL_MILLIS);
     private long roundNanos;
 
     long pauseMillis(Outcome outcome, long stepNanos) {
@@ -25,11 +26,15 @@ final class PollPacer {
             case IDLE -> POLL_MILLIS;
             case BLOCKED ->
                 Math.clamp(
-                        PAUSE_PER_ROUND * TimeUnit.NANOSECONDS.toMillis(roundNanos), backoffMillis, MAX_PAUSE_MILLIS);
+                        PAUSE_PER_ROUND * TimeUnit.NANOSECONDS.toMillis(roundNanos),
+                        TimeUnit.NANOSECONDS.toMillis(backoff.nextNanos()),
+                        MAX_PAUSE_MILLIS);
         };
         if (outcome != Outcome.UNFINISHED) {
             roundNanos = 0;
-            backoffMillis = outcome == Outcome.BLOCKED ? Math.min(2 * backoffMillis, POLL_MILLIS) : MIN_BACKOFF_MILLIS;
+        }
+        if (outcome == Outcome.PROGRESSED || outcome == Outcome.IDLE) {
+            backoff.reset();
         }
         return pause;
     }

@@ -7,6 +7,7 @@ import dev.casty.cluster.replicated.quorum.ReplicationMessage.Install;
 import dev.casty.cluster.replicated.quorum.ReplicationMessage.StartRound;
 import dev.casty.cluster.replicated.quorum.ReplicationMessage.Write;
 import dev.casty.journal.Entry;
+import dev.casty.runtime.time.ExponentialBackoff;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -24,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * writes. It sends their states as the backup catches up, so a slow backup costs no memory and delays no write.
  */
 final class ReplicaStream {
-    private static final long FIRST_RETRY_NANOS = 300_000_000;
-    private static final long MAX_RETRY_NANOS = 5_000_000_000L;
+    private static final long FIRST_RETRY_MILLIS = 300;
+    private static final long MAX_RETRY_MILLIS = 5_000;
 
     private final QuorumPrimary primary;
     private final ReplicaStore store;
@@ -35,7 +36,7 @@ final class ReplicaStream {
     private int round;
     private long lastActivity;
     /** The response timeout. It doubles with each retry, so that a slow backup isn't slowed down further. */
-    private long retryNanos = FIRST_RETRY_NANOS;
+    private final ExponentialBackoff timeout = ExponentialBackoff.ofMillis(FIRST_RETRY_MILLIS, MAX_RETRY_MILLIS);
     /** The backup's heads, which are complete once {@link #headsComplete} is set. */
     private final Map<String, ReplicaHead> heads = new TreeMap<>();
 
@@ -112,8 +113,8 @@ final class ReplicaStream {
     void retry(long now) {
         if (differing != null) {
             pump();
-        } else if (now - lastActivity > retryNanos) {
-            retryNanos = Math.min(MAX_RETRY_NANOS, 2 * retryNanos);
+        } else if (now - lastActivity > timeout.currentNanos()) {
+            timeout.increase();
             startRound(now);
         }
     }
@@ -127,7 +128,7 @@ final class ReplicaStream {
         if (message.round() == round && !headsComplete) {
             message.heads().forEach(each -> heads.put(each.key(), each.head()));
             headsComplete = message.last();
-            retryNanos = FIRST_RETRY_NANOS;
+            timeout.reset();
         }
         return headsComplete;
     }

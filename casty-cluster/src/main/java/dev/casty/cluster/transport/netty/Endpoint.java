@@ -5,7 +5,9 @@ import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.transport.ConnectFailure;
 import dev.casty.cluster.transport.Lane;
+import dev.casty.runtime.time.ExponentialBackoff;
 import io.netty.buffer.ByteBuf;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +34,7 @@ final class Endpoint implements Runnable {
     private final Endpoints endpoints;
     private final NodeAddress address;
     private final SendQueues outgoing;
-    private final ReconnectBackoff backoff;
+    private final ExponentialBackoff backoff;
     /** Whether {@link #run} is scheduled. */
     private final AtomicBoolean scheduled = new AtomicBoolean();
 
@@ -50,7 +52,7 @@ final class Endpoint implements Runnable {
         this.endpoints = endpoints;
         this.address = address;
         outgoing = new SendQueues(transport.settings, transport.counters);
-        backoff = new ReconnectBackoff(transport.settings.minBackoff(), transport.settings.maxBackoff());
+        backoff = new ExponentialBackoff(transport.settings.minBackoff(), transport.settings.maxBackoff());
     }
 
     NodeAddress address() {
@@ -203,7 +205,7 @@ final class Endpoint implements Runnable {
 
     private void backOff() {
         cancelBackoff();
-        backoffTimer = transport.loop.schedule(backoff.nextNanos(), () -> {
+        backoffTimer = transport.loop.schedule(backoff.nextNanos(ThreadLocalRandom.current()), () -> {
             backoffTimer = null;
             wake();
         });

@@ -15,6 +15,7 @@ import dev.casty.runtime.actor.failure.DeclaredRefusal;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
+import dev.casty.runtime.time.ExponentialBackoff;
 import dev.casty.spi.OnceKey;
 import java.time.Duration;
 import java.util.Objects;
@@ -28,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * until one has a final outcome or the ask times out. Only one attempt is in flight at a time.
  */
 public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Caller {
-    private static final long MIN_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
-    private static final long MAX_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long MIN_BACKOFF_MILLIS = 10;
+    private static final long MAX_BACKOFF_MILLIS = 500;
 
     /** The longest remaining time that an ask carries to another node, which derives the request's age from it. */
     private static final long MAX_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(Integer.MAX_VALUE);
@@ -45,7 +46,7 @@ public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Call
 
     // Each attempt happens-before the next, so these need no lock.
     private @Nullable Ask ask;
-    private long backoffNanos = MIN_BACKOFF_NANOS;
+    private final ExponentialBackoff backoff = ExponentialBackoff.ofMillis(MIN_BACKOFF_MILLIS, MAX_BACKOFF_MILLIS);
     private boolean mayHaveBeenProcessed;
 
     public RetryingRequest(AskEnvironment system, ActorEndpoint receiver, OnceKey.Request request, Duration timeout) {
@@ -120,7 +121,7 @@ public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Call
     }
 
     private void failed(AskException failure) {
-        if (isTemporary(failure) && nanosLeft() > backoffNanos) {
+        if (isTemporary(failure) && nanosLeft() > backoff.currentNanos()) {
             mayHaveBeenProcessed |= failure.mayHaveBeenProcessed();
             retry();
         } else if (mayHaveBeenProcessed && !failure.mayHaveBeenProcessed()) {
@@ -145,11 +146,9 @@ public final class RetryingRequest implements ActorEndpoint, RequestAttempt.Call
     }
 
     private void retry() {
-        long wait = backoffNanos;
-        backoffNanos = Math.min(2 * wait, MAX_BACKOFF_NANOS);
         try {
             // Sending may block, which the scheduler's thread must not.
-            system.scheduler().schedule(wait, this::attemptOnExecutor);
+            system.scheduler().schedule(backoff.nextNanos(), this::attemptOnExecutor);
         } catch (RejectedExecutionException closed) {
             systemClosed();
         }

@@ -11,6 +11,7 @@ import dev.casty.runtime.readmodel.query.EventDecoding;
 import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.ProjectionChecks;
 import dev.casty.runtime.storage.readmodel.Suspension;
+import dev.casty.runtime.time.ExponentialBackoff;
 import dev.casty.runtime.time.IdleBackoff;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Projector;
@@ -31,8 +32,8 @@ import org.slf4j.LoggerFactory;
 
 /** The projections of one system, and the upkeep of its event log. Thread-safe. */
 public final class SystemProjections implements Projections {
-    private static final long FIRST_AWAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
-    private static final long MAX_AWAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long FIRST_AWAIT_MILLIS = 1;
+    private static final long MAX_AWAIT_MILLIS = 100;
 
     private static final Duration MAX_POLL_INTERVAL = Duration.ofSeconds(5);
 
@@ -171,9 +172,8 @@ public final class SystemProjections implements Projections {
                 platform.clock().nanoTime() + Math.min(TimeUnit.NANOSECONDS.convert(timeout), Long.MAX_VALUE / 2);
         var progress = progressOf(name);
         long end = progress.end();
-        for (long pause = FIRST_AWAIT_NANOS;
-                progress.suspension() != null || progress.position() < Math.min(end, progress.end());
-                pause = Math.min(2 * pause, MAX_AWAIT_NANOS)) {
+        var pause = ExponentialBackoff.ofMillis(FIRST_AWAIT_MILLIS, MAX_AWAIT_MILLIS);
+        while (progress.suspension() != null || progress.position() < Math.min(end, progress.end())) {
             long remaining = deadline - platform.clock().nanoTime();
             if (remaining <= 0 || Thread.currentThread().isInterrupted()) {
                 return false;
@@ -183,7 +183,7 @@ public final class SystemProjections implements Projections {
                 waiter.check(progress.position(), local.isWaitingToBegin());
                 local.wake();
             }
-            platform.dispatcher().park(Math.min(pause, remaining));
+            platform.dispatcher().park(Math.min(pause.nextNanos(), remaining));
             progress = progressOf(name);
         }
         return true;

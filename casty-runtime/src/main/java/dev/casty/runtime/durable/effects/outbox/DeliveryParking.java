@@ -5,6 +5,7 @@ import dev.casty.runtime.actor.delivery.ParkingOffer;
 import dev.casty.runtime.actor.delivery.QueueTicket;
 import dev.casty.runtime.durable.effects.context.ActivationTimer;
 import dev.casty.runtime.durable.effects.context.EffectContext;
+import dev.casty.runtime.time.ExponentialBackoff;
 import java.util.Collection;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -22,14 +23,14 @@ final class DeliveryParking {
     private static final long MIN_WAIT_MILLIS = 1_000;
 
     // Other bookkeeping may keep the actor in memory for a moment, so its passivation is retried.
-    private static final long FIRST_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-    private static final long MAX_CHECK_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long FIRST_CHECK_MILLIS = 20;
+    private static final long MAX_CHECK_MILLIS = 10_000;
 
     private final EffectContext activation;
     private final OutboxSender sender;
     private final Collection<Destination> destinations;
     private final ActivationTimer check;
-    private long checkNanos;
+    private final ExponentialBackoff checkDelay = ExponentialBackoff.ofMillis(FIRST_CHECK_MILLIS, MAX_CHECK_MILLIS);
     private boolean isComplete;
 
     /** The number of failing deliveries that the wake time covers. */
@@ -105,7 +106,7 @@ final class DeliveryParking {
         long now = activation.wallMillis();
         destination.parkedUntilMillis = Math.max(ticket.wakeMillis(), now + MIN_WAIT_MILLIS);
         activation.parts.outbox().park(head.entry, ticket);
-        checkNanos = FIRST_CHECK_NANOS;
+        checkDelay.reset();
         check.setWithin(0);
         return TimeUnit.MILLISECONDS.toNanos(destination.parkedUntilMillis - now);
     }
@@ -133,8 +134,7 @@ final class DeliveryParking {
             complete(WakeTime.NEVER);
             activation.host.passivateIfIdle();
         }
-        check.setWithin(checkNanos);
-        checkNanos = Math.min(2 * checkNanos, MAX_CHECK_NANOS);
+        check.setWithin(checkDelay.nextNanos());
     }
 
     private void complete(long retryMillis) {

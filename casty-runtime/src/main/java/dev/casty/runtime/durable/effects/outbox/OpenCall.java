@@ -12,6 +12,7 @@ import dev.casty.runtime.durable.effects.context.FailureTracker.Subject;
 import dev.casty.runtime.durable.parts.CallTable.Call;
 import dev.casty.runtime.durable.parts.SagaNotes;
 import dev.casty.runtime.durable.parts.StoredReply;
+import dev.casty.runtime.time.ExponentialBackoff;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.MessageCodecs;
 import java.util.Objects;
@@ -30,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class OpenCall {
     private static final long POLL_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final long MAX_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long MIN_BACKOFF_MILLIS = 200;
+    private static final long MAX_BACKOFF_MILLIS = 5_000;
 
     /** How long a reactivated caller waits for a receiver that may have replied in time, and may still be starting. */
     private static final long RECOVERY_GRACE_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -64,7 +66,7 @@ final class OpenCall {
     /** Identifies the inquiry in flight, or is null. */
     private @Nullable Object inquiry;
 
-    private long backoffNanos = POLL_PAUSE_NANOS;
+    private final ExponentialBackoff backoff = ExponentialBackoff.ofMillis(MIN_BACKOFF_MILLIS, MAX_BACKOFF_MILLIS);
 
     /** Whether the next inquiry asks the receiver to hold it until the reply is there. */
     private boolean polls;
@@ -320,17 +322,16 @@ final class OpenCall {
 
     /** A call with a deadline can't get stuck, so only the failures of any other call are reported. */
     private void inquiryFailed(String receiver, Throwable cause) {
-        backoffNanos = Math.min(2 * backoffNanos, MAX_BACKOFF_NANOS);
         if (!hasDeadline) {
             activation.failures.missed(
                     new Subject(id, receiver, stored().message().simpleName()), cause);
         }
-        retry.setWithin(backoffNanos);
+        retry.setWithin(backoff.nextNanos());
     }
 
     private void endInquiries() {
         inquiry = null;
-        backoffNanos = POLL_PAUSE_NANOS;
+        backoff.reset();
         if (sender.inquiring.remove(this) && !hasDeadline) {
             activation.failures.clear(id);
         }

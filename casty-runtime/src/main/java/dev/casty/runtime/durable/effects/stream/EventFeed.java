@@ -8,6 +8,7 @@ import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.EffectCounters.Count;
 import dev.casty.runtime.durable.parts.LogPosition;
+import dev.casty.runtime.time.ExponentialBackoff;
 import dev.casty.spi.ActorType;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * retried with backoff, which is all that a failover needs.
  */
 final class EventFeed {
-    private static final long MIN_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-    private static final long MAX_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long MIN_BACKOFF_MILLIS = 20;
+    private static final long MAX_BACKOFF_MILLIS = 1_000;
 
     /** An actor that stays stopped for this long is not just being restarted or moved. */
     private static final long MAX_STOPPED_NANOS = TimeUnit.SECONDS.toNanos(15);
@@ -60,7 +61,7 @@ final class EventFeed {
     private @Nullable FeedAsk wait;
 
     private @Nullable Cancellable retry;
-    private long backoffNanos;
+    private final ExponentialBackoff backoff = ExponentialBackoff.ofMillis(MIN_BACKOFF_MILLIS, MAX_BACKOFF_MILLIS);
     private long warnAtNanos;
 
     /** The total backoff since the actor was first reported as stopped. */
@@ -207,7 +208,7 @@ final class EventFeed {
             }
             latestRead = readsSent;
             caughtUp = mirror.isCaughtUp() ? page : null;
-            backoffNanos = 0;
+            backoff.reset();
             stoppedNanos = 0;
             wakeBlocked();
         } else if (cause != null) {
@@ -238,7 +239,7 @@ final class EventFeed {
             return;
         }
         warnIfStuck(cause);
-        backoffNanos = Math.clamp(2 * backoffNanos, MIN_BACKOFF_NANOS, MAX_BACKOFF_NANOS);
+        long backoffNanos = backoff.nextNanos();
         stoppedNanos = isStopped ? stoppedNanos + backoffNanos : 0;
         var failed = emitter;
         Runnable again = isStopped ? () -> context.emitters().locate(failed, type, this::resume) : () -> resume(failed);
@@ -247,7 +248,7 @@ final class EventFeed {
 
     private void warnIfStuck(AskException cause) {
         long now = context.nanoTime();
-        if (backoffNanos == 0) {
+        if (!backoff.hasIncreased()) {
             warnAtNanos = now + WARNING_NANOS;
         } else if (now - warnAtNanos >= 0) {
             warnAtNanos = now + WARNING_NANOS;
