@@ -2,9 +2,9 @@ package dev.casty.postgres.catalog;
 
 import dev.casty.postgres.database.ConnectionPool;
 import dev.casty.postgres.database.DatabaseConnection;
+import dev.casty.runtime.time.BackgroundLoop;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -19,13 +19,11 @@ final class RepairLoop implements AutoCloseable {
     /** A long attempt, such as an index build that hits a statement timeout, must not keep the server busy. */
     private static final int PAUSES_PER_ATTEMPT = 4;
 
-    private final String threadName;
     private final DatabaseConnection.Work<DatabaseConnection> connector;
     private final ConnectionPool.Use<Outcome> repair;
-    private final CountDownLatch closed = new CountDownLatch(1);
+    private final BackgroundLoop loop;
     private volatile @Nullable DatabaseConnection busy;
-    private boolean isRunning;
-    private boolean isRequested;
+    private long backoffMillis = FIRST_PAUSE_MILLIS;
 
     /** The result of an attempt, in ascending order of urgency. */
     enum Outcome {
@@ -48,48 +46,35 @@ final class RepairLoop implements AutoCloseable {
             String threadName,
             DatabaseConnection.Work<DatabaseConnection> connector,
             ConnectionPool.Use<Outcome> repair) {
-        this.threadName = threadName;
         this.connector = connector;
         this.repair = repair;
+        loop = new BackgroundLoop(threadName, this::step);
     }
 
     /** Ensures that an attempt begins after this call. */
-    synchronized void request() {
-        isRequested = true;
-        if (!isRunning && closed.getCount() > 0) {
-            isRunning = true;
-            Thread.ofPlatform().name(threadName).daemon().start(this::run);
-        }
+    void request() {
+        loop.wake();
     }
 
-    private synchronized boolean continuesAfter(Outcome outcome) {
-        isRunning = isRequested || outcome != Outcome.DONE;
-        isRequested = false;
-        return isRunning;
-    }
-
-    private void run() {
-        var outcome = Outcome.DONE;
-        long backoffMillis = FIRST_PAUSE_MILLIS;
-        while (continuesAfter(outcome)) {
-            long startNanos = System.nanoTime();
-            outcome = attempt();
-            long tookMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
-            long pauseMillis = Math.min(backoffMillis, outcome.maxPause.toMillis());
-            backoffMillis = Math.max(FIRST_PAUSE_MILLIS, 2 * pauseMillis);
-            if (awaitClose(
-                    outcome == Outcome.NEEDS_OPERATOR
-                            ? Math.max(pauseMillis, PAUSES_PER_ATTEMPT * tookMillis)
-                            : pauseMillis)) {
-                return;
-            }
+    /** Pauses within the step, because a new request must not shorten the backoff. */
+    private long step() {
+        long startNanos = System.nanoTime();
+        var outcome = attempt();
+        long tookMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+        long pauseMillis = Math.min(backoffMillis, outcome.maxPause.toMillis());
+        backoffMillis = Math.max(FIRST_PAUSE_MILLIS, 2 * pauseMillis);
+        if (outcome == Outcome.NEEDS_OPERATOR) {
+            pauseMillis = Math.max(pauseMillis, PAUSES_PER_ATTEMPT * tookMillis);
         }
+        // The jitter separates nodes whose attempts have collided.
+        loop.sleep(Duration.ofMillis(pauseMillis + ThreadLocalRandom.current().nextLong(pauseMillis / 4 + 1)));
+        return outcome == Outcome.DONE ? BackgroundLoop.UNTIL_WOKEN : 0;
     }
 
     private Outcome attempt() {
         try (var connection = connector.run()) {
             busy = connection;
-            return closed.getCount() == 0 ? Outcome.DONE : repair.run(connection);
+            return loop.isStopped() ? Outcome.DONE : repair.run(connection);
         } catch (SQLException | RuntimeException e) {
             // The writer reports an outage.
             LOG.debug("The catalog could not be checked", e);
@@ -99,19 +84,9 @@ final class RepairLoop implements AutoCloseable {
         }
     }
 
-    /** The jitter separates nodes whose attempts have collided. */
-    private boolean awaitClose(long millis) {
-        try {
-            return closed.await(millis + ThreadLocalRandom.current().nextLong(millis / 4 + 1), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return true;
-        }
-    }
-
     @Override
     public void close() {
-        closed.countDown();
+        loop.stop();
         var connection = busy;
         if (connection != null) {
             connection.abandon();

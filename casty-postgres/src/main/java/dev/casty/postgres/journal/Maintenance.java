@@ -7,10 +7,10 @@ import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.journal.query.Query;
 import dev.casty.postgres.journal.query.ReaderPool;
-import dev.casty.postgres.journal.queue.Threads;
+import dev.casty.runtime.time.BackgroundLoop;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 final class Maintenance implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Maintenance.class);
 
-    private static final long INTERVAL_MILLIS = 60_000;
+    private static final Duration INTERVAL = Duration.ofMinutes(1);
     private static final int ROWS_PER_STEP = 1000;
 
     /** A lost purge is simply repeated, so it doesn't wait for the disk or for a standby. */
@@ -54,9 +54,8 @@ final class Maintenance implements AutoCloseable {
     private final JournalMetrics metrics;
     private final Query.Context context;
     private final SnapshotWatch snapshots = new SnapshotWatch();
-    private final CountDownLatch closed = new CountDownLatch(1);
-    private final Thread thread =
-            Thread.ofPlatform().name("casty-postgres-maintenance").daemon().unstarted(this::run);
+    private final BackgroundLoop loop =
+            new BackgroundLoop("casty-postgres-maintenance", INTERVAL, this::run, Maintenance::failed);
 
     private record Step(long purged, String upTo) {}
 
@@ -64,24 +63,20 @@ final class Maintenance implements AutoCloseable {
         this.readers = readers;
         this.metrics = metrics;
         this.context = context;
-        thread.start();
+        loop.wake();
     }
 
     private void run() {
-        do {
-            try {
-                measure();
-                purgeActors();
-                await(snapshots::check);
-            } catch (RuntimeException e) {
-                if (isOpen()) {
-                    LOG.warn(
-                            "Routine maintenance of the journal failed, and will be retried in a minute: {}."
-                                    + " Actors are not affected. Check the database if this repeats",
-                            e.getMessage());
-                }
-            }
-        } while (!Threads.await(closed, INTERVAL_MILLIS));
+        measure();
+        purgeActors();
+        await(snapshots::check);
+    }
+
+    private static void failed(RuntimeException cause) {
+        LOG.warn(
+                "Routine maintenance of the journal failed, and will be retried in a minute: {}."
+                        + " Actors are not affected. Check the database if this repeats",
+                cause.getMessage());
     }
 
     private void measure() {
@@ -97,13 +92,9 @@ final class Maintenance implements AutoCloseable {
         return snapshots.warning();
     }
 
-    private boolean isOpen() {
-        return closed.getCount() > 0;
-    }
-
     private void purgeActors() {
         var step = new Step(ROWS_PER_STEP, "-infinity");
-        while (step.purged() == ROWS_PER_STEP && isOpen()) {
+        while (step.purged() == ROWS_PER_STEP && !loop.isStopped()) {
             var from = step.upTo();
             step = await(connection -> connection
                     .query(PURGE_ACTORS, row -> new Step(row.getLong(1), row.getString(2)), from)
@@ -141,6 +132,6 @@ final class Maintenance implements AutoCloseable {
     /** Stops after the current step, which the readers complete when they are closed. */
     @Override
     public void close() {
-        closed.countDown();
+        loop.stop();
     }
 }

@@ -6,11 +6,11 @@ import dev.casty.journal.WakeTime;
 import dev.casty.postgres.database.RequestTableWatch;
 import dev.casty.postgres.database.TableFormat;
 import dev.casty.postgres.journal.batch.EntryRun;
-import dev.casty.postgres.journal.queue.Threads;
 import dev.casty.postgres.journal.request.RequestPages;
 import dev.casty.postgres.journal.request.RequestPages.NextExpiry;
+import dev.casty.runtime.time.BackgroundLoop;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -31,7 +31,7 @@ final class RequestPurger implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RequestPurger.class);
 
     /** How often the clock is read. Rows that expire in between are deleted together. */
-    private static final long TICK_MILLIS = 500;
+    private static final Duration TICK = Duration.ofMillis(500);
 
     private static final long SEARCH_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -42,7 +42,8 @@ final class RequestPurger implements AutoCloseable {
     private final AtomicLong written = new AtomicLong(WakeTime.NEVER);
 
     private final AtomicReference<@Nullable LongSupplier> clock = new AtomicReference<>();
-    private final CountDownLatch closed = new CountDownLatch(1);
+    private final BackgroundLoop loop =
+            new BackgroundLoop("casty-postgres-request-purger", TICK, this::tick, this::failed);
 
     // Confined to the purger's thread.
     private long nextMillis = WakeTime.NEVER;
@@ -60,7 +61,7 @@ final class RequestPurger implements AutoCloseable {
     /** Starts the thread, or gives it another clock. */
     void start(LongSupplier expiredUpToMillis) {
         if (clock.getAndSet(expiredUpToMillis) == null) {
-            Thread.ofPlatform().name("casty-postgres-request-purger").daemon().start(this::run);
+            loop.wake();
         }
     }
 
@@ -75,26 +76,10 @@ final class RequestPurger implements AutoCloseable {
         written.accumulateAndGet(earliest, Math::min);
     }
 
-    private void run() {
-        do {
-            try {
-                if (table.exists()) {
-                    tick();
-                }
-            } catch (RuntimeException e) {
-                hasFailed = true;
-                nextSearchNanos = System.nanoTime() + SEARCH_INTERVAL_NANOS;
-                if (isOpen()) {
-                    LOG.warn(
-                            "Deleting expired request ids failed, and will be retried in a minute: {}. They stay known"
-                                    + " until then. Check the database if this repeats",
-                            e.getMessage());
-                }
-            }
-        } while (!Threads.await(closed, TICK_MILLIS));
-    }
-
     private void tick() {
+        if (!table.exists()) {
+            return;
+        }
         long writtenMillis = written.getAndSet(WakeTime.NEVER);
         if (System.nanoTime() - nextSearchNanos >= 0) {
             nextSearchNanos = System.nanoTime() + SEARCH_INTERVAL_NANOS;
@@ -103,7 +88,7 @@ final class RequestPurger implements AutoCloseable {
         }
         nextMillis = Math.min(nextMillis, writtenMillis);
         long upToMillis = Math.min(requireNonNull(clock.get()).getAsLong(), monotonicMillis() + databaseOffsetMillis);
-        for (boolean hasDeleted = !hasFailed; hasDeleted && nextMillis <= upToMillis && isOpen(); ) {
+        for (boolean hasDeleted = !hasFailed; hasDeleted && nextMillis <= upToMillis && !loop.isStopped(); ) {
             long fromMillis = nextMillis;
             hasDeleted = maintenance.await(connection -> TableFormat.hasRequestTable(connection)
                     && RequestPages.deleteExpired(connection, fromMillis, upToMillis) > 0);
@@ -123,13 +108,18 @@ final class RequestPurger implements AutoCloseable {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
-    private boolean isOpen() {
-        return closed.getCount() > 0;
+    private void failed(RuntimeException cause) {
+        hasFailed = true;
+        nextSearchNanos = System.nanoTime() + SEARCH_INTERVAL_NANOS;
+        LOG.warn(
+                "Deleting expired request ids failed, and will be retried in a minute: {}. They stay known"
+                        + " until then. Check the database if this repeats",
+                cause.getMessage());
     }
 
     /** Stops after the current step, which the readers complete when they are closed. */
     @Override
     public void close() {
-        closed.countDown();
+        loop.stop();
     }
 }

@@ -9,12 +9,11 @@ import dev.casty.postgres.database.Purpose.Privilege;
 import dev.casty.postgres.database.Reconnecting;
 import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.runtime.actor.host.HealthChecks;
+import dev.casty.runtime.time.BackgroundLoop;
 import dev.casty.runtime.time.IdleBackoff;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.UUID;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,15 +31,14 @@ public final class OutboxPoller implements AutoCloseable {
 
     private final ActorSystem system;
     private final Duration timeout;
-    private final Thread thread;
-    private final BlockingQueue<Boolean> wakeUps = new ArrayBlockingQueue<>(1);
+    private final BackgroundLoop loop = new BackgroundLoop("casty-postgres-outbox", this::poll);
     private final OutboxCensus census = new OutboxCensus(System::nanoTime);
     private final IdleBackoff idle =
             new IdleBackoff(Duration.ofMillis(PollPacer.POLL_MILLIS), MAX_IDLE_PAUSE, System::nanoTime);
     private final OutboxMonitor monitor;
     private final OutboxSequence sequence;
     private Cancellable healthCheck = () -> {};
-    private volatile boolean isClosed;
+    private volatile boolean isStarted;
 
     // Confined to the thread.
     private final Reconnecting<DatabaseConnection> connections;
@@ -61,19 +59,20 @@ public final class OutboxPoller implements AutoCloseable {
         monitor = new OutboxMonitor(first.tables().name("outbox"), census, System::nanoTime);
         connections = new Reconnecting<>(first, connector::connect);
         transfer = new OutboxTransfer(system);
-        thread = Thread.ofPlatform().name("casty-postgres-outbox").daemon().unstarted(this::run);
+        loop.onExit(connections::close);
         census.advance(first);
     }
 
     /** Starts the thread, unless it has been started or closed. */
     public synchronized void start() {
-        if (!isClosed && thread.getState() == Thread.State.NEW) {
+        if (!isStarted && !loop.isStopped()) {
             if (system instanceof HealthChecks checks) {
                 healthCheck =
                         checks.addHealthCheck(() -> Stream.concat(monitor.health().stream(), sequence.health().stream())
                                 .toList());
             }
-            thread.start();
+            isStarted = true;
+            loop.wake();
         }
     }
 
@@ -85,29 +84,21 @@ public final class OutboxPoller implements AutoCloseable {
     }
 
     public void wake() {
-        wakeUps.offer(true);
+        if (isStarted) {
+            loop.wake();
+        }
     }
 
     public OutboxCensus census() {
         return census;
     }
 
-    private void run() {
-        try (connections) {
-            while (!isClosed) {
-                wakeUps.poll(poll(), TimeUnit.MILLISECONDS);
-            }
-        } catch (InterruptedException closed) {
-            // The next transfer, in any process, continues from wherever this one has stopped.
-        }
-    }
-
-    /** Runs one step, and returns the milliseconds to wait before the next. */
-    private long poll() throws InterruptedException {
+    /** Runs one step, and returns the nanoseconds to wait before the next. */
+    private long poll() {
         try {
             var connection = connections.get(System.nanoTime() + timeout.toNanos());
             try {
-                return step(connection);
+                return TimeUnit.MILLISECONDS.toNanos(step(connection));
             } finally {
                 census.advance(connection);
                 monitor.logCensus();
@@ -143,31 +134,21 @@ public final class OutboxPoller implements AutoCloseable {
         return pauseMillis;
     }
 
-    private void backOff(String cause) throws InterruptedException {
-        if (!isClosed) {
+    private void backOff(String cause) {
+        if (!loop.isStopped()) {
             monitor.transferFailed(cause);
         }
-        Thread.sleep(PollPacer.POLL_MILLIS);
+        loop.sleep(Duration.ofMillis(PollPacer.POLL_MILLIS));
     }
 
+    /** Stops the relay. The next transfer, in any process, continues from wherever this one has stopped. */
     @Override
     public synchronized void close() {
-        boolean wasClosed = isClosed;
-        isClosed = true;
-        healthCheck.cancel();
-        if (thread.getState() != Thread.State.NEW) {
-            stopThread();
-        } else if (!wasClosed) {
+        if (!isStarted && !loop.isStopped()) {
             connections.close();
         }
-    }
-
-    private void stopThread() {
-        thread.interrupt();
-        try {
-            thread.join(timeout);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        healthCheck.cancel();
+        loop.stopNow();
+        loop.join(timeout);
     }
 }

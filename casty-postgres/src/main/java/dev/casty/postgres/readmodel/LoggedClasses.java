@@ -105,9 +105,9 @@ public final class LoggedClasses implements AutoCloseable {
     public void poll(
             StateUpkeep.Readers readers, DatabaseConnection.Work<DatabaseConnection> connector, Duration timeout) {
         if (!models.unloggedEmitters().isEmpty()) {
-            var started = new Upkeep(List.of(new Poll(readers)), connector, timeout);
+            var started = new Upkeep("casty-postgres-logged-classes", List.of(new Poll(readers)), connector, timeout);
             poller = started;
-            started.start("casty-postgres-logged-classes");
+            started.checkNow();
         }
     }
 

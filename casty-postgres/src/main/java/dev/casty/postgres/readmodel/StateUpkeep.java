@@ -64,8 +64,8 @@ public final class StateUpkeep implements AutoCloseable {
         this.registry = registry;
         this.readers = readers;
         mayCreateTable = migrates;
-        upkeep = new Upkeep(List.of(new StateTable()), connector, timeout);
-        upkeep.start("casty-postgres-states");
+        upkeep = new Upkeep("casty-postgres-states", List.of(new StateTable()), connector, timeout);
+        upkeep.checkNow();
     }
 
     /** Returns a hash of everything that determines the JSON of this program's states. */

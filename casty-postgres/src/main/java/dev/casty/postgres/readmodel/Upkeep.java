@@ -2,6 +2,7 @@ package dev.casty.postgres.readmodel;
 
 import dev.casty.postgres.database.DatabaseConnection;
 import dev.casty.postgres.database.SqlErrorKind;
+import dev.casty.runtime.time.BackgroundLoop;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,8 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,12 +26,11 @@ final class Upkeep implements AutoCloseable {
     private final List<? extends Derived> tables;
     private final DatabaseConnection.Work<DatabaseConnection> connector;
     private final Duration retryInterval;
-    private final Semaphore wakeUps = new Semaphore(0);
+    private final BackgroundLoop loop;
     private final Map<Need, Thread> fillers = new EnumMap<>(Need.class);
     private final Map<Need, DatabaseConnection> fillerConnections = new ConcurrentHashMap<>();
 
     private volatile long retryAtNanos = System.nanoTime();
-    private volatile boolean isClosed;
 
     /** A pass that a table needs. */
     enum Need {
@@ -64,34 +62,23 @@ final class Upkeep implements AutoCloseable {
         void backfill(DatabaseConnection connection, Need need) throws SQLException;
     }
 
-    Upkeep(List<? extends Derived> tables, DatabaseConnection.Work<DatabaseConnection> connector, Duration timeout) {
+    Upkeep(
+            String threadName,
+            List<? extends Derived> tables,
+            DatabaseConnection.Work<DatabaseConnection> connector,
+            Duration timeout) {
         this.tables = tables;
         this.connector = connector;
         retryInterval = timeout.dividedBy(2);
+        loop = new BackgroundLoop(threadName, this::check);
     }
 
-    void start(String threadName) {
-        Thread.ofPlatform().name(threadName).daemon().start(this::run);
-    }
-
+    /** Checks the tables as soon as possible, and periodically from then on. */
     void checkNow() {
-        wakeUps.release();
+        loop.wake();
     }
 
-    private void run() {
-        try {
-            while (!isClosed) {
-                check();
-                if (wakeUps.tryAcquire(ViewRegistry.CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
-                    wakeUps.drainPermits();
-                }
-            }
-        } catch (InterruptedException closed) {
-            // The next process to open the journal continues.
-        }
-    }
-
-    private void check() {
+    private long check() {
         var due = new EnumMap<Need, List<Derived>>(Need.class);
         for (var each : tables) {
             try {
@@ -103,11 +90,12 @@ final class Upkeep implements AutoCloseable {
             }
         }
         due.forEach(this::startFiller);
+        return ViewRegistry.CHECK_INTERVAL.toNanos();
     }
 
     private void startFiller(Need need, List<Derived> due) {
         var filler = fillers.get(need);
-        if (!isClosed && System.nanoTime() - retryAtNanos >= 0 && (filler == null || !filler.isAlive())) {
+        if (!loop.isStopped() && System.nanoTime() - retryAtNanos >= 0 && (filler == null || !filler.isAlive())) {
             fillers.put(
                     need,
                     Thread.ofPlatform().name("casty-postgres-backfill").daemon().start(() -> fill(need, due)));
@@ -118,12 +106,12 @@ final class Upkeep implements AutoCloseable {
         try (var connection = connector.run()) {
             fillerConnections.put(need, connection);
             for (var each : due) {
-                if (!isClosed) {
+                if (!loop.isStopped()) {
                     each.backfill(connection, need);
                 }
             }
         } catch (SQLException | RuntimeException e) {
-            if (!isClosed) {
+            if (!loop.isStopped()) {
                 LOG.warn(
                         "The backfill of views or queryable states was interrupted, and will resume: {}",
                         e instanceof SQLException known ? SqlErrorKind.describe(known) : e.toString());
@@ -136,8 +124,7 @@ final class Upkeep implements AutoCloseable {
 
     @Override
     public void close() {
-        isClosed = true;
-        wakeUps.release();
+        loop.stop();
         fillerConnections.values().forEach(DatabaseConnection::abandon);
     }
 }

@@ -31,9 +31,9 @@ final class ViewUpkeep implements AutoCloseable {
         // A check that had to wait behind queries would make the views stale.
         checks = new ConnectionPool(connector, 1, timeout);
         tables.forEach((key, table) -> views.put(table, new TrackedView(key, table, registry, catalog, checks)));
-        upkeep = new Upkeep(List.copyOf(views.values()), connector, timeout);
+        upkeep = new Upkeep("casty-postgres-views", List.copyOf(views.values()), connector, timeout);
         if (!views.isEmpty()) {
-            upkeep.start("casty-postgres-views");
+            upkeep.checkNow();
         }
     }
 

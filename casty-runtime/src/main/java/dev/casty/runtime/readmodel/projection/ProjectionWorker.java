@@ -4,6 +4,7 @@ import dev.casty.journal.JournalException;
 import dev.casty.runtime.storage.readmodel.LockedPartitions;
 import dev.casty.runtime.storage.readmodel.LogRecord;
 import dev.casty.runtime.storage.readmodel.LogStore;
+import dev.casty.runtime.time.BackgroundLoop;
 import dev.casty.runtime.time.IdleBackoff;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -104,7 +105,7 @@ final class ProjectionWorker {
             case UNCOMMITTED_EVENT -> failures.blockedByWriter();
             case LOCKED -> {} // The other process may be failing on the same event.
         }
-        return polls == null ? -1 : polls.pauseNanos();
+        return polls == null ? BackgroundLoop.UNTIL_WOKEN : polls.pauseNanos();
     }
 
     private void reportIfRecovered(Attempt attempt) {

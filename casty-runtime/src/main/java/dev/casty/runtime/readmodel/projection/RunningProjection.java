@@ -12,6 +12,7 @@ import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.LogStore.Handling;
 import dev.casty.runtime.storage.readmodel.Partitioning;
 import dev.casty.runtime.storage.readmodel.ProjectionChecks;
+import dev.casty.runtime.time.BackgroundLoop;
 import dev.casty.runtime.time.Clock;
 import dev.casty.runtime.time.IdleBackoff;
 import dev.casty.spi.ActorType;
@@ -72,8 +73,7 @@ final class RunningProjection {
                     parallelism,
                     own,
                     notifications == null ? polls : null);
-            loops.add(
-                    new BackgroundLoop(platform, "casty-projection-" + projection.name() + "-" + number, worker::step));
+            loops.add(platform.loop("casty-projection-" + projection.name() + "-" + number, worker::step));
         }
     }
 
@@ -181,7 +181,7 @@ final class RunningProjection {
         if (notifications != null) {
             notifications.cancel();
         }
-        loops.forEach(BackgroundLoop::stop);
+        loops.forEach(BackgroundLoop::stopGracefully);
         failures.forEach(WorkerFailures::close);
         cursor.close();
     }

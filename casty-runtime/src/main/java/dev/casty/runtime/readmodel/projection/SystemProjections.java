@@ -11,6 +11,7 @@ import dev.casty.runtime.readmodel.query.EventDecoding;
 import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.ProjectionChecks;
 import dev.casty.runtime.storage.readmodel.Suspension;
+import dev.casty.runtime.time.BackgroundLoop;
 import dev.casty.runtime.time.ExponentialBackoff;
 import dev.casty.runtime.time.IdleBackoff;
 import dev.casty.spi.ActorType;
@@ -77,7 +78,7 @@ public final class SystemProjections implements Projections {
 
     private synchronized void startUpkeep(LogUpkeep work) {
         if (upkeepLoop == null && !isClosed) {
-            upkeepLoop = new BackgroundLoop(platform, "casty-event-log", work::step);
+            upkeepLoop = platform.loop("casty-event-log", work::step);
             effects.wakeControl().whenOpen(upkeepLoop::wake);
             if (platform.isProduction()) { // a simulation's log notifies its readers
                 effects.onEventLogged(this::endBackoff);
@@ -263,7 +264,7 @@ public final class SystemProjections implements Projections {
             }
         });
         if (loop != null) {
-            loop.stop();
+            loop.stopGracefully();
         }
     }
 }
