@@ -27,14 +27,14 @@ class ClusterProcessesTest {
     @BeforeEach
     void start() {
         var journal = PostgresJournal.at(TestDatabase.url()).schema(schema);
-        system = ClusterSystem.start(NodeProcess.config("local", journal));
+        system = ClusterSystem.start(NodeProcess.config(journal));
         others.add(startNode());
         others.add(startNode());
         await().atMost(TIMEOUT).until(() -> system.members().size() == 3);
     }
 
     private NodeProcess startNode() {
-        return NodeProcess.start("local", TestDatabase.url(), schema);
+        return NodeProcess.start(TestDatabase.url(), schema);
     }
 
     @AfterEach

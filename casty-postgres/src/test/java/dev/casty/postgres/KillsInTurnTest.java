@@ -39,13 +39,13 @@ class KillsInTurnTest {
     void start() {
         TestDatabase.assumeInstalled();
         server = PostgresServer.start();
-        system = ClusterSystem.start(NodeProcess.config("local", PostgresJournal.at(server.url())));
+        system = ClusterSystem.start(NodeProcess.config(PostgresJournal.at(server.url())));
         others.add(startNode());
         others.add(startNode());
     }
 
     private NodeProcess startNode() {
-        return NodeProcess.start("local", server.url(), "public");
+        return NodeProcess.start(server.url(), "public");
     }
 
     @AfterEach

@@ -21,17 +21,14 @@ final class NodeProcess implements AutoCloseable {
     }
 
     /** Returns the configuration of every node, which has only the database and no seeds. */
-    static ClusterConfig config(String preset, PostgresJournal journal) {
-        return ("local".equals(preset) ? ClusterConfig.local() : ClusterConfig.lan())
-                .port(0)
-                .journal(journal)
-                .build();
+    static ClusterConfig config(PostgresJournal journal) {
+        return ClusterConfig.local().port(0).journal(journal).build();
     }
 
     /** Runs a node until standard input is closed, and then leaves the cluster. */
     public static void main(String[] arguments) throws IOException {
-        var journal = PostgresJournal.at(arguments[1]).schema(arguments[2]);
-        try (var system = ClusterSystem.start(config(arguments[0], journal))) {
+        var journal = PostgresJournal.at(arguments[0]).schema(arguments[1]);
+        try (var system = ClusterSystem.start(config(journal))) {
             System.out.println(system.nodeId());
             while (System.in.read() >= 0) {
                 // Only the end of the input matters.
@@ -40,7 +37,7 @@ final class NodeProcess implements AutoCloseable {
     }
 
     /** Starts a process, and waits until its node has joined the cluster. */
-    static NodeProcess start(String preset, String url, String schema) {
+    static NodeProcess start(String url, String schema) {
         try {
             var process = new ProcessBuilder(List.of(
                             Path.of(System.getProperty("java.home"), "bin", "java")
@@ -51,7 +48,6 @@ final class NodeProcess implements AutoCloseable {
                             "-cp",
                             System.getProperty("java.class.path"),
                             NodeProcess.class.getName(),
-                            preset,
                             url,
                             schema))
                     .redirectError(ProcessBuilder.Redirect.INHERIT)

@@ -276,7 +276,7 @@ class QueryableStatesTest {
 
     @Test
     void actorsOfAClusterHaveRowsToo() {
-        try (var system = ClusterSystem.start(NodeProcess.config("local", journal))) {
+        try (var system = ClusterSystem.start(NodeProcess.config(journal))) {
             CartRef cart = system.actor("cart", CartRef.spec().scope(ClusterScope.cluster()));
             await().atMost(Duration.ofMinutes(1))
                     .ignoreExceptionsInstanceOf(AskException.class)

@@ -1,6 +1,6 @@
 /**
- * Measures durable actors on PostgreSQL against hand-written SQL and Pekko Persistence. The main class,
- * {@code PostgresChanges}, is in the test sources because Pekko Persistence is a test dependency.
+ * Measures durable actors on PostgreSQL: their throughput against hand-written SQL and Pekko Persistence, the cost of a
+ * commit, and the size of the tables.
  */
 @NullMarked
 package dev.casty.benchmarks.postgres;

@@ -1,7 +1,8 @@
-package dev.casty.postgres;
+package dev.casty.benchmarks.postgres;
 
 import dev.casty.ActorSystem;
 import dev.casty.testkit.postgres.PostgresServer;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.Executors;
@@ -35,10 +36,7 @@ final class Soak {
         int actors = Integer.parseInt(arguments[1]);
         try (var server = PostgresServer.start("fsync=on")) {
             var sql = new Sql(server.url(), "soak");
-            try (var system = ActorSystem.builder()
-                    .journal(sql.journal())
-                    .askTimeout(Eventually.LIMIT)
-                    .build()) {
+            try (var system = sql.startSystem()) {
                 new Soak(system, sql).run(interval, actors);
             }
         }
@@ -52,9 +50,10 @@ final class Soak {
             }
             try {
                 report("before", interval);
-                try (var snapshot = sql.hold("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ; SELECT 1")) {
+                try (var snapshot = DriverManager.getConnection(sql.url());
+                        var statement = snapshot.createStatement()) {
+                    statement.execute("BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1");
                     report("snapshot", interval);
-                    snapshot.rollback();
                 }
                 report("after", interval);
             } finally {

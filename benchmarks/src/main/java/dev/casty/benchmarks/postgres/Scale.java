@@ -1,4 +1,4 @@
-package dev.casty.postgres;
+package dev.casty.benchmarks.postgres;
 
 import dev.casty.ActorSystem;
 import dev.casty.testkit.postgres.PostgresServer;
@@ -53,17 +53,10 @@ final class Scale {
                     + ", range, sequence, changed_at, deleted_at, wake_at, tail, tail_entries, tail_snapshot"
                     + " FROM $.casty_actor WHERE " + originals);
             sql.run("INSERT INTO $.casty_entry SELECT " + key
-                    + ", sequence, piece, piece_count, snapshot, entries, payload FROM $.casty_entry WHERE "
+                    + ", sequence, piece, piece_total, snapshot, entries, payload FROM $.casty_entry WHERE "
                     + originals);
         }
         sql.run("VACUUM ANALYZE");
-    }
-
-    private static ActorSystem start(Sql sql) {
-        return ActorSystem.builder()
-                .journal(sql.journal())
-                .askTimeout(Eventually.LIMIT)
-                .build();
     }
 
     private static MeterRef meter(ActorSystem system, int number) {
@@ -71,7 +64,7 @@ final class Scale {
     }
 
     private static void fill(Sql sql, int from, int to, int maxChanges) {
-        try (var system = start(sql);
+        try (var system = sql.startSystem();
                 var clients = Executors.newVirtualThreadPerTaskExecutor()) {
             IntStream.range(0, CLIENTS)
                     .forEach(client -> clients.execute(() -> {
@@ -95,7 +88,7 @@ final class Scale {
 
     private static void printTimes(Sql sql, int actors) {
         long begun = System.nanoTime();
-        try (var system = start(sql)) {
+        try (var system = sql.startSystem()) {
             System.out.println("startup: " + Duration.ofNanos(System.nanoTime() - begun));
             var latencies = LongStream.range(0, SAMPLES)
                     .map(each -> nanos(() -> activate(system, (int) (each * actors / SAMPLES))))

@@ -1,7 +1,9 @@
-package dev.casty.postgres;
+package dev.casty.benchmarks.failover;
 
 import dev.casty.AskException;
-import dev.casty.cluster.ClusterSystem;
+import dev.casty.benchmarks.fork.Database;
+import java.io.IOException;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -11,13 +13,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 
 /**
  * Measures how long actors are unavailable after their process is killed under load.
  *
  * <p>Arguments: the preset ({@code local} or {@code lan}), the number of kills, and how many nodes are killed in a row
- * before they are replaced, such as {@code local 100 1}. Three nodes always remain.
+ * before they are replaced, such as {@code local 100 1}. Three nodes always remain. An optional JDBC URL replaces the
+ * temporary server.
  */
 final class Failover {
     private static final Duration BETWEEN_ASKS = Duration.ofMillis(50);
@@ -25,25 +27,24 @@ final class Failover {
 
     private Failover() {}
 
-    public static void main(String[] arguments) throws InterruptedException {
+    public static void main(String[] arguments) throws IOException, InterruptedException, SQLException {
         var preset = arguments[0];
         int kills = Integer.parseInt(arguments[1]);
         int together = Integer.parseInt(arguments[2]);
-        var schema = "casty_failover_" + ProcessHandle.current().pid();
-        var url = TestDatabase.url();
+        try (var database = Database.open(arguments.length > 3 ? arguments[3] : null)) {
+            run(preset, kills, together, database.newSchema());
+        }
+    }
+
+    private static void run(String preset, int kills, int together, String url)
+            throws IOException, InterruptedException {
         var times = new ArrayList<Long>();
-        try (var system = ClusterSystem.start(
-                        NodeProcess.config(preset, PostgresJournal.at(url).schema(schema)));
+        try (var system = Node.join(preset, url);
                 var visitors = new Visitors(system, 4)) {
-            var nodes = new ArrayDeque<NodeProcess>();
+            var nodes = new ArrayDeque<Node>();
             for (int kill = 1; kill <= kills; kill++) {
                 while (nodes.size() <= 2) {
-                    IntStream.range(0, together).parallel().forEach(each -> {
-                        var node = NodeProcess.start(preset, url, schema);
-                        synchronized (nodes) {
-                            nodes.add(node);
-                        }
-                    });
+                    nodes.addAll(Node.start("failover-" + kill + "-" + nodes.size(), together, preset, url));
                 }
                 var actors = awaitActors(nodes, visitors);
                 var victim = nodes.stream()
@@ -59,9 +60,8 @@ final class Failover {
             visitors.check();
             System.out.println(
                     visitors.passed() + " asks answered, and " + visitors.failures() + " failed; nothing is lost");
-            nodes.forEach(NodeProcess::kill);
+            nodes.forEach(Node::kill);
         }
-        System.exit(0);
     }
 
     private static String summary(List<Long> times) {
@@ -73,7 +73,7 @@ final class Failover {
     }
 
     /** Returns the responding actors by node, as soon as some of them are on the given nodes. */
-    private static Map<String, List<TurnstileRef>> awaitActors(Collection<NodeProcess> nodes, Visitors visitors) {
+    private static Map<String, List<TurnstileRef>> awaitActors(Collection<Node> nodes, Visitors visitors) {
         while (true) {
             var found = new HashMap<String, List<TurnstileRef>>();
             for (int each = 0; each < Visitors.TURNSTILES; each++) {
@@ -95,7 +95,7 @@ final class Failover {
      * Kills a node while asking its actors continuously. Returns the milliseconds until each has replied from another
      * node, except for actors that had just moved.
      */
-    private static List<Long> kill(NodeProcess victim, List<TurnstileRef> turnstiles) throws InterruptedException {
+    private static List<Long> kill(Node victim, List<TurnstileRef> turnstiles) throws InterruptedException {
         var answered = new ConcurrentHashMap<TurnstileRef, Long>();
         long killed = 0;
         for (int round = 0; answered.size() < turnstiles.size(); round++) {

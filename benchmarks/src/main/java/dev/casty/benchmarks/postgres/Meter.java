@@ -1,10 +1,10 @@
-package dev.casty.postgres;
+package dev.casty.benchmarks.postgres;
 
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
 
-/** An actor with a small state, for the scale and soak tests. */
+/** An actor with a small state, for {@link Scale} and {@link Soak}. */
 @Actor
 @Durable
 final class Meter {

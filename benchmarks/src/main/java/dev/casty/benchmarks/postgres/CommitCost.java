@@ -1,17 +1,20 @@
-package dev.casty.postgres;
-
-import static org.assertj.core.api.Assertions.assertThat;
+package dev.casty.benchmarks.postgres;
 
 import dev.casty.journal.Claim;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.OpenSharedJournal;
+import dev.casty.postgres.PostgresJournal;
+import dev.casty.postgres.database.Schema;
 import dev.casty.postgres.database.TableFormat;
+import dev.casty.postgres.database.Tables;
+import dev.casty.runtime.actor.host.ShardedStates;
 import dev.casty.testkit.postgres.PostgresServer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -26,6 +29,7 @@ final class CommitCost {
     private static final byte[] SNAPSHOT = new byte[150];
     private static final byte[] CHANGE = new byte[50];
     private static final int CHANGES_PER_SNAPSHOT = 10;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     private static final String ROWS = """
         SELECT sum(n_tup_ins + n_tup_upd + n_tup_del) FROM pg_stat_user_tables WHERE schemaname = '$'
@@ -51,9 +55,22 @@ final class CommitCost {
     public static void main(String[] arguments) {
         try (var server = PostgresServer.start("fsync=on", "autovacuum=off")) {
             var sql = new Sql(server.url(), "cost");
-            sql.journal(TableFormat.valueOf(arguments[2])).open().close();
+            createTables(sql, TableFormat.valueOf(arguments[2]));
             new CommitCost(sql, Integer.parseInt(arguments[0]), Integer.parseInt(arguments[1])).run();
         }
+    }
+
+    /** An older format is created as the release that introduced it does. */
+    private static void createTables(Sql sql, TableFormat format) {
+        if (!format.hasRequests()) {
+            var files = new Schema(new Tables(sql.schema(), "casty_"));
+            sql.run("CREATE SCHEMA $;" + files.read("db/casty-postgres/V0.1__casty_actors.sql")
+                    + files.steps(Schema.ACTORS, Schema.STATES));
+        }
+        if (format == TableFormat.TAILS) {
+            sql.run(sql.journal().upgradeScript());
+        }
+        sql.journal().open().close();
     }
 
     private void run() {
@@ -79,14 +96,15 @@ final class CommitCost {
 
     private static void write(OpenSharedJournal node, String type, int actor, long sequence) {
         boolean isSnapshot = sequence == 1 || (sequence + actor) % CHANGES_PER_SNAPSHOT == 0;
-        FutureReceipt.of(receipt -> node.append(
-                        new Claim(actor % SHARDS, 1),
-                        key(type, actor),
-                        sequence,
-                        isSnapshot ? Kind.SNAPSHOT : Kind.CHANGE,
-                        isSnapshot ? SNAPSHOT : CHANGE,
-                        receipt))
-                .join();
+        var durable = new CompletableFuture<Boolean>();
+        node.append(
+                new Claim(actor % SHARDS, 1),
+                key(type, actor),
+                sequence,
+                isSnapshot ? Kind.SNAPSHOT : Kind.CHANGE,
+                isSnapshot ? SNAPSHOT : CHANGE,
+                ShardedStates.receiptFor(durable));
+        durable.join();
     }
 
     private void measure(String name, Load load) {
@@ -111,7 +129,9 @@ final class CommitCost {
                             perChange(serverCpu().minus(cpu).toNanos() / 1000));
         }
         // A backend reports its statistics at the latest when it exits.
-        Eventually.holds(() -> assertThat(sql.run(BACKENDS)).isEmpty());
+        while (!sql.run(BACKENDS).isEmpty()) {
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+        }
         System.out.printf(
                 "%-8s per change: %.2f rows, %s%n", name, perChange(Long.parseLong(sql.value(ROWS)) - rows), costs);
     }

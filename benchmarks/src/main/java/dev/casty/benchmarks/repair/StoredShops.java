@@ -1,9 +1,9 @@
-package dev.casty.tests.repair;
-
-import static org.awaitility.Awaitility.await;
+package dev.casty.benchmarks.repair;
 
 import dev.casty.ActorSystem;
 import dev.casty.cluster.shard.ShardedName;
+import dev.casty.inspect.EffectFilter;
+import dev.casty.inspect.EffectReport.Status;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -12,8 +12,9 @@ import java.util.stream.Stream;
 
 /** Fills a database with passivated shops, by copying the rows of two real ones. */
 final class StoredShops {
-    static final String PREFIX = "shared:/outlet-";
+    static final EffectFilter DEAD = EffectFilter.all().withStatus(Status.DEAD_LETTER);
 
+    private static final String PREFIX = "shared:/outlet-";
     private static final int BATCH_SIZE = 50_000;
 
     /** Gives each copy a delivery sequence of its own, or the receiver would take its message for a duplicate. */
@@ -35,13 +36,14 @@ final class StoredShops {
     private StoredShops() {}
 
     /** Stores shop 0 with a reminder and shop 1 with a dead letter, and returns the id of that letter's sequence. */
-    static String createOriginals(ActorSystem system) {
-        ShopRef.of(system, 0).ask(new Shop.Run(Shop.Step.REMIND, 100_000));
-        ShopRef.of(system, 1).ask(new Shop.Run(Shop.Step.BOOK, -1));
+    static String createOriginals(ActorSystem system) throws InterruptedException {
+        ShopRef.of(system, 0).ask(new Shop.Remind());
+        ShopRef.of(system, 1).ask(new Shop.Sell());
         var operations = system.inspector().operations();
-        var page = await().forever()
-                .until(() -> operations.effects(Site.DEAD, "", 1).join(), each -> each.found() > 0);
-        var id = page.effects().getFirst().id();
+        while (operations.effects(DEAD, "", 1).join().found() == 0) {
+            Thread.sleep(100);
+        }
+        var id = operations.effects(DEAD, "", 1).join().effects().getFirst().id();
         return id.substring(0, id.indexOf('-'));
     }
 

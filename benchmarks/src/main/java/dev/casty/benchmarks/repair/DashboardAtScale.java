@@ -1,6 +1,4 @@
-package dev.casty.tests.repair;
-
-import static org.awaitility.Awaitility.await;
+package dev.casty.benchmarks.repair;
 
 import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterSystem;
@@ -49,7 +47,6 @@ final class DashboardAtScale {
             "history?path=shared:/outlet-1");
 
     private final HttpClient http = HttpClient.newHttpClient();
-    private final World world = new World();
     private final String url;
     private final int actors;
     private final int letters;
@@ -69,20 +66,21 @@ final class DashboardAtScale {
         }
     }
 
-    private ClusterSystem start() {
+    private ClusterSystem start() throws InterruptedException {
         var node = ClusterSystem.start(ClusterConfig.local()
                 .port(0)
                 .journal(PostgresJournal.at(url))
-                .provide(World.class, world)
                 .lease(Duration.ofSeconds(15))
                 .suspicionMultiplier(50)
                 .askTimeout(Duration.ofMinutes(1))
                 .build());
-        await().forever().until(() -> node.health().ready());
+        while (!node.health().ready()) {
+            Thread.sleep(100);
+        }
         return node;
     }
 
-    private void fill() throws SQLException {
+    private void fill() throws InterruptedException, SQLException {
         String sequence;
         try (var node = start()) {
             sequence = StoredShops.createOriginals(node);
@@ -96,7 +94,7 @@ final class DashboardAtScale {
                 var dashboard = Dashboard.builder().bind("localhost", 0).start(node)) {
             var operations = node.inspector().operations();
             BooleanSupplier isIndexed = () -> {
-                var page = operations.effects(Site.DEAD, "", 1).join();
+                var page = operations.effects(StoredShops.DEAD, "", 1).join();
                 return page.gaps().isEmpty() && page.found() == letters;
             };
             var other = start();
@@ -106,9 +104,9 @@ final class DashboardAtScale {
                 phase("indexed", node, dashboard, () -> rounds.incrementAndGet() == 3);
             }
             phase("takeover", node, dashboard, isIndexed);
-            world.isBroken = false;
-            var resend = operations.repair(RepairAction.RESEND, Site.DEAD);
-            IntSupplier handled = () -> TillRef.of(node).ask(new Till.Booked()).size();
+            BookkeeperRef.of(node).ask(new Bookkeeper.Open());
+            var resend = operations.repair(RepairAction.RESEND, StoredShops.DEAD);
+            IntSupplier handled = () -> BookkeeperRef.of(node).ask(new Bookkeeper.Count());
             phase(
                     "resending",
                     node,
@@ -124,7 +122,7 @@ final class DashboardAtScale {
         long start = System.nanoTime();
         do {
             for (var view : VIEWS) {
-                ShopRef.of(node, 0).ask(new Shop.Notes());
+                ShopRef.of(node, 0).ask(new Shop.Changes());
                 var request = HttpRequest.newBuilder(dashboard.address().resolve("api/" + view))
                         .build();
                 long sent = System.nanoTime();
@@ -134,7 +132,7 @@ final class DashboardAtScale {
                 Thread.sleep(300);
                 var shop = ShopRef.of(node, ThreadLocalRandom.current().nextInt(letters + 1, actors));
                 sent = System.nanoTime();
-                shop.ask(new Shop.Run(Shop.Step.REMIND, 100_000));
+                shop.ask(new Shop.Remind());
                 add(millis, "(activation and write)", sent);
             }
         } while (!isOver.getAsBoolean());

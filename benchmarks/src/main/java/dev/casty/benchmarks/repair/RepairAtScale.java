@@ -1,4 +1,4 @@
-package dev.casty.tests.repair;
+package dev.casty.benchmarks.repair;
 
 import dev.casty.ActorSystem;
 import dev.casty.inspect.EffectFilter;
@@ -32,14 +32,11 @@ final class RepairAtScale {
         var journal = FileJournal.at(Path.of(arguments[0]));
         int actors = Integer.parseInt(arguments[1]);
         int letters = Integer.parseInt(arguments[2]);
-        var world = new World();
-        Supplier<ActorSystem> start = () -> ActorSystem.builder()
-                .journal(journal)
-                .provide(World.class, world)
-                .build();
+        Supplier<ActorSystem> start =
+                () -> ActorSystem.builder().journal(journal).build();
         long sequence;
         try (var system = start.get()) {
-            sequence = createOriginals(system);
+            sequence = Long.parseUnsignedLong(StoredShops.createOriginals(system), 16);
         }
         try (var open = journal.open()) {
             copy(open, 1, IntStream.rangeClosed(2, letters), sequence);
@@ -47,20 +44,9 @@ final class RepairAtScale {
         }
         try (var system = start.get()) {
             measureViews(system, actors);
-            world.isBroken = false;
+            BookkeeperRef.of(system).ask(new Bookkeeper.Open());
             measureResend(system, letters);
         }
-    }
-
-    /** Stores a state with a reminder and one with a dead letter, and returns the id of that letter's sequence. */
-    private static long createOriginals(ActorSystem system) throws InterruptedException {
-        ShopRef.of(system, 0).ask(new Shop.Run(Shop.Step.REMIND, 100_000));
-        ShopRef.of(system, 1).ask(new Shop.Run(Shop.Step.BOOK, -1));
-        while (page(system, Site.DEAD).found() == 0) {
-            Thread.sleep(100);
-        }
-        var id = page(system, Site.DEAD).effects().getFirst().id();
-        return Long.parseUnsignedLong(id, 0, id.indexOf('-'), 16);
     }
 
     /** Gives each copy a sequence of its own, or the receiver would take its message for a duplicate. */
@@ -83,17 +69,17 @@ final class RepairAtScale {
     private static void measureViews(ActorSystem system, int actors) {
         var operations = system.inspector().operations();
         System.out.println("heap before indexing: " + heapMegabytes() + " MB");
-        time("first view", () -> page(system, Site.ALL).gaps());
+        time("first view", () -> page(system, EffectFilter.all()).gaps());
         time(
                 "indexing",
-                () -> Stream.generate(() -> page(system, Site.ALL))
+                () -> Stream.generate(() -> page(system, EffectFilter.all()))
                         .takeWhile(each -> !each.gaps().isEmpty())
                         .count());
         System.out.println("heap after indexing: " + heapMegabytes() + " MB");
-        time("effects", () -> page(system, Site.ALL).found());
+        time("effects", () -> page(system, EffectFilter.all()).found());
         time(
                 "effects by text",
-                () -> page(system, Site.ALL.containing("outlet-777")).found());
+                () -> page(system, EffectFilter.all().containing("outlet-777")).found());
         time(
                 "search, first page",
                 () -> operations.search("", "", 50).join().actors().size());
@@ -106,11 +92,11 @@ final class RepairAtScale {
 
     private static void measureResend(ActorSystem system, int letters) throws InterruptedException {
         long start = System.nanoTime();
-        var resend = system.inspector().operations().repair(RepairAction.RESEND, Site.DEAD);
+        var resend = system.inspector().operations().repair(RepairAction.RESEND, StoredShops.DEAD);
         var latencies = new ArrayList<Long>();
         while (!resend.isDone()) {
             long sent = System.nanoTime();
-            ShopRef.of(system, 0).ask(new Shop.Run(Shop.Step.REMIND, 100_000), Duration.ofMinutes(1));
+            ShopRef.of(system, 0).ask(new Shop.Remind(), Duration.ofMinutes(1));
             latencies.add(millisSince(sent));
             Thread.sleep(20);
         }
@@ -122,12 +108,11 @@ final class RepairAtScale {
                 latencies.get(latencies.size() / 2),
                 latencies.get(latencies.size() * 99 / 100),
                 latencies.getLast());
-        var till = TillRef.of(system);
-        while (till.ask(new Till.Booked()).size() < letters) {
+        var bookkeeper = BookkeeperRef.of(system);
+        while (bookkeeper.ask(new Bookkeeper.Count()) < letters) {
             Thread.sleep(500);
         }
-        var booked = till.ask(new Till.Booked());
-        System.out.printf("handled: %d,  after %d ms%n", booked.size(), millisSince(start));
+        System.out.printf("handled: %d, after %d ms%n", bookkeeper.ask(new Bookkeeper.Count()), millisSince(start));
     }
 
     private static EffectPage page(ActorSystem system, EffectFilter filter) {

@@ -1,9 +1,7 @@
-package dev.casty.tests.rollout;
+package dev.casty.benchmarks.migration;
 
 import dev.casty.ActorSystem;
 import dev.casty.testkit.postgres.PostgresServer;
-import dev.casty.tests.readmodels.Application;
-import dev.casty.tests.readmodels.TestSchema;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -29,11 +27,10 @@ final class MigrationAtScale {
     public static void main(String[] arguments) throws IOException {
         int wallets = Integer.parseInt(arguments[0]);
         var folder = Files.createTempDirectory("casty-migration");
-        var cents = WalletReleases.cents(folder, true);
+        var cents = WalletRelease.cents(folder);
         try (var server = PostgresServer.start("fsync=on")) {
-            var schema = TestSchema.on(server);
-            create(WalletReleases.euros(folder), schema, wallets);
-            try (var system = cents.as(schema::start)) {
+            create(WalletRelease.euros(folder), server.url(), wallets);
+            try (var system = cents.start(server.url())) {
                 p99Millis(cents, system, after(BASELINE)); // warm-up
                 System.out.printf("p99 before: %.1f ms%n", p99Millis(cents, system, after(BASELINE)));
                 long start = System.nanoTime();
@@ -48,26 +45,26 @@ final class MigrationAtScale {
     }
 
     /** Restarts the system now and then, so that a small heap is enough. */
-    private static void create(Application release, TestSchema schema, int wallets) {
+    private static void create(WalletRelease release, String url, int wallets) {
         int perStart = 50_000;
         for (int first = 0; first < wallets; first += perStart) {
             int from = first;
-            try (var system = release.as(schema::start)) {
+            try (var system = release.start(url)) {
                 inParallel(WRITERS, writer -> {
                     for (int wallet = from + writer; wallet < Math.min(wallets, from + perStart); wallet += WRITERS) {
-                        release.run(system, "add " + wallet + " 100");
+                        release.deposit(system, wallet);
                     }
                 });
             }
         }
     }
 
-    private static double p99Millis(Application release, ActorSystem system, BooleanSupplier isOver) {
+    private static double p99Millis(WalletRelease release, ActorSystem system, BooleanSupplier isOver) {
         var nanos = new ConcurrentLinkedQueue<Long>();
         inParallel(CALLERS, caller -> {
             do {
                 long start = System.nanoTime();
-                release.run(system, "add " + ThreadLocalRandom.current().nextInt(BUSY_WALLETS) + " 100");
+                release.deposit(system, ThreadLocalRandom.current().nextInt(BUSY_WALLETS));
                 nanos.add(System.nanoTime() - start);
                 LockSupport.parkNanos(PAUSE.toNanos());
             } while (!isOver.getAsBoolean());
