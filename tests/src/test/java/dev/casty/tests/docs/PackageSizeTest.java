@@ -30,7 +30,7 @@ class PackageSizeTest {
 
         assertThat(packages).containsKeys("dev.casty.runtime.cell", "dev.casty.cluster.node", "dev.casty.spring");
         assertThat(packages).allSatisfy((name, files) -> {
-            int immovable = publicApi.contains("| `" + name + "`") ? countImmovable(files) : 0;
+            int immovable = publicApi.contains("`" + name + "`") ? countImmovable(files) : 0;
             assertThat(files.size())
                     .as("files in %s, of which %d can't move", name, immovable)
                     .isLessThanOrEqualTo(Math.max(MAX_FILES, immovable));

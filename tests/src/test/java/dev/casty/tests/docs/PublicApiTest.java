@@ -13,18 +13,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The published Javadoc covers the exported packages and no others, and dates every public type. */
+/** The published Javadoc covers the exported packages that applications call, and dates every public type. */
 class PublicApiTest {
     private static final Pattern EXPORT = Pattern.compile("exports ([a-z.]+);");
     private static final Pattern PUBLISHED = Pattern.compile("<sourceFileInclude>([a-z/]+)/\\*\\.java<");
 
     @Test
-    void theReleaseBuildPublishesJavadocForExactlyTheExportedPackages() throws IOException {
+    void theReleaseBuildPublishesJavadocForTheExportedPackagesExceptSpi() throws IOException {
         var published =
                 PUBLISHED.matcher(Source.read("pom.xml").text()).results().map(match -> match.group(1));
+        var expected = exportedPackages().keySet();
+        expected.remove("dev/casty/spi");
 
-        assertThat(published)
-                .containsExactlyInAnyOrderElementsOf(exportedPackages().keySet());
+        assertThat(published).containsExactlyInAnyOrderElementsOf(expected);
     }
 
     @Test

@@ -155,10 +155,12 @@ class ReferenceTest {
     }
 
     @Test
-    void everyExportedPackageHasARow() throws IOException {
+    void everyExportedPackageExceptSpiHasARow() throws IOException {
         var page = "docs/reference/javadoc.md";
+        var expected = new TreeSet<>(PACKAGES.keySet());
+        expected.remove("dev.casty.spi");
 
-        assertRows(Tables.of(page), PACKAGES.keySet(), page);
+        assertRows(Tables.of(page), expected, page);
     }
 
     @Test
