@@ -11,6 +11,8 @@ import dev.casty.runtime.readmodel.query.EventDecoding;
 import dev.casty.runtime.storage.readmodel.LogStore;
 import dev.casty.runtime.storage.readmodel.ProjectionChecks;
 import dev.casty.runtime.storage.readmodel.Suspension;
+import dev.casty.runtime.time.BackgroundLoop;
+import dev.casty.runtime.time.ExponentialBackoff;
 import dev.casty.runtime.time.IdleBackoff;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.Projector;
@@ -31,8 +33,8 @@ import org.slf4j.LoggerFactory;
 
 /** The projections of one system, and the upkeep of its event log. Thread-safe. */
 public final class SystemProjections implements Projections {
-    private static final long FIRST_AWAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
-    private static final long MAX_AWAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long FIRST_AWAIT_MILLIS = 1;
+    private static final long MAX_AWAIT_MILLIS = 100;
 
     private static final Duration MAX_POLL_INTERVAL = Duration.ofSeconds(5);
 
@@ -76,7 +78,7 @@ public final class SystemProjections implements Projections {
 
     private synchronized void startUpkeep(LogUpkeep work) {
         if (upkeepLoop == null && !isClosed) {
-            upkeepLoop = new BackgroundLoop(platform, "casty-event-log", work::step);
+            upkeepLoop = platform.loop("casty-event-log", work::step);
             effects.wakeControl().whenOpen(upkeepLoop::wake);
             if (platform.isProduction()) { // a simulation's log notifies its readers
                 effects.onEventLogged(this::endBackoff);
@@ -171,9 +173,8 @@ public final class SystemProjections implements Projections {
                 platform.clock().nanoTime() + Math.min(TimeUnit.NANOSECONDS.convert(timeout), Long.MAX_VALUE / 2);
         var progress = progressOf(name);
         long end = progress.end();
-        for (long pause = FIRST_AWAIT_NANOS;
-                progress.suspension() != null || progress.position() < Math.min(end, progress.end());
-                pause = Math.min(2 * pause, MAX_AWAIT_NANOS)) {
+        var pause = ExponentialBackoff.ofMillis(FIRST_AWAIT_MILLIS, MAX_AWAIT_MILLIS);
+        while (progress.suspension() != null || progress.position() < Math.min(end, progress.end())) {
             long remaining = deadline - platform.clock().nanoTime();
             if (remaining <= 0 || Thread.currentThread().isInterrupted()) {
                 return false;
@@ -183,7 +184,7 @@ public final class SystemProjections implements Projections {
                 waiter.check(progress.position(), local.isWaitingToBegin());
                 local.wake();
             }
-            platform.dispatcher().park(Math.min(pause, remaining));
+            platform.dispatcher().park(Math.min(pause.nextNanos(), remaining));
             progress = progressOf(name);
         }
         return true;
@@ -263,7 +264,7 @@ public final class SystemProjections implements Projections {
             }
         });
         if (loop != null) {
-            loop.stop();
+            loop.stopGracefully();
         }
     }
 }
