@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param path the actor's path
  * @param type the actor's class name
- * @param message the class name of the message being handled; empty in a hook or a constructor
+ * @param message the class name of the message being handled; empty in a hook or a constructor. While a
+ *     transaction holds the actor, a remark in parentheses names its node
  * @param time a lower bound on how long it has been running; usually zero during the first second
  * @param waitsFor the ask on which it is blocked; null if there is none or the wait can't be detected
  * @since 0.1.0

@@ -8,6 +8,8 @@ import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.cell.Cell;
 import dev.casty.runtime.dispatch.Dispatcher;
 import dev.casty.runtime.dispatch.RunningTask;
+import dev.casty.runtime.durable.transaction.HoldRequest;
+import dev.casty.runtime.durable.transaction.Holds;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -23,12 +25,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param running the running actors, with their threads and run times
  * @param asks the ask on which an actor is blocked, by the actor's path
+ * @param holders the node of the transaction that holds an actor, likewise
  */
-record HandlerSnapshot(Map<Cell, RunningTask> running, Map<String, Ask> asks) {
+record HandlerSnapshot(Map<Cell, RunningTask> running, Map<String, Ask> asks, Map<String, String> holders) {
     /** The package of the stack frames that call a handler, which are of no interest to users. */
     private static final String CELL_PACKAGE = "dev.casty.runtime.cell.";
 
-    static HandlerSnapshot of(Dispatcher dispatcher) {
+    static HandlerSnapshot of(Dispatcher dispatcher, Holds holds) {
         var running = new LinkedHashMap<Cell, RunningTask>();
         var asks = new LinkedHashMap<String, Ask>();
         for (var each : dispatcher.runningTasks()) {
@@ -39,7 +42,7 @@ record HandlerSnapshot(Map<Cell, RunningTask> running, Map<String, Ask> asks) {
                 }
             }
         }
-        return new HandlerSnapshot(running, asks);
+        return new HandlerSnapshot(running, asks, holds.coordinators());
     }
 
     Set<Cell> cells() {
@@ -68,9 +71,14 @@ record HandlerSnapshot(Map<Cell, RunningTask> running, Map<String, Ask> asks) {
         return new RunningHandler(
                 path,
                 cell.actorType().name(),
-                message == null ? "" : Descriptions.name(message),
+                describe(message, holders.get(path)),
                 Duration.ofNanos(task.nanos()),
                 ask == null ? null : new Wait(ask.asked().path(), Descriptions.name(ask.message()), isInCycle(path)));
+    }
+
+    private static String describe(@Nullable Object message, @Nullable String holder) {
+        var name = message == null || message instanceof HoldRequest ? "" : Descriptions.name(message);
+        return holder == null ? name : (name + " (held by a transaction of " + holder + ")").strip();
     }
 
     /** Each actor waits for at most one other, so a walk that returns to its start has found a cycle. */

@@ -63,7 +63,7 @@ final class SystemInspector implements Inspector {
     }
 
     private HandlerSnapshot running() {
-        return HandlerSnapshot.of(platform.dispatcher());
+        return HandlerSnapshot.of(platform.dispatcher(), environment.holds());
     }
 
     /** The totals for one actor class. */

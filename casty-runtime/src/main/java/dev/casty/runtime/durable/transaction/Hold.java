@@ -32,7 +32,7 @@ final class Hold {
     private final Holds holds;
     private final HeldActor actor;
     private final HeldState state;
-    private final String coordinator;
+    final String coordinator;
     private final long deadlineNanos;
     private final Thread thread = Thread.currentThread();
 

@@ -11,6 +11,7 @@ import dev.casty.runtime.actor.send.SenderSystem;
 import dev.casty.spi.ActorType;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -64,6 +65,13 @@ public final class Holds {
             holds.remove(key, hold);
             heldBytes.addAndGet(-bytes);
         }
+    }
+
+    /** Returns the node of the transaction that holds each actor, by the actor's path. */
+    public Map<String, String> coordinators() {
+        var nodes = new HashMap<String, String>();
+        holds.forEach((key, hold) -> nodes.put(key.path(), hold.coordinator));
+        return nodes;
     }
 
     int count() {

@@ -7,6 +7,7 @@ import dev.casty.runtime.actor.host.TransactionObserver.Outcome;
 import dev.casty.runtime.actor.send.TransactionBlock;
 import dev.casty.runtime.durable.transaction.Coordinator.Ending;
 import dev.casty.runtime.durable.transaction.HoldRequest.Attempt;
+import dev.casty.runtime.time.ExponentialBackoff;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.OnceKey;
 import dev.casty.transaction.Transaction;
@@ -28,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  */
 record TransactionRunner(Transactions transactions, List<GeneratedRef> participants, String id, Duration limit)
         implements TransactionBuilder {
-    private static final long MIN_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
-    private static final long MAX_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long MIN_BACKOFF_MILLIS = 10;
+    private static final long MAX_BACKOFF_MILLIS = 500;
 
     /** The longest remaining time that an ask carries to another node. */
     private static final long MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(Integer.MAX_VALUE);
@@ -98,18 +99,19 @@ record TransactionRunner(Transactions transactions, List<GeneratedRef> participa
         }
 
         private <T extends @Nullable Object> T repeat(Function<Transaction, T> block) {
-            for (long backoff = MIN_BACKOFF_NANOS; ; backoff = Math.min(2 * backoff, MAX_BACKOFF_NANOS)) {
+            var backoff = ExponentialBackoff.ofMillis(MIN_BACKOFF_MILLIS, MAX_BACKOFF_MILLIS);
+            while (true) {
                 var coordinator = new Coordinator(transactions, participants, newAttempt(), deadlineNanos, observer);
                 try {
                     return coordinator.run(block);
                 } catch (RuntimeException e) {
-                    if (!retries(coordinator.ending(), backoff)) {
+                    if (!retries(coordinator.ending(), backoff.currentNanos())) {
                         throw explain(e, coordinator.ending());
                     }
                 } finally {
                     record(coordinator.ending());
                 }
-                waits.await(new CompletableFuture<>(), waits.nanoTime() + backoff);
+                waits.await(new CompletableFuture<>(), waits.nanoTime() + backoff.nextNanos());
             }
         }
 

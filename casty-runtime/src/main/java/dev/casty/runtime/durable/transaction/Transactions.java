@@ -71,9 +71,6 @@ public final class Transactions {
         }
     }
 
-    /** The message of that ask. */
-    private record Run() {}
-
     /** {@code surroundings} returns the encoding of the refs in the state with a path. */
     public Transactions(
             String node,
