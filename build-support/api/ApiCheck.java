@@ -31,7 +31,8 @@ import java.util.stream.Stream;
  */
 final class ApiCheck {
     /** Build tools, whose classes no program compiles against. */
-    private static final List<String> WITHOUT_API = List.of("casty-archetype-", "casty-lint-", "casty-processor-");
+    private static final List<String> WITHOUT_API =
+            List.of("casty-archetype-", "casty-spring-archetype-", "casty-lint-", "casty-processor-");
 
     /** Interfaces that only Casty implements, and that may therefore gain methods. */
     private static final Set<String> IMPLEMENTED_BY_CASTY = Set.of(

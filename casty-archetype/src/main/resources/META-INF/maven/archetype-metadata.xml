@@ -31,6 +31,7 @@
       <directory/>
       <includes>
         <include>README.md</include>
+        <include>casty.schema</include>
       </includes>
     </fileSet>
   </fileSets>

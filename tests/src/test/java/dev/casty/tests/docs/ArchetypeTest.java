@@ -1,5 +1,6 @@
 package dev.casty.tests.docs;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Slow;
@@ -7,60 +8,116 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Checks that the archetype's project compiles, prints what its README says, and reports the compile error that the
- * README suggests trying.
+ * Checks that the archetypes' projects compile with their checks turned on, and do what their READMEs say. The Spring
+ * project's web classes are part of the tutorial, which {@link TutorialPageTest} verifies and {@code TutorialTest}
+ * runs.
  */
 @Slow
 class ArchetypeTest {
-    private static final Path PROJECT = Source.ROOT.resolve("casty-archetype/src/main/resources/archetype-resources");
+    private static final String PACKAGE = "com.example.store";
+    private static final String MAIN = "src/main/java/com/example/store/";
+    private static final String CLASS_PATH = System.getProperty("java.class.path");
 
     @TempDir
     Path folder;
 
-    private final Map<String, String> sources = new HashMap<>();
-
-    @BeforeEach
-    void generate() throws IOException {
-        for (var each : new String[] {"main/java/Cart.java", "main/java/Main.java", "test/java/CartTest.java"}) {
-            sources.put(each, template("src/" + each));
-        }
-    }
-
-    private static String template(String file) throws IOException {
-        return Files.readString(PROJECT.resolve(file)).replaceAll("\\$(package|\\{package})", "com.example.store");
-    }
-
-    private Compiled compile() throws IOException {
-        return Compiled.withCasty(folder, sources);
-    }
-
     @Test
     void theProgramPrintsWhatTheReadmePromises() throws Exception {
-        var compiled = compile();
+        var project = Archetype.PLAIN.generate(PACKAGE);
+        var compiled = Compiled.withCasty(folder, sources(project, "src/"));
         assertThat(compiled.succeeded()).as(compiled.output()).isTrue();
 
-        var printed = QuickStartTest.run(
-                folder + File.pathSeparator + System.getProperty("java.class.path"), "com.example.store.Main");
+        var printed = QuickStartTest.run(folder + File.pathSeparator + CLASS_PATH, PACKAGE + ".Main");
 
-        assertThat(template("pom.xml")).contains("%classpath com.example.store.Main<");
+        assertThat(project.get("pom.xml")).contains("%classpath " + PACKAGE + ".Main<");
         assertThat(printed).isNotEmpty();
-        assertThat(Files.readString(PROJECT.resolve("README.md"))).contains("mvn -q compile exec:exec   # " + printed);
+        assertThat(project.get("README.md")).contains("mvn -q compile exec:exec   # " + printed);
     }
 
     @Test
     void aMissingHandlerIsACompileError() throws IOException {
-        sources.computeIfPresent("main/java/Cart.java", (name, text) -> {
-            int method = text.indexOf("    @On\n    int total(");
-            return text.substring(0, method) + "}\n";
-        });
+        var project = Archetype.PLAIN.generate(PACKAGE);
+        project.computeIfPresent(
+                MAIN + "Cart.java", (name, text) -> text.substring(0, text.indexOf("    @On\n    int total(")) + "}\n");
 
-        assertThat(compile().output()).contains("[CASTY-0101]", "GetTotal");
+        assertThat(build(project, false).output()).contains("[CASTY-0101]", "GetTotal");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theBuildHasTheSafeDefaultsAndTheLintPlugin(Archetype archetype) throws IOException {
+        assertThat(archetype.generate(PACKAGE).get("pom.xml"))
+                .contains("<arg>-Acasty.defaults=2</arg>", "<casty.schema.update>false<")
+                .containsSubsequence("<annotationProcessorPaths>", "casty-lint", "</annotationProcessorPaths>");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theSchemaIsUpToDateInAnyPackage(Archetype archetype) throws IOException {
+        var project = archetype.generate(PACKAGE);
+
+        assertThat(build(project, true).output()).isEmpty();
+        assertThat(folder.resolve("casty.schema")).hasContent(project.get("casty.schema"));
+    }
+
+    @Test
+    void aCartThatBecomesDurableMustBeRecordedInTheSchema() throws IOException {
+        var project = Archetype.PLAIN.generate(PACKAGE);
+        project.computeIfPresent(
+                MAIN + "Cart.java",
+                (name, text) -> text.replace("final class", "@dev.casty.annotation.Durable final class")
+                        .replace("private final", "final"));
+
+        assertThat(build(project, false).output()).contains("[CASTY-0223]");
+        assertThat(build(project, true).succeeded()).isTrue();
+        assertThat(folder.resolve("casty.schema")).content().contains(PACKAGE + ".Cart keeps items");
+    }
+
+    @Test
+    void renamingAStoredFieldOfTheWalletIsACompileError() throws IOException {
+        var project = Archetype.SPRING.generate(PACKAGE);
+        project.computeIfPresent(MAIN + "Wallet.java", (name, text) -> text.replace("balance", "funds"));
+
+        assertThat(build(project, false).output()).contains("[CASTY-0225]");
+    }
+
+    /** Compiles the main classes that don't need Spring, with the project's schema and the options of its POM. */
+    private Compiled build(Map<String, String> project, boolean updatesSchema) throws IOException {
+        var schema = Files.writeString(folder.resolve("casty.schema"), project.get("casty.schema"));
+        var options = new ArrayList<>(
+                List.of("-cp", withoutCluster(), "-processorpath", CLASS_PATH, "-Acasty.schema=" + schema));
+        Pattern.compile("<arg>(.*)</arg>")
+                .matcher(project.get("pom.xml"))
+                .results()
+                .map(each -> each.group(1).replace("${casty.schema.update}", String.valueOf(updatesSchema)))
+                .forEach(options::add);
+        var sources = sources(project, MAIN);
+        sources.values().removeIf(text -> text.contains("org.springframework"));
+        return Compiled.of(Files.createTempDirectory(folder, "classes"), sources, options.toArray(String[]::new));
+    }
+
+    /** With {@code casty-cluster}, which the plain project lacks, the schema would cover non-durable actors too. */
+    private static String withoutCluster() {
+        return Pattern.compile(File.pathSeparator)
+                .splitAsStream(CLASS_PATH)
+                .filter(entry -> !entry.contains("casty-cluster"))
+                .collect(joining(File.pathSeparator));
+    }
+
+    private static Map<String, String> sources(Map<String, String> project, String prefix) {
+        var sources = new HashMap<>(project);
+        sources.keySet().removeIf(name -> !name.startsWith(prefix) || !name.endsWith(".java"));
+        return sources;
     }
 }

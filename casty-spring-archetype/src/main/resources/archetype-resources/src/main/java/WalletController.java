@@ -1,0 +1,38 @@
+package $package;
+
+import dev.casty.ActorSystem;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestHeader;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** The routes of one wallet. A request that moves money needs an idempotency key, so a client can safely repeat it. */
+@RestController
+class WalletController {
+    record Balance(long cents) {}
+
+    private final ActorSystem system;
+
+    WalletController(ActorSystem system) {
+        this.system = system;
+    }
+
+    @GetMapping("/wallets/{owner}")
+    Balance balance(@PathVariable String owner) {
+        return new Balance(WalletRef.of(system, owner).ask(new Wallet.GetBalance()));
+    }
+
+    @PostMapping("/wallets/{owner}/deposits")
+    Balance deposit(@PathVariable String owner, @RequestParam int cents, @RequestHeader("Idempotency-Key") String id) {
+        var deposit = new Wallet.Deposit(new Amount(cents));
+        return new Balance(WalletRef.of(system, owner).once(id).ask(deposit));
+    }
+
+    @PostMapping("/wallets/{owner}/withdrawals")
+    Balance withdraw(@PathVariable String owner, @RequestParam int cents, @RequestHeader("Idempotency-Key") String id) {
+        var withdrawal = new Wallet.Withdraw(new Amount(cents));
+        return new Balance(WalletRef.of(system, owner).once(id).ask(withdrawal));
+    }
+}
