@@ -1,17 +1,15 @@
 package wallets;
 
 import dev.casty.ActorSystem;
-import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.server.ResponseStatusException;
 
+/** The routes of one wallet. A request that moves money needs an idempotency key, so a client can safely repeat it. */
 @RestController
-@RequestMapping("/wallets/{owner}")
 class WalletController {
     record Balance(long cents) {}
 
@@ -21,29 +19,56 @@ class WalletController {
         this.system = system;
     }
 
-    @GetMapping
+    // region balance
+    @GetMapping("/wallets/{owner}")
     Balance balance(@PathVariable String owner) {
-        return new Balance(wallet(owner).ask(new Wallet.GetBalance()));
+        return new Balance(WalletRef.of(system, owner).ask(new Wallet.GetBalance()));
     }
+    // endregion balance
 
-    @PostMapping("/deposits")
-    Balance deposit(@PathVariable String owner, @RequestParam int cents) {
-        return new Balance(wallet(owner).ask(new Wallet.Deposit(positive(cents))));
+    // region deposit
+    @PostMapping("/wallets/{owner}/deposits")
+    Balance deposit(@PathVariable String owner, @RequestParam int cents, @RequestHeader("Idempotency-Key") String id) {
+        var deposit = new Wallet.Deposit(new Amount(cents));
+        return new Balance(WalletRef.of(system, owner).once(id).ask(deposit));
     }
+    // endregion deposit
 
-    @PostMapping("/transfers/{to}")
-    Balance transfer(@PathVariable String owner, @PathVariable String to, @RequestParam int cents) {
-        return new Balance(wallet(owner).ask(new Wallet.Transfer(wallet(to), positive(cents))));
+    // region withdraw
+    @PostMapping("/wallets/{owner}/withdrawals")
+    Balance withdraw(@PathVariable String owner, @RequestParam int cents, @RequestHeader("Idempotency-Key") String id) {
+        var withdrawal = new Wallet.Withdraw(new Amount(cents));
+        return new Balance(WalletRef.of(system, owner).once(id).ask(withdrawal));
     }
+    // endregion withdraw
 
-    private WalletRef wallet(String owner) {
-        return WalletRef.of(system, owner);
+    // region transfer
+    @PostMapping("/wallets/{owner}/transfers/{to}")
+    Balance transfer(
+            @PathVariable String owner,
+            @PathVariable String to,
+            @RequestParam int cents,
+            @RequestHeader("Idempotency-Key") String id) {
+        var amount = new Amount(cents);
+        var payer = WalletRef.of(system, owner);
+        var payee = WalletRef.of(system, to);
+        return system.transaction(payer, payee).once(owner + "/" + id).call(tx -> {
+            long left = payer.within(tx).ask(new Wallet.Withdraw(amount));
+            payee.within(tx).ask(new Wallet.Deposit(amount));
+            return new Balance(left);
+        });
     }
+    // endregion transfer
 
-    private static int positive(int cents) {
-        if (cents <= 0) {
-            throw new ResponseStatusException(HttpStatus.BAD_REQUEST, "cents must be positive");
-        }
-        return cents;
+    // region pay
+    @PostMapping("/wallets/{owner}/payments/{shop}")
+    Balance pay(
+            @PathVariable String owner,
+            @PathVariable String shop,
+            @RequestParam int cents,
+            @RequestHeader("Idempotency-Key") String id) {
+        var payment = new Wallet.Pay(WalletRef.of(system, shop), new Amount(cents));
+        return new Balance(WalletRef.of(system, owner).once(id).ask(payment));
     }
+    // endregion pay
 }

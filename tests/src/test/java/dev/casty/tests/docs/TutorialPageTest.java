@@ -9,30 +9,57 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the tutorial can be followed in an empty folder. {@code TutorialTest}, in the Spring starter, runs its code. */
+/**
+ * Checks that the Spring archetype and the tutorial's page add up to the tutorial's project. {@code TutorialTest},
+ * in the Spring starter, runs that project.
+ */
 class TutorialPageTest {
     private static final Path PROJECT = Source.ROOT.resolve("docs/tutorial");
 
     @Test
-    void thePageNamesAndShowsEveryFile() throws IOException {
-        var page = Files.readString(Source.ROOT.resolve("docs/guide/tutorial.md"));
+    void theProjectKeepsEveryLineOfTheArchetype() throws IOException {
+        var generated = Archetype.SPRING.generate("wallets");
+        generated.remove("README.md");
 
-        try (var sources = Files.walk(PROJECT.resolve("src"))) {
-            var files = Stream.concat(Stream.of(PROJECT.resolve("pom.xml")), sources.filter(Files::isRegularFile));
-            assertThat(files.map(PROJECT::relativize))
-                    .allSatisfy(file -> assertThat(page)
-                            .contains("`" + file + "`", "<!-- snippet: docs/tutorial/" + file + " -->"));
+        for (var file : generated.entrySet()) {
+            var text = file.getValue().replace("@project.version@", firstElement("version", starterPom()));
+            assertThat(Source.snippet("docs/tutorial/" + file.getKey()))
+                    .as(file.getKey())
+                    .containsSubsequence(text.lines().toList());
+        }
+    }
+
+    @Test
+    void thePageShowsEveryLineThatTheArchetypeLacks() throws IOException {
+        var generated = Archetype.SPRING.generate("wallets");
+        var page = Page.read(Source.ROOT.resolve("docs/guide/tutorial.md"));
+
+        try (var files = Files.walk(PROJECT.resolve("src"))) {
+            for (var file : files.filter(Files::isRegularFile).toList()) {
+                var path = PROJECT.relativize(file).toString().replace('\\', '/');
+                var shown = page.blocks().stream()
+                        .filter(block -> block.marker().contains("docs/tutorial/" + path))
+                        .flatMap(block -> page.text(block).stream());
+                var known = Stream.concat(generated.getOrDefault(path, "").lines(), shown);
+                assertThat(Source.snippet("docs/tutorial/" + path).stream().map(String::strip))
+                        .as(path)
+                        .isSubsetOf(known.map(String::strip).toList());
+            }
         }
     }
 
     @Test
     void thePomUsesTheVersionsThatTheStarterIsTestedWith() throws IOException {
-        var starter = Files.readString(Source.ROOT.resolve("casty-spring-boot-starter/pom.xml"));
+        var starter = starterPom();
 
         assertThat(Files.readString(PROJECT.resolve("pom.xml")))
                 .contains(
                         "<casty.version>" + firstElement("version", starter) + "<",
                         "<version>" + firstElement("spring-boot.version", starter) + "<");
+    }
+
+    private static String starterPom() throws IOException {
+        return Files.readString(Source.ROOT.resolve("casty-spring-boot-starter/pom.xml"));
     }
 
     private static String firstElement(String name, String xml) {
