@@ -16,6 +16,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.casty.depth.Slow;
 import dev.casty.runtime.actor.host.HostedSystem;
 import dev.casty.runtime.actor.host.SystemConfig;
 import dev.casty.runtime.system.HostedLocalSystem;
@@ -38,6 +39,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks the dependencies between packages, and the packages' names. */
+@Slow
 class ArchitectureTest {
     private static final String[] INTERNALS = {"dev.casty.runtime.."};
     private static final Set<String> KINDS_OF_CLASSES =

@@ -22,6 +22,7 @@ import dev.casty.cluster.ownership.ShardAssignment;
 import dev.casty.cluster.shard.Shard;
 import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.transport.Lane;
+import dev.casty.depth.Slow;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -30,6 +31,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** Enforces the allowed dependencies between the cluster's packages. */
+@Slow
 class ArchitectureTest {
     private static final String ROOT = "dev.casty.cluster";
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the page of a single system in a real browser. */
+@Slow
 class PageTest {
     private static final String MARKUP = "<img src=x onerror=\"document.title='owned'\">";
 
@@ -147,7 +148,6 @@ class PageTest {
     }
 
     @Test
-    @Slow
     void latencyIsChartedWithAxes() {
         visit("overview");
         await().atMost(Duration.ofMinutes(2)).until(() -> {

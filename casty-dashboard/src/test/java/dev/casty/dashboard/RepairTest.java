@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import dev.casty.depth.Slow;
 import java.io.IOException;
 import java.lang.ref.Reference;
 import java.net.URI;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** Tests repairs over HTTP: their effect, their refusal and their audit log. */
+@Slow
 class RepairTest {
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
     private static final Logger AUDIT = (Logger) LoggerFactory.getLogger("dev.casty.audit");

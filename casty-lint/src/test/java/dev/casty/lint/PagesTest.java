@@ -2,6 +2,7 @@ package dev.casty.lint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.depth.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compiles the examples on the pages of the warnings. {@code -Dcasty.rewrite=true} updates their messages. */
+@Slow
 class PagesTest {
     private static final Pattern MESSAGE = Pattern.compile("(?<=## Message\n\n```text\n).*?(?=```)", Pattern.DOTALL);
     private static final Pattern SOURCE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import dev.casty.ActorSystem;
+import dev.casty.depth.Slow;
 import dev.casty.journal.FileJournal;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a system's activity appears in the meter registry. */
+@Slow
 class CastyMetricsTest {
     private final MeterRegistry registry = new SimpleMeterRegistry();
 

@@ -8,6 +8,7 @@ import dev.casty.SystemEvent;
 import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.DevelopmentCluster;
+import dev.casty.depth.Slow;
 import dev.casty.journal.FileJournal;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.saga.GetResult;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that the reference lists every meter with its type, unit and tags. */
+@Slow
 class MetersOfTheGuideTest {
     private static final Path PAGE = Path.of("../docs/reference/meters.md");
 

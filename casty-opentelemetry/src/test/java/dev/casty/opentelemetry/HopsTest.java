@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
 import dev.casty.ActorSystem;
+import dev.casty.depth.Slow;
 import dev.casty.journal.FileJournal;
 import dev.casty.journal.MemoryJournal;
 import io.opentelemetry.api.trace.SpanKind;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that a trace continues through every way in which a handler can cause another message. */
+@Slow
 class HopsTest {
     private static final Walker.Arrive ARRIVE = new Walker.Arrive("4111");
 

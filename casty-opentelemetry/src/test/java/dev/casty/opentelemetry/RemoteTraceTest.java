@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.DevelopmentCluster;
+import dev.casty.depth.Slow;
 import io.opentelemetry.api.trace.SpanKind;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a trace continues on another node. */
+@Slow
 class RemoteTraceTest {
     @Test
     void aMessageFromAnotherNodeIsAChildOfItsSender() {

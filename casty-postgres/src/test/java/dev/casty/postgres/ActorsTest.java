@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests that durable actors work with PostgreSQL as they do with files. */
+@Slow
 class ActorsTest {
     @Test
     void actorsRecoverTheirState() {
@@ -61,7 +62,6 @@ class ActorsTest {
     }
 
     @Test
-    @Slow
     void actorsResumeAutomaticallyAfterADatabaseOutage() {
         TestDatabase.assumeInstalled();
         try (var server = PostgresServer.start();

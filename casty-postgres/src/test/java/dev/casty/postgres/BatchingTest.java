@@ -2,6 +2,7 @@ package dev.casty.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.depth.Slow;
 import dev.casty.journal.Claim;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.OpenSharedJournal;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** How the entries of one batch affect each other, and the reads that arrive meanwhile. */
+@Slow
 class BatchingTest {
     private static final Claim CLAIM = new Claim(1, 5);
 

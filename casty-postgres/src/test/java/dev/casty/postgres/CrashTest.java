@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /** Tests that killing a server or a process under load loses no acknowledged entry. */
+@Slow
 class CrashTest {
     private static final int ROUNDS = Depth.of(1, 5, 200);
 
@@ -74,7 +75,6 @@ class CrashTest {
     }
 
     @Test
-    @Slow
     void aPausedProcessCantWriteWhenAnotherHasTakenOver() throws IOException {
         var schema = TestDatabase.schema();
         var journal = PostgresJournal.at(TestDatabase.url()).schema(schema).lease(Duration.ofSeconds(2));

@@ -7,10 +7,12 @@ import dev.casty.AskException;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.DevelopmentCluster;
+import dev.casty.depth.Slow;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** A development cluster whose nodes share a database. */
+@Slow
 class DevelopmentClusterTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the journal's behavior when the database fails. */
+@Slow
 class FaultTest {
     private static PostgresServer server;
 
@@ -103,7 +104,6 @@ class FaultTest {
     }
 
     @Test
-    @Slow
     void aFatalErrorAfterTheCommitOfALargeStateIsNotARefusal() {
         try (var proxy = new FaultyProxy(server.url());
                 var open = PostgresJournal.at(proxy.url())
@@ -119,7 +119,6 @@ class FaultTest {
     }
 
     @Test
-    @Slow
     void aStateIsNotReadFromALaggingStandby() {
         var source = DataSources.of(server.url() + "&targetServerType=any&ApplicationName=" + schema);
         try (var open = PostgresJournal.of(source)
@@ -150,7 +149,6 @@ class FaultTest {
     }
 
     @Test
-    @Slow
     void noEntryFollowsACommitThatSucceededAfterItsTimeout() {
         try (var open = journal().timeout(Duration.ofSeconds(2)).open()) {
             append(open, "/a", 1, Kind.CHANGE, "one").join();
@@ -192,7 +190,6 @@ class FaultTest {
     }
 
     @Test
-    @Slow
     void aLongOutageIsReportedAndTheJournalRecovers() {
         try (var open = journal().timeout(Duration.ofSeconds(2)).open()) {
             append(open, "/a", 1, Kind.CHANGE, "one").join();
@@ -347,7 +344,6 @@ class FaultTest {
     }
 
     @Test
-    @Slow
     void aRestartStartsANewGenerationForACluster() {
         try (var first = journal().lease(Duration.ofMillis(250)).openShared();
                 var second = journal().lease(Duration.ofMillis(250)).openShared()) {
@@ -369,7 +365,6 @@ class FaultTest {
     }
 
     @Test
-    @Slow
     void neitherAKeyNorItsRequestIsReadWhileTheirCommitIsInDoubt() {
         try (var open =
                 WithoutActors.open(journal().timeout(Duration.ofSeconds(3)).lease(Duration.ofHours(1)))) {

@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Two instances of an application take turns at the journal while a deployment overlaps them. */
+@Slow
 class HandoverTest {
     private static final int PURSES = 8;
 
@@ -90,7 +91,6 @@ class HandoverTest {
     }
 
     @Test
-    @Slow
     void callersAndReadersThatWaitInOneInstanceSeeWhatTheOtherDoes() throws InterruptedException {
         try (var old = start();
                 var next = start()) {
@@ -136,7 +136,6 @@ class HandoverTest {
     }
 
     @Test
-    @Slow
     void aSlowHandlerKeepsOnlyItsOwnActorFromTheOtherInstance() {
         try (var old = start();
                 var next = start()) {
@@ -159,7 +158,6 @@ class HandoverTest {
     }
 
     @Test
-    @Slow
     void aChildHandlesItsMessagesBeforeItsOutdatedParentRestarts() {
         try (var old = start();
                 var next = start()) {
@@ -179,7 +177,6 @@ class HandoverTest {
     }
 
     @Test
-    @Slow
     void anInstanceThatWasEvictedDuringAnOutageRejoins() {
         sql.run("CREATE ROLE $ SUPERUSER LOGIN PASSWORD 'x'");
         var url = sql.url().replaceFirst("user=[^&]*", "user=" + sql.schema()) + "&password=x";
@@ -199,7 +196,6 @@ class HandoverTest {
     }
 
     @Test
-    @Slow
     void aStopHookNeverGetsOutdatedFields() {
         var exported = new CopyOnWriteArrayList<Long>();
         var old = start();
@@ -219,7 +215,6 @@ class HandoverTest {
     }
 
     @Test
-    @Slow
     void anActorWhoseReplyIsInProgressIsLeftAloneByTheOtherInstance() {
         try (var old = start();
                 var next = start()) {
@@ -235,7 +230,6 @@ class HandoverTest {
     }
 
     @Test
-    @Slow
     void theOtherInstanceWaitsUntilWhatACallbackHasSentToItsActorIsHandled() {
         try (var old = start();
                 var next = start()) {
@@ -258,7 +252,6 @@ class HandoverTest {
     }
 
     @Test
-    @Slow
     void aCallbackThatTakesTooLongIsAbandonedToTheOtherInstance() {
         try (var old = start();
                 var next = start()) {
@@ -275,7 +268,6 @@ class HandoverTest {
     }
 
     @Test
-    @Slow
     void eachOfThreeInstancesGetsItsTurn() {
         try (var first = start();
                 var second = start();
@@ -301,7 +293,6 @@ class HandoverTest {
     }
 
     @Test
-    @Slow
     void bothInstancesNeedTheSetting() {
         try (var old = start(sql.journal())) {
             assertThatThrownBy(this::start).isInstanceOf(JournalException.class).hasMessageContaining("handover");
@@ -329,7 +320,6 @@ class HandoverTest {
     }
 
     @Test
-    @Slow
     @SuppressWarnings("try") // closing the proxy is the fault
     void thePredecessorContinuesIfTheSuccessorDiesWithTheLease() throws IOException {
         try (var old = start();
@@ -350,7 +340,6 @@ class HandoverTest {
     }
 
     @Test
-    @Slow
     void everyPaymentTakesEffectOnceWhileBothInstancesAreBusy() {
         Seeds.once(seed -> {
             var expected = new AtomicLongArray(2 * PURSES);

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The outbox as an application uses it. {@link OutboxTransferTest} injects the faults. */
+@Slow
 class OutboxTest {
     private final Sql sql = new Sql();
     private final PostgresJournal journal = sql.journal();
@@ -132,7 +133,6 @@ class OutboxTest {
     }
 
     @Test
-    @Slow
     void anUnreadableRowHoldsUpOnlyItsReceiverUntilItIsRepaired() throws SQLException {
         var moreThanABatch = IntStream.range(0, 300).boxed().toList();
         moreThanABatch.forEach(cents -> credit(ada, cents));

@@ -3,12 +3,14 @@ package dev.casty.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.ActorSystem;
+import dev.casty.depth.Slow;
 import dev.casty.testkit.postgres.PostgresServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 /** The PostgreSQL examples of the guide. */
+@Slow
 class PostgresOfTheGuideTest {
     @Test
     void aTestHasAServerOfItsOwn() {

@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Nodes that bind to all addresses form a cluster with mutual TLS, without certificates or an advertised host. */
+@Slow
 class PublishedIdentityTest {
     private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(4);
 
@@ -35,7 +36,6 @@ class PublishedIdentityTest {
     }
 
     @Test
-    @Slow
     void aNodeWhoseIdentityIsNotInTheDatabaseIsRejected() {
         try (var member = ClusterSystem.start(node(TestDatabase.journal()).build())) {
             var stranger = node(TestDatabase.journal())
@@ -50,7 +50,6 @@ class PublishedIdentityTest {
     }
 
     @Test
-    @Slow
     void aNodeWithoutTlsIsRejectedEvenIfItHasTheDatabase() {
         var journal = TestDatabase.journal();
         try (var member = ClusterSystem.start(node(journal).build())) {

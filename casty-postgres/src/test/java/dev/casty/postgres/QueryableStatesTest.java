@@ -13,6 +13,7 @@ import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.JournalException;
 import dev.casty.postgres.journal.batch.NullStateLog;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** Tests that the table of queryable states matches the actors' state. */
+@Slow
 class QueryableStatesTest {
     private final String schema = TestDatabase.schema();
     private final PostgresJournal journal =

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.casty.ActorSystem;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Slow;
 import dev.casty.testkit.postgres.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /** Tests that queryable states match the journal after a server or process is killed during a commit. */
+@Slow
 class StatesAgreeTest {
     private static final int ROUNDS = Depth.of(1, 6, 400);
 

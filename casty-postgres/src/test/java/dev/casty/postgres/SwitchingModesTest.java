@@ -34,6 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One process and a cluster take turns on the same tables. */
+@Slow
 class SwitchingModesTest {
     private static final Duration LONG_LEASE = Duration.ofHours(1);
     private static final Duration NO_LEASE = Duration.ofMillis(1);
@@ -134,7 +135,6 @@ class SwitchingModesTest {
         }
     }
 
-    @Slow
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void requestIdsOutboxRowsAndSqlRowsCarryOver(boolean startsClustered) throws SQLException {

@@ -7,12 +7,14 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
+import dev.casty.depth.Slow;
 import org.junit.jupiter.api.Test;
 
 /**
  * Checks the package dependencies. Reading, validation, generation and schema evolution share only the model and the
  * diagnostics, and only the entry point depends on all of them.
  */
+@Slow
 class ArchitectureTest {
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

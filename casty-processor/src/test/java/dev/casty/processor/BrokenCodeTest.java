@@ -2,6 +2,7 @@ package dev.casty.processor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.depth.Slow;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** For code that the compiler itself rejects, the processor must neither crash nor add errors. */
+@Slow
 class BrokenCodeTest {
     private static final String IMPORTS = "package p; import dev.casty.*; import dev.casty.annotation.*;\n";
 

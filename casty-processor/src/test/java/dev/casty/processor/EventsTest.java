@@ -3,6 +3,7 @@ package dev.casty.processor;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.depth.Slow;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks the code that {@code @Emits} generates, and the schema file against changed events. */
+@Slow
 class EventsTest {
     private static final String EVENTS = "sealed interface Event {} record Added(long pieces) implements Event {}"
             + " record Closed() implements Event {}";

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests cases that a folder of sources can't express: class files, other processors, modules and large protocols. */
+@Slow
 class HardCasesTest {
     private static final String IMPORTS = "import dev.casty.annotation.*;\n";
 
@@ -192,7 +193,6 @@ class HardCasesTest {
 
     @ParameterizedTest
     @MethodSource("dev.casty.processor.Compiler#tried")
-    @Slow
     void aProtocolMayHaveHundredsOfMessages(Compiler compiler) {
         int count = Math.max(140, Depth.scaled(300)); // more than the 128 cases of one method
         var records = IntStream.range(0, count)

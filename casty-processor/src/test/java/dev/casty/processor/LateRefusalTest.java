@@ -2,6 +2,7 @@ package dev.casty.processor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.depth.Slow;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks which handlers get the warning that they refuse after a change that is not rolled back. */
+@Slow
 class LateRefusalTest {
     private static final String HEADER = """
         package shop;

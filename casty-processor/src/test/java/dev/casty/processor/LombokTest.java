@@ -3,6 +3,7 @@ package dev.casty.processor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
+import dev.casty.depth.Slow;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Lombok modifies classes in place, and may run before or after Casty's processor. */
+@Slow
 class LombokTest {
     @TempDir
     Path temp;

@@ -2,11 +2,13 @@ package dev.casty.processor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.depth.Slow;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An emitter with a sealed event type can be renamed, although each event is both a message and a subtype. */
+@Slow
 class RenamedEmitterSchemaTest {
     private static final String PROGRAM = """
         @Actor @Durable @Keyed("account") @Emits(value = Account.Event.class, to = {Ledger.class, Exporter.class})

@@ -2,6 +2,7 @@ package dev.casty.processor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.depth.Slow;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -9,6 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The schema file records where each follower's key comes from. */
+@Slow
 class RouteSchemaTest {
     private static final String FOLLOWER = ", to = Ledger.class";
     private static final String LEDGER =

@@ -2,6 +2,7 @@ package dev.casty.processor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.depth.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The schema file records a saga's undo methods, point of no return, retired steps and conditions. */
+@Slow
 class SagaSchemaTest {
     @TempDir
     Path temp;

@@ -2,6 +2,7 @@ package dev.casty.processor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.depth.Slow;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks the actor, the diagram and the warnings that the processor produces for a saga. */
+@Slow
 class SagaTest {
     private static final String PAY = "@Step void pay(StepId id) {}";
 

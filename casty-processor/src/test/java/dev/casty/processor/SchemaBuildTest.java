@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A build finds the schema file in any source layout, and updates it only if it succeeds. */
+@Slow
 class SchemaBuildTest {
     private static final String TILL = """
         package test;
@@ -195,7 +196,6 @@ class SchemaBuildTest {
         assertThat(file).isEmptyFile();
     }
 
-    @Slow
     @Test
     void aFailedRunOfTheEclipseCompilerLeavesTheFileUnchanged() throws Exception {
         var sources = till("src");

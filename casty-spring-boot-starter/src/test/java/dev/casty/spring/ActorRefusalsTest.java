@@ -13,6 +13,7 @@ import dev.casty.annotation.Prefix;
 import dev.casty.annotation.Saga;
 import dev.casty.annotation.Start;
 import dev.casty.annotation.Step;
+import dev.casty.depth.Slow;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.saga.GetResult;
 import java.time.Duration;
@@ -35,6 +36,7 @@ import org.springframework.web.context.support.AnnotationConfigWebApplicationCon
 import org.springframework.web.servlet.config.annotation.EnableWebMvc;
 
 /** Follows the refusals of real actors to a controller that has a catch-all exception handler. */
+@Slow
 class ActorRefusalsTest {
     private static final AnnotationConfigWebApplicationContext CONTEXT = new AnnotationConfigWebApplicationContext();
 

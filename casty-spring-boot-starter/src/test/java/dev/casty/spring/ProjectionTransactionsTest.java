@@ -14,6 +14,7 @@ import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
 import dev.casty.annotation.Prefix;
 import dev.casty.annotation.Projection;
+import dev.casty.depth.Slow;
 import dev.casty.postgres.PostgresJournal;
 import dev.casty.spring.database.ProjectionLifecycle;
 import dev.casty.testkit.postgres.PostgresServer;
@@ -42,6 +43,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** A projection in Spring's transactions, which begins with three waiting events. */
+@Slow
 class ProjectionTransactionsTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final AtomicInteger SCHEMAS = new AtomicInteger();

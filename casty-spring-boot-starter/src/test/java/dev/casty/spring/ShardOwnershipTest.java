@@ -10,6 +10,7 @@ import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.depth.FreePorts;
+import dev.casty.depth.Slow;
 import dev.casty.journal.Journal;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.telemetry.Figure;
@@ -23,6 +24,7 @@ import org.springframework.context.annotation.Bean;
  * A node takes shards only when its application is ready, unless no other node can serve them. The nodes use
  * the LAN timings, so that a pause on a busy machine is not mistaken for a failure.
  */
+@Slow
 class ShardOwnershipTest {
     private static final int ACTORS = 24;
 

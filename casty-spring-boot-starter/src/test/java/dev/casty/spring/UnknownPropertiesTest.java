@@ -2,6 +2,7 @@ package dev.casty.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.depth.Slow;
 import dev.casty.journal.Journal;
 import dev.casty.journal.MemoryJournal;
 import java.util.Map;
@@ -15,6 +16,7 @@ import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /** An unknown property fails startup only if state would be at risk, or in strict mode. */
+@Slow
 class UnknownPropertiesTest {
     private static final String CLUSTER = "casty.cluster.enabled=true casty.cluster.network=local casty.cluster.port=0";
 

@@ -1,8 +1,10 @@
 package casty.samples.durable;
 
 import casty.samples.printed.Printed;
+import dev.casty.depth.Slow;
 import org.junit.jupiter.api.Test;
 
+@Slow
 class MainTest {
     @Test
     void mainPrintsWhatTheGuideShows() throws Exception {

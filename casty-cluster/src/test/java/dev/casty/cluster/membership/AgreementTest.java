@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
  *
  * <p>A failure reports its seed, which {@code -Dcasty.seed=N -Dcasty.depth=1} replays.
  */
+@Slow
 class AgreementTest {
     private static final int SEEDS = Depth.of(200, 1_500, 80_000);
 

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.cluster.membership.MembershipChange.Kind;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests long-lasting partitions: one-way or two-way, of a few links or many. */
+@Slow
 class PartitionTest {
     private static final int SECONDS = Math.max(200, Depth.scaled(600));
 

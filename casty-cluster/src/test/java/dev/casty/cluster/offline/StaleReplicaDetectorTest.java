@@ -14,6 +14,7 @@ import dev.casty.cluster.replicated.quorum.ReplicaState;
 import dev.casty.cluster.shard.Baseline;
 import dev.casty.cluster.shard.ShardedName;
 import dev.casty.cluster.storage.VoterConfig;
+import dev.casty.depth.Slow;
 import dev.casty.journal.Entry;
 import dev.casty.journal.FileJournal;
 import dev.casty.journal.JournalException;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes 1 and 2 have a replica from epoch 1. Epoch 5 was opened by nodes 3 and 4, which are its baseline. */
+@Slow
 class StaleReplicaDetectorTest {
     private static final String ACTOR = "quorum-3:/voucher";
     private static final String KEY = OfflineReplica.PREFIX + ACTOR;

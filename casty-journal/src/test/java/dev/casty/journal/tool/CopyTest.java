@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Migrates a system from a directory to a database and back. {@link CopyClusterTest} covers clusters. */
+@Slow
 class CopyTest {
     @TempDir
     Path directory;
@@ -150,7 +151,6 @@ class CopyTest {
     }
 
     @Test
-    @Slow
     void aDatabaseInUseCanBeCopiedButADirectoryInUseCannot() {
         fill();
         var old = folder("old").toString();
@@ -176,7 +176,6 @@ class CopyTest {
     }
 
     @Test
-    @Slow
     void anInterruptedCopyCanBeRepeated() throws IOException {
         fill();
         var old = folder("old").toString();
@@ -227,7 +226,6 @@ class CopyTest {
     }
 
     @Test
-    @Slow
     void aLargeStateIsCopied() {
         var text = "x".repeat(20 << 20);
         try (var journal = FileJournal.at(folder("old")).open()) {

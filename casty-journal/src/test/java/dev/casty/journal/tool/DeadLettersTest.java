@@ -8,6 +8,7 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
 import dev.casty.annotation.StableName;
+import dev.casty.depth.Slow;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the commands with which an operator handles dead letters. */
+@Slow
 class DeadLettersTest {
     private static final int TIMEOUT_SECONDS = 60;
 

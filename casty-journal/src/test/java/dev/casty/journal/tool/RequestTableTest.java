@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** No command loses the ids in the table of requests without saying so. */
+@Slow
 class RequestTableTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
@@ -131,7 +132,6 @@ class RequestTableTest {
     }
 
     @Test
-    @Slow
     void theIdsSurviveCopiesIntoAClustersTablesOfBothVersionsAndBack() throws SQLException {
         var current = TestServer.url();
         var old = TestServer.url();

@@ -3,6 +3,7 @@ package dev.casty.postgres.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.casty.depth.Slow;
 import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.DataSources;
 import dev.casty.postgres.database.Database;
@@ -14,6 +15,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
+@Slow
 class SnapshotWatchTest {
     @Test
     void aSnapshotIsReportedOnceManyCommitsHavePassedItAndUntilItEnds() throws SQLException {

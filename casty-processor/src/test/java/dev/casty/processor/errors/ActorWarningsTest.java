@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** In the files under {@code warned/}, a line that must get a warning ends with its code and a part of its message. */
+@Slow
 class ActorWarningsTest {
     private static final Path FOLDER = Path.of("src/test/resources/warned");
     private static final String MARK = "// CASTY-";
@@ -56,7 +57,6 @@ class ActorWarningsTest {
     }
 
     @Test
-    @Slow
     void eclipsesCompilerReportsTheSameCodes() throws IOException {
         assertThat(code().ecj(folder))
                 .extracting(CompilerMessage::code)

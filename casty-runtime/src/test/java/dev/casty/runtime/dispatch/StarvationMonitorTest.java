@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Slow;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Handlers that occupy all carrier threads. */
 @Timeout(120)
+@Slow
 class StarvationMonitorTest {
     private static final int HOLDING = 4 * Runtime.getRuntime().availableProcessors();
     /** Far longer than compensation takes, but shorter than the blocking handlers run. */

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.equalTo;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Slow;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @Timeout(600)
+@Slow
 class WorkerPoolTest {
     private static final int WORKERS = 2;
     private static final int SEARCHES = Depth.scaled(5_000);

@@ -1,5 +1,6 @@
 package dev.casty.testkit.contract;
 
+import dev.casty.depth.Slow;
 import dev.casty.journal.FileJournal;
 import dev.casty.journal.MemoryJournal;
 import java.nio.file.Path;
@@ -8,6 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs the journal contract tests against Casty's own journals. */
+@Slow
 class JournalRuleTest {
     @TempDir
     Path directory;

@@ -2,6 +2,7 @@ package dev.casty.testkit.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.depth.Slow;
 import java.io.File;
 import java.io.IOException;
 import java.net.URL;
@@ -13,6 +14,7 @@ import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 
 /** Runs this package's tests on JUnit 5.12, whose jars the build copies to {@code target/junit-5}. */
+@Slow
 class JUnit5Test {
     @Test
     void theExtensionWorksOnJUnit5() throws Exception {

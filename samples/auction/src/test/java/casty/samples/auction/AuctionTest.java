@@ -7,6 +7,7 @@ import dev.casty.ActorFailedException;
 import dev.casty.ActorSystem;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
 import dev.casty.stream.Logged;
 import dev.casty.testkit.CastyTest;
 import dev.casty.testkit.ClusterSimulation;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Runs the actors in virtual time. */
+@Slow
 class AuctionTest {
     private static final List<String> BIDDERS = List.of("ada", "bob", "cy");
     private static final Duration TIMEOUT = Duration.ofMinutes(5);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.membership.Peer;
+import dev.casty.depth.Slow;
 import dev.casty.runtime.durable.spec.TypeIndex;
 import io.netty.buffer.Unpooled;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** A node checks whether it can run the actors that other versions of the application have created. */
+@Slow
 class ProgramCompatibilityTest {
     private static final Peer OTHER = new Peer(new NodeAddress("10.0.0.1", 7100), 1);
 

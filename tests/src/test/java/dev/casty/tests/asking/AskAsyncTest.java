@@ -11,6 +11,7 @@ import dev.casty.ActorSystem;
 import dev.casty.AskInterruptedException;
 import dev.casty.AskTimeoutException;
 import dev.casty.ReplyTo;
+import dev.casty.depth.Slow;
 import dev.casty.tests.patience.PatientSystem;
 import dev.casty.tests.puppet.Puppet;
 import dev.casty.tests.puppet.PuppetRef;
@@ -26,6 +27,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 /** Tests asynchronous asks, and asks whose wait is cut short. */
+@Slow
 class AskAsyncTest {
     @Test
     void theFutureHoldsTheReply() {

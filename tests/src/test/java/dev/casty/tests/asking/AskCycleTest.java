@@ -9,6 +9,7 @@ import dev.casty.ActorSystem;
 import dev.casty.AskCycleException;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
 import dev.casty.testkit.Simulation;
 import dev.casty.tests.patience.PatientSystem;
 import dev.casty.tests.puppet.Puppet;
@@ -24,6 +25,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 /** Checks that ask cycles are detected immediately, and without false positives. */
+@Slow
 class AskCycleTest {
     @Test
     void anActorThatAsksItselfGetsACycleException() {

@@ -17,6 +17,7 @@ import dev.casty.Supervision;
 import dev.casty.annotation.MultiChildStrategy;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.Simulation;
@@ -42,6 +43,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** Checks that every kind of wait takes part in deadlock detection, and that waits which can end are left alone. */
+@Slow
 class WaitCycleTest {
     private static final Duration SHORT = Duration.ofMillis(800);
     private static final Puppet.Note NOTE = new Puppet.Note("note");

@@ -5,6 +5,7 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.depth.Slow;
 import dev.casty.journal.Entry;
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.durable.parts.StateParts;
@@ -15,6 +16,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** Checks that confirmations and closings share the entries of real changes, and leave nothing behind. */
+@Slow
 class LazyBookkeepingTest {
     private static final int WALLETS = 50;
 

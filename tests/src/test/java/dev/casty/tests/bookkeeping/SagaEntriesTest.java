@@ -5,11 +5,13 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.depth.Slow;
 import dev.casty.saga.GetResult;
 import dev.casty.testkit.Simulation;
 import org.junit.jupiter.api.Test;
 
 /** Counts the entries and the commits of a saga with two steps. */
+@Slow
 class SagaEntriesTest {
     private final RecordingJournal journal = new RecordingJournal();
 

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.casty.ActorSystem;
 import dev.casty.Provider;
 import dev.casty.cluster.ClusterConfig;
+import dev.casty.depth.Slow;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.telemetry.ActorInfo;
 import dev.casty.telemetry.Figure;
@@ -25,6 +26,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Rule 22: durable keyed actors are a cache of bounded size. */
+@Slow
 class MemoryBudgetTest {
     private static final int CHARACTERS = 25_000;
 

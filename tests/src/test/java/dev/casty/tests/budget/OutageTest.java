@@ -5,6 +5,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.ActorSystem;
+import dev.casty.depth.Slow;
 import dev.casty.inspect.EffectFilter;
 import dev.casty.inspect.EffectReport;
 import dev.casty.inspect.RepairAction;
@@ -19,6 +20,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Rules 18 and 22: actors that wait for a retry stay within the memory budget. */
+@Slow
 class OutageTest {
     private static final int BUDGET = 50_000;
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
 import dev.casty.tests.guarantees.program.Storage;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Books trips while nodes crash. Each trip ends up with a place at every agency, or at none. */
+@Slow
 class BookingSagaTest {
     private static final int TRIPS = 6;
     private static final Duration PATIENCE = Duration.ofMinutes(2);

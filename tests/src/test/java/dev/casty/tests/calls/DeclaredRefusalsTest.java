@@ -17,6 +17,7 @@ import dev.casty.annotation.On;
 import dev.casty.annotation.OnResult;
 import dev.casty.annotation.Prefix;
 import dev.casty.annotation.SaveState;
+import dev.casty.depth.Slow;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.saga.GetResult;
 import dev.casty.saga.SagaFailedException;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the exceptions in {@code @Actor(refusals = ...)}: what they roll back, and how they reach callers. */
+@Slow
 class DeclaredRefusalsTest {
     /** Has no string in its messages, but one of its refusals needs a codec for its own message. */
     @Actor(refusals = {InsufficientFunds.class, IllegalStateException.class})

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.SystemEvent;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Slow;
 import dev.casty.inspect.ActorQuery;
 import dev.casty.inspect.EffectFilter;
 import dev.casty.inspect.EffectReport;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests calls whose replies come from a later handler, and how long receivers keep replies. */
+@Slow
 class DeferredRepliesTest {
     private static final String NEWEST_MARKER = "calls without a deadline";
 

@@ -11,6 +11,7 @@ import dev.casty.NoReplyException;
 import dev.casty.RequestConflictException;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.Simulation;
 import dev.casty.tests.guarantees.program.Storage;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests {@code once(id)} and {@code once(source, number)}. */
+@Slow
 class OnceTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 

@@ -10,6 +10,7 @@ import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
 import dev.casty.annotation.OnResult;
 import dev.casty.annotation.Prefix;
+import dev.casty.depth.Slow;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.Simulation;
 import dev.casty.tests.calls.Locker.Open;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that a message which a keyed actor refuses doesn't create that actor. */
+@Slow
 class RefusalsTest {
     @Actor
     @Durable

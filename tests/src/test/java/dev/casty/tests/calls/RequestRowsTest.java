@@ -11,6 +11,7 @@ import dev.casty.RequestConflictException;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
 import dev.casty.journal.Journal;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.runtime.storage.journal.ForwardingJournal;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code once(id)} on a journal that stores the ids outside the states. */
+@Slow
 class RequestRowsTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 

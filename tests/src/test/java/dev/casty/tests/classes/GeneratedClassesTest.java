@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.fail;
 
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.LongStream;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks generated actor classes. {@link LongRun} does the same for thousands of seeds. */
+@Slow
 class GeneratedClassesTest {
     @Test
     void anActorGetsADiagnosticOrEqualsThePlainObjectAfterEveryRestart(@TempDir Path scratch) throws IOException {

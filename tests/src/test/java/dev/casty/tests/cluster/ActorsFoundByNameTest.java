@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.codec.CodecException;
+import dev.casty.depth.Slow;
 import dev.casty.runtime.durable.spec.TypeIndex;
 import dev.casty.tests.docs.Compiled;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Actor classes are found by name, as peers and journals need, however the application was compiled and packaged. */
+@Slow
 class ActorsFoundByNameTest {
     private static final String ACTOR = """
         package shop;

@@ -7,6 +7,7 @@ import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.DevelopmentCluster;
 import dev.casty.codec.CodecException;
+import dev.casty.depth.Slow;
 import dev.casty.runtime.durable.spec.TypeIndex;
 import dev.casty.tests.docs.Compiled;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Name conflicts between jars that were compiled separately. */
+@Slow
 class CrossJarNameConflictsTest {
     private static final String ACTOR = """
         package shop;

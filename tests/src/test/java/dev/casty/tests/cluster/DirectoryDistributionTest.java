@@ -6,6 +6,7 @@ import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.node.DefaultClusterSystem;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
 import dev.casty.testkit.ClusterSimulation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The distribution of directory entries in a larger cluster. */
+@Slow
 class DirectoryDistributionTest {
     private static final int NODES = 8;
     private static final int ACTORS = 40;

@@ -14,6 +14,7 @@ import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.OwnerUnavailableException;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.tests.outage.CapturedLog;
 import dev.casty.tests.puppet.StoredPuppetRef;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checks what happens to watches, timers and stashed asks when an actor moves to another node. */
+@Slow
 class MovingActorsTest {
     private static final int MEMBERS = 12;
     private static final Duration SETTLE = Duration.ofSeconds(40);

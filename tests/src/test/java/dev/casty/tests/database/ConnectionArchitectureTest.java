@@ -8,12 +8,14 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.casty.depth.Slow;
 import java.sql.Connection;
 import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /** Ensures that no code can obtain a database connection that the {@code Connector} hasn't checked. */
+@Slow
 class ConnectionArchitectureTest {
     private static final String ROOT = "dev.casty.postgres";
     private static final String CONNECTOR = ROOT + ".database.Connector";

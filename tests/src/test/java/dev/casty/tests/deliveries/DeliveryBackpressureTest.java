@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks that a sender with many pending deliveries is throttled but never deadlocks, and that its delivery state stays
  * bounded.
  */
+@Slow
 class DeliveryBackpressureTest {
     /** The number of pending deliveries above which a sender is throttled. */
     private static final int LIMIT = 10_000;
@@ -119,7 +120,6 @@ class DeliveryBackpressureTest {
     }
 
     @Test
-    @Slow
     void twoClusteredActorsThatThrottleEachOtherMakeProgress() {
         ClusterSimulation.run(1, 2, cluster -> {
             var pinned = CourierRef.spec().scope(ClusterScope.cluster().onThisNode());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.fail;
 
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
 import dev.casty.tests.readmodels.TestSchema;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks generated changes. {@link LongRun} does the same, and prints the counts. */
+@Slow
 class GeneratedChangesTest {
     @Test
     void aRollbackLosesNoValueAndAnErasureLeavesNoSensitiveOne(@TempDir Path scratch) throws IOException {

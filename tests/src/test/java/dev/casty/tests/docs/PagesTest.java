@@ -3,6 +3,7 @@ package dev.casty.tests.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import dev.casty.depth.Slow;
 import dev.casty.tests.docs.Page.Block;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks that each page's code blocks match their sources. {@code -Dcasty.rewrite=true} updates the pages instead. */
+@Slow
 class PagesTest {
     @TempDir
     Path folder;

@@ -2,6 +2,7 @@ package dev.casty.tests.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.depth.Slow;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the guide's minimal project, which is built outside the checkout and so by no Maven module. */
+@Slow
 class QuickStartTest {
     private static final Path PROJECT = Source.ROOT.resolve("samples/quick-start");
     private static final Pattern CASTY = Pattern.compile(

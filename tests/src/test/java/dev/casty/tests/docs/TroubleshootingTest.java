@@ -2,6 +2,7 @@ package dev.casty.tests.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.depth.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
  * Holds the troubleshooting page to the code. The page quotes a few words of each message, so the rest of a message can
  * be reworded or wrapped freely.
  */
+@Slow
 class TroubleshootingTest {
     private static final Path PAGE = Source.ROOT.resolve("docs/reference/troubleshooting.md");
 

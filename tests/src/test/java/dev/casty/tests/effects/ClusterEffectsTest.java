@@ -4,6 +4,7 @@ import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.Consistency;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.tests.replicas.Recovery;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Checks that reminders fire once and in order, and that deliveries take effect exactly once, despite node failures and
  * without a message to reactivate the actors.
  */
+@Slow
 class ClusterEffectsTest {
     private static final int NODES = 4;
     private static final int FAULTS = 3;

@@ -11,6 +11,7 @@ import dev.casty.annotation.On;
 import dev.casty.annotation.RequestRetention;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
+import dev.casty.depth.Slow;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.SharedMemoryJournal;
 import dev.casty.tests.patience.PatientCluster;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A cluster stores an actor's constructor arguments with its state, but not with the tombstone of an erased one. */
+@Slow
 class ClusterTombstoneTest {
     @Actor
     @Durable

@@ -4,6 +4,7 @@ import static dev.casty.tests.erasure.Markers.NAME;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.ActorSystem;
+import dev.casty.depth.Slow;
 import dev.casty.tests.readmodels.Application;
 import dev.casty.tests.readmodels.TestSchema;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An erasure removes what is stored as sensitive and nothing else, whichever release runs it. */
+@Slow
 class OtherReleaseTest {
     private static final String LATER = """
         @Actor @Durable @Queryable @Keyed("client") @Emits(Client.Invoiced.class) @EventLog

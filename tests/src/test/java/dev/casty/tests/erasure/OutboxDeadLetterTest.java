@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.casty.ActorSystem;
+import dev.casty.depth.Slow;
 import dev.casty.inspect.EffectFilter;
 import dev.casty.inspect.EffectReport.Status;
 import dev.casty.inspect.RepairAction;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The relay of the outbox holds the dead letters of all receivers, whichever release has written their messages. */
+@Slow
 class OutboxDeadLetterTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final ConditionFactory SOON = await().atMost(TIMEOUT);

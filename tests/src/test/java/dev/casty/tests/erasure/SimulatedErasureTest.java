@@ -8,6 +8,7 @@ import dev.casty.ActorSystem;
 import dev.casty.NoReplyException;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
 import dev.casty.inspect.EffectFilter;
 import dev.casty.inspect.RepairAction;
 import dev.casty.inspect.RepairResult;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Slow
 class SimulatedErasureTest {
     private static final Duration SETTLED = Duration.ofMinutes(1);
 

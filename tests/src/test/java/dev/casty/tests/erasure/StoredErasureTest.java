@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.casty.ActorSystem;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.NodeAddress;
+import dev.casty.depth.Slow;
 import dev.casty.journal.FileJournal;
 import dev.casty.tests.patience.PatientCluster;
 import dev.casty.tests.readmodels.TestSchema;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @Execution(ExecutionMode.CONCURRENT)
+@Slow
 class StoredErasureTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 

@@ -3,9 +3,11 @@ package dev.casty.tests.evolution;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.casty.depth.Slow;
 import org.junit.jupiter.api.Test;
 
 /** Tests how the fields of a durable actor may change between two versions. */
+@Slow
 class FieldEvolutionTest extends Evolution {
     private static final String COUNTS = """
         int count;

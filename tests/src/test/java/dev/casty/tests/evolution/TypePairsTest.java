@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
 import dev.casty.journal.MemoryJournal;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Changes a field between random pairs of types, and checks that the stored value either keeps its meaning or is
  * rejected with a clear error. Values are compared as text, which is the same for equivalent values.
  */
+@Slow
 class TypePairsTest {
     private static final long PAIRS = Depth.scaled(500);
     /** The number of pairs that share a wrapper type, and therefore one compilation. */

@@ -6,6 +6,7 @@ import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.Consistency;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
 import dev.casty.testkit.ClusterSimulation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Randomized simulations in which nodes leave while customers place orders. */
+@Slow
 class LeavingSeedsTest {
     private static final int SEEDS = Depth.of(1, 3, 400);
 

@@ -8,6 +8,7 @@ import dev.casty.ActorSystem;
 import dev.casty.LimitOverride;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.Simulation;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Slow
 class LimitTest {
     private static final int NODES = 3;
     private static final int MAILS = 40;

@@ -7,6 +7,7 @@ import dev.casty.ActorSystem;
 import dev.casty.LimitOverride;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.saga.Abort;
 import dev.casty.saga.GetStatus;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** More work arrives than a limit permits. */
+@Slow
 class OverloadTest {
     /** Twenty senders of this size fill a node's queue. */
     private static final int LARGE = 78_000;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.RequestConflictException;
 import dev.casty.cluster.ClusterScope;
+import dev.casty.depth.Slow;
 import dev.casty.tests.modes.Database.Mode;
 import dev.casty.tests.modes.Database.Turn;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** One process and a cluster continue from each other's states. The parameter is the mode that writes first. */
+@Slow
 class SwitchingModesTest {
     /** Falls due while nothing runs. */
     private static final Duration NEXT_TURN = Database.TURN.minusMinutes(5);

@@ -8,6 +8,7 @@ import dev.casty.ActorFailedException;
 import dev.casty.ActorSystem;
 import dev.casty.Provider;
 import dev.casty.Requirement;
+import dev.casty.depth.Slow;
 import dev.casty.journal.FileJournal;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.stream.History;
@@ -28,6 +29,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Slow
 class EventLogTest {
     private static void onEachJournal(Consumer<ActorSystem> test) {
         Simulation.run(1, new MemoryJournal(), sim -> test.accept(sim.system()));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.casty.ActorSystem;
+import dev.casty.depth.Slow;
 import dev.casty.journal.JournalException;
 import dev.casty.postgres.PostgresJournal;
 import dev.casty.postgres.PostgresOutbox;
@@ -16,6 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Changes the tables as logical replication and partial restores do. */
+@Slow
 class LogReconciliationTest {
     private static final String NAME = "sales.sql";
     private static final String RESET_SEQUENCE = "ALTER TABLE casty_event ALTER id RESTART;";

@@ -8,6 +8,7 @@ import dev.casty.ActorFailedException;
 import dev.casty.ActorSystem;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
 import dev.casty.inspect.ActorState;
 import dev.casty.journal.Journal;
 import dev.casty.journal.JournalUnavailableException;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Readers get the same events from the event log as from a state that stores them. */
+@Slow
 class LoggedEventReadersTest {
     /** An in-memory database that either admits earlier releases, so that states store their events, or doesn't. */
     private static final class Database implements Journal {

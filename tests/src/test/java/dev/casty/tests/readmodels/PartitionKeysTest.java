@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.casty.ActorSystem;
 import dev.casty.annotation.Projection;
+import dev.casty.depth.Slow;
 import dev.casty.runtime.storage.readmodel.Partitioning;
 import dev.casty.spi.Projector;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+@Slow
 class PartitionKeysTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int REGISTERS = 20;

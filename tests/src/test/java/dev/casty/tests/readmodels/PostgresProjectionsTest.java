@@ -42,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Slow
 class PostgresProjectionsTest {
     private static final String NAME = "sales.sql";
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -413,7 +414,6 @@ class PostgresProjectionsTest {
         }
     }
 
-    @Slow
     @Test
     void eachEventTakesEffectOnceWhileNodesAndTheDatabaseAreKilledInTurn() {
         int events = Depth.of(5_000, 20_000, 100_000);

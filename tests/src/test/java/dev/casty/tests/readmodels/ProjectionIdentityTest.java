@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.casty.ActorSystem;
+import dev.casty.depth.Slow;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.spi.Projector;
 import dev.casty.stream.Logged;
@@ -19,6 +20,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** A projection never starts with the oldest event on top of its own earlier output. */
+@Slow
 class ProjectionIdentityTest {
     private static final String TILL = Till.class.getName();
     private static final String SENSOR = Sensor.class.getName();

@@ -6,6 +6,7 @@ import dev.casty.ActorSystem;
 import dev.casty.cluster.DevelopmentCluster;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
 import dev.casty.journal.FileJournal;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.query.Listed;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Random rows and queries give the same results on every journal. PostgreSQL's own comparisons are the reference. */
+@Slow
 class ViewPropertyTest {
     private static final List<String> TEXTS = Arrays.asList(
             null,

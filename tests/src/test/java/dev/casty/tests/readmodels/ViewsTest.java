@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.casty.ActorFailedException;
 import dev.casty.ActorSystem;
 import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
 import dev.casty.journal.Journal;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.journal.OpenJournal;
@@ -25,6 +26,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
+@Slow
 class ViewsTest {
     private static void simulate(Consumer<Simulation> test) {
         Simulation.run(1, new MemoryJournal(), test);

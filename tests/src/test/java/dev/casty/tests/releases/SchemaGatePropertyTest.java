@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.tests.releases.Release.Observations;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>The oracle is the first release itself: it recovers an equal journal, and the second release must see the same.
  */
+@Slow
 class SchemaGatePropertyTest {
     private static final List<SourceChange> CHANGES = List.of(SourceChange.values());
 

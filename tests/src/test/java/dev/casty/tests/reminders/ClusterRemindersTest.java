@@ -6,6 +6,7 @@ import dev.casty.Scope;
 import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.Consistency;
+import dev.casty.depth.Slow;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.tests.reminders.Diary.Later;
 import dev.casty.tests.reminders.Diary.Read;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a clustered actor's reminders fire on its current owner, without a message to reactivate it. */
+@Slow
 class ClusterRemindersTest {
     private static final int NODES = 3;
     private static final Duration LEASE = ClusterConfig.lan().build().lease();

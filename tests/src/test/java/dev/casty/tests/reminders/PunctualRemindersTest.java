@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.Scope;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.Consistency;
+import dev.casty.depth.Slow;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.tests.reminders.Diary.Later;
 import dev.casty.tests.reminders.Diary.Read;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Checks that a reminder that is due while its actor moves fires as soon as the actor answers asks again. All times are
  * virtual.
  */
+@Slow
 class PunctualRemindersTest {
     private static final int NODES = 3;
     private static final int DIARIES = 30;

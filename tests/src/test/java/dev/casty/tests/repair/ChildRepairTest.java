@@ -10,6 +10,7 @@ import static dev.casty.tests.repair.Site.DEAD;
 import static dev.casty.tests.repair.Site.FAILING;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.depth.Slow;
 import dev.casty.inspect.EffectFilter;
 import dev.casty.inspect.EffectReport;
 import dev.casty.tests.repair.Site.Storage;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The effects of a durable child can be repaired whether or not it and its parent are in memory. */
+@Slow
 class ChildRepairTest {
     enum InMemory {
         BOTH,

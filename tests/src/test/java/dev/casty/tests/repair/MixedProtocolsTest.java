@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.ActorSystem;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
 import dev.casty.inspect.EffectReport;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.SimulationInternals;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Requests work between nodes of either wire protocol. A simulated node fails on an item that it doesn't know. */
+@Slow
 class MixedProtocolsTest {
     private static final int SHOPS = 40; // enough that every node owns one
 

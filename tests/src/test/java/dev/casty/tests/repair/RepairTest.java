@@ -11,6 +11,7 @@ import static dev.casty.tests.repair.Site.FAILING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Slow;
 import dev.casty.inspect.EffectFilter;
 import dev.casty.inspect.EffectReport;
 import dev.casty.inspect.EffectReport.Kind;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Repairs keep the guarantees of durable actors. */
+@Slow
 class RepairTest {
     @ParameterizedTest
     @EnumSource

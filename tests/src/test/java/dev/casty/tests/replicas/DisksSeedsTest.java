@@ -6,6 +6,7 @@ import dev.casty.AskException;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.history.History;
 import dev.casty.testkit.history.Linearizability;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
  * own, a stale, an empty or a full disk, while the founders change. No acknowledged write may be lost, two actors of
  * one name must never reply, and in the end every node must reach every actor.
  */
+@Slow
 class DisksSeedsTest {
     private static final int SEEDS = Depth.of(2, 10, 2_000);
     private static final int FOUNDERS = 3;

@@ -7,6 +7,7 @@ import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.node.ClusterNode;
 import dev.casty.cluster.node.DefaultClusterSystem;
 import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
 import dev.casty.testkit.ClusterSimulation;
 import java.time.Duration;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Permanently lost founders are replaced while the cluster runs, so that it also tolerates the next loss. */
+@Slow
 class FoundersChangeTest {
     /** Longer than {@code replaceAfter} in a simulation. */
     private static final Duration REPLACED = Duration.ofSeconds(90);

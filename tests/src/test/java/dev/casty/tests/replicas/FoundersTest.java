@@ -13,6 +13,7 @@ import dev.casty.cluster.Consistency;
 import dev.casty.cluster.QuorumUnavailableException;
 import dev.casty.cluster.node.DefaultClusterSystem;
 import dev.casty.depth.FreePorts;
+import dev.casty.depth.Slow;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.tests.patience.PatientCluster;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Founders start to assign owners once all of them have met. */
+@Slow
 class FoundersTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 

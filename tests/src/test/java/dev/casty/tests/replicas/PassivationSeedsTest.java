@@ -6,6 +6,7 @@ import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.Consistency;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.history.Linearizability;
 import dev.casty.testkit.history.Outcome;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Randomized simulations in which actors are passivated constantly, because senders pause for about the idle timeout.
  */
+@Slow
 class PassivationSeedsTest {
     private static final int SEEDS = Depth.of(3, 15, 1_320);
     private static final int NODES = 3;

@@ -7,6 +7,7 @@ import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.Consistency;
 import dev.casty.cluster.node.NodeInternals;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Slow;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.tests.patience.PatientCluster;
 import dev.casty.tests.replicas.Sleeper.Life;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Passivation of clustered actors. */
+@Slow
 class PassivationTest {
     private static final Duration IDLE = Duration.ofSeconds(20);
     private static final Duration MOMENT = Duration.ofSeconds(1);

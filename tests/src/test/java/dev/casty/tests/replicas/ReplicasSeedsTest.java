@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
 import dev.casty.testkit.history.Linearizability;
 import dev.casty.testkit.history.Outcome;
 import java.util.concurrent.atomic.LongAdder;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
  * Checks in randomized simulations that replicated actors are linearizable under any fault: no acknowledged change is
  * lost, applied twice, or visible to one read but not to the next.
  */
+@Slow
 class ReplicasSeedsTest {
     private static final int SEEDS = Depth.of(3, 20, 2_000);
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
 import dev.casty.testkit.history.Linearizability;
 import dev.casty.testkit.history.Operation;
 import dev.casty.testkit.history.Outcome;
@@ -13,6 +14,7 @@ import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 
 /** Like {@link ReplicasSeedsTest}, for clusters with a shared journal, in which any node can take over any actor. */
+@Slow
 class SharedJournalSeedsTest {
     private static final int SEEDS = Depth.of(2, 6, 800);
 

@@ -7,6 +7,7 @@ import dev.casty.ActorSystem;
 import dev.casty.AskException;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
 import dev.casty.inspect.MigrationResult;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.ClusterSimulation;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Slow
 class CanaryTest {
     private static final int NODES = 3;
     private static final int WALLETS = 12;

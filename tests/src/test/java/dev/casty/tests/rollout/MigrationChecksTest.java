@@ -3,6 +3,7 @@ package dev.casty.tests.rollout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.casty.depth.Slow;
 import dev.casty.inspect.MigrationResult;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.Simulation;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A migration neither overwrites a value that it can't restore, nor invents a zero unnoticed. */
+@Slow
 class MigrationChecksTest {
     private static final String ACTOR = """
         @Actor @Durable @Keyed("%1$s") %2$s

@@ -3,6 +3,7 @@ package dev.casty.tests.rollout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.casty.depth.Slow;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.Release;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A release that is rolled back to keeps the fields and components that it lacks, or refuses to lose them. */
+@Slow
 class UnknownDataTest {
     private static final String ACTORS = """
         @Actor @Durable @Keyed("wallet") @Emits(Wallet.Tip.class) %s

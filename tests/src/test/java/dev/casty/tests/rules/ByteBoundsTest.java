@@ -5,10 +5,12 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.SystemEvent;
+import dev.casty.depth.Slow;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Rule 18: an actor's deliveries and its stash are bounded in bytes, far below their limits by count. */
+@Slow
 class ByteBoundsTest {
     private static final String MEBIBYTE = "x".repeat(1 << 20);
 

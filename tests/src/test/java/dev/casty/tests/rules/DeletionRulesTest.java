@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.ActorStoppedException;
 import dev.casty.cluster.ClusterScope;
+import dev.casty.depth.Slow;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.tests.rules.Provider.Kind;
 import dev.casty.tests.rules.Teller.Note;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Rules 3, 7, 8 and 15: what a deletion removes, and what survives it. */
+@Slow
 class DeletionRulesTest {
     @ParameterizedTest
     @EnumSource(names = "UNREPLICATED", mode = EnumSource.Mode.EXCLUDE)

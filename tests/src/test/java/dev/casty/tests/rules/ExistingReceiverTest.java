@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.SystemEvent;
+import dev.casty.depth.Slow;
 import dev.casty.inspect.EffectFilter;
 import dev.casty.inspect.RepairAction;
 import dev.casty.tests.rules.Purse.Pay;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** {@code deliverToExisting} reaches a keyed actor that has a state, and never creates one. */
+@Slow
 class ExistingReceiverTest {
     /** Enough for some of them to be on another node than their sender. */
     private static final List<String> OWNERS = List.of("ada", "bob", "eve", "joe");

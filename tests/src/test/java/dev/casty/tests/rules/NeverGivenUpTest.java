@@ -4,6 +4,7 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.depth.Slow;
 import dev.casty.inspect.EffectFilter;
 import dev.casty.inspect.EffectReport;
 import dev.casty.inspect.RepairAction;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Rule 17: events and compensations are never given up, and keep their order, also after a stash. */
+@Slow
 class NeverGivenUpTest {
     /** Enough for some of them to be on another node than their sender. */
     private static final List<String> NAMES = List.of("a", "b", "c", "d");

@@ -3,6 +3,7 @@ package dev.casty.tests.sagachanges;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Slow;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.saga.StepInterceptor;
 import dev.casty.testkit.Release;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each change passes the schema check, and every saga that is running through it moves all of its money or none. */
+@Slow
 class SagaAdviceTest {
     private static final Set<String> COMPLETED =
             Set.of("COMPLETED {payee=100, payer=-100}", "COMPLETED {bank=5, payee=100, payer=-105}");

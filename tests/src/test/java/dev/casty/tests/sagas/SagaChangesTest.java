@@ -2,6 +2,7 @@ package dev.casty.tests.sagas;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.depth.Slow;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.Release;
 import dev.casty.testkit.Simulation;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Deploys changed sagas while others run, and checks which changes the schema gate rejects. */
+@Slow
 class SagaChangesTest {
     private static final String FIRST = "@Step(undo = \"back\") void first() { done += \"1\"; }";
     private static final String WAIT = "@Await void go(Go go) {}";

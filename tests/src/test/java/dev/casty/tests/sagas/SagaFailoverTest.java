@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
 import dev.casty.saga.Cancel;
 import dev.casty.saga.GetStatus;
 import dev.casty.saga.SagaStatus;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Slow
 class SagaFailoverTest {
     private static final int NODES = 3;
     private static final List<String> CITIES = List.of("Rome", "no flight", "no hotel", "no car");

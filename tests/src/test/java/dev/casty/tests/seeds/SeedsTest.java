@@ -7,6 +7,7 @@ import dev.casty.SystemEvent;
 import dev.casty.annotation.MultiChildStrategy;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
 import dev.casty.testkit.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
  * Combines supervision, all kinds of ask, stashing, timers, watches and stops in randomized schedules. Each message
  * must be handled once and in order, or be reported as unhandled.
  */
+@Slow
 class SeedsTest {
     private static final long SEEDS = Depth.of(125, 500, 50_000);
 

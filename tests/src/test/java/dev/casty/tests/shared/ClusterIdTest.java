@@ -15,6 +15,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** A shared journal belongs to one cluster id. */
+@Slow
 class ClusterIdTest {
     private final SharedMemoryJournal journal = new SharedMemoryJournal();
 
@@ -55,7 +56,6 @@ class ClusterIdTest {
     }
 
     @Test
-    @Slow
     void aRenamedCopyStartsAlthoughTheNodesThatItListsRefuseIt() {
         try (var original = start("shop");
                 var source = journal.openShared()) {

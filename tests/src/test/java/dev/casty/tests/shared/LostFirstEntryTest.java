@@ -7,12 +7,14 @@ import dev.casty.AskException;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.UnknownTypeException;
+import dev.casty.depth.Slow;
 import dev.casty.journal.OpenJournal;
 import dev.casty.testkit.SharedMemoryJournal;
 import dev.casty.tests.patience.PatientCluster;
 import org.junit.jupiter.api.Test;
 
 /** An actor's first entry records how to create it. A journal that doesn't detect lost commits may lose that entry. */
+@Slow
 class LostFirstEntryTest {
     private static final String KEY = "shared:/ada";
 

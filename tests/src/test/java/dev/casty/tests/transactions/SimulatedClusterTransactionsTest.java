@@ -2,8 +2,10 @@ package dev.casty.tests.transactions;
 
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
 import java.util.function.Consumer;
 
+@Slow
 class SimulatedClusterTransactionsTest extends TransactionContract {
     @Override
     void deploy(Consumer<Deployment> test) {

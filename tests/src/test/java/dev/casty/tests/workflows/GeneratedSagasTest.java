@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.fail;
 
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks generated sagas, with 100 runs of each class. {@link LongRun} does the same, and prints the counts. */
+@Slow
 class GeneratedSagasTest {
     @Test
     void aSagaEndsWithAllOfItsEffectsOrNoneUnlessItNeedsAnOperator(@TempDir Path scratch) throws IOException {

@@ -12,6 +12,7 @@ import dev.casty.cluster.transport.RefusalReason;
 import dev.casty.cluster.transport.handshake.HandshakeFields;
 import dev.casty.cluster.transport.handshake.HelloReply;
 import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests how a dialing node handles servers that violate the handshake protocol. */
 @ExtendWith(LeakCheck.class)
+@Slow
 class HostileAcceptorsTest {
     private TestNode node = TestNode.start(settings -> settings.handshakes(Duration.ofMinutes(1), 10));
     private ServerSocket server;

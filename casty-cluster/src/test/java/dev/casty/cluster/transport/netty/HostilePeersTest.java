@@ -16,6 +16,7 @@ import dev.casty.cluster.transport.TransportCounters;
 import dev.casty.cluster.transport.handshake.HelloReply;
 import dev.casty.cluster.transport.handshake.VersionRange;
 import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ import org.slf4j.LoggerFactory;
 
 /** Tests misbehaving clients against a plaintext node. A legitimate peer's connection must survive each of them. */
 @ExtendWith(LeakCheck.class)
+@Slow
 class HostilePeersTest {
     private static final int MAX_HANDSHAKES = 32;
     private static final int FUZZED = 300;

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests misbehaving clients against a node with TLS. A legitimate peer's connection must survive each of them. */
 @ExtendWith(LeakCheck.class)
+@Slow
 class HostileTlsPeersTest {
     private static final String HERE = "127.0.0.1";
     private static final int MAX_HANDSHAKES = 32;
@@ -165,7 +166,6 @@ class HostileTlsPeersTest {
 
     /** Each one costs the node the first part of a TLS handshake. */
     @Test
-    @Slow
     void abandonedHandshakesDoNotLockOutNewNodes() throws SSLException {
         restartWithShortHandshakeTimeout();
         var client = tls().build();

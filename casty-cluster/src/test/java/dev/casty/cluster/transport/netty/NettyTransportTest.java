@@ -9,6 +9,7 @@ import dev.casty.cluster.transport.Lane;
 import dev.casty.cluster.transport.LeakCheck;
 import dev.casty.cluster.transport.RefusalReason;
 import dev.casty.cluster.transport.Transport;
+import dev.casty.depth.Slow;
 import io.netty.buffer.Unpooled;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @ExtendWith(LeakCheck.class)
+@Slow
 class NettyTransportTest {
     private final List<TestNode> nodes = new ArrayList<>();
 

@@ -7,6 +7,7 @@ import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.transport.Lane;
 import dev.casty.cluster.transport.LeakCheck;
 import dev.casty.cluster.transport.Transport;
+import dev.casty.depth.Slow;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.WriteBufferWaterMark;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(LeakCheck.class)
+@Slow
 class SendQueuesTest {
     private static final TransportSettings SETTINGS =
             TransportSettings.builder("test", new NodeAddress("127.0.0.1", 0)).build();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.cluster.certificates.Credentials;
 import dev.casty.cluster.sharedjournal.identity.NodeIdentity;
+import dev.casty.depth.Slow;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.SslHandler;
@@ -12,6 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Each side of a handshake decides by itself whether it trusts the other. */
+@Slow
 class PinnedTlsTest {
     private static final Credentials SERVER = NodeIdentity.generate();
     private static final Credentials CLIENT = NodeIdentity.generate();

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 @ExtendWith(LeakCheck.class)
+@Slow
 class TlsTest {
     private static final String HERE = "127.0.0.1";
 
@@ -77,7 +78,6 @@ class TlsTest {
     }
 
     @Test
-    @Slow
     void largeVolumesAreDelivered() {
         var one = node("one", HERE);
         var other = node("other", HERE);

@@ -19,6 +19,7 @@ import dev.casty.annotation.Saga;
 import dev.casty.annotation.Start;
 import dev.casty.annotation.Step;
 import dev.casty.dashboard.Dashboard;
+import dev.casty.depth.Slow;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.journal.tool.console.UsageException;
 import dev.casty.saga.GetStatus;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Runs the {@code live} commands against a system with two dead letters. */
+@Slow
 class LiveCommandTest {
     private static final String TOKEN = "the token of ada lovelace";
     private static final Map<String, String> AS_OPERATOR = Map.of("CASTY_TOKEN", TOKEN + "\n");

@@ -10,6 +10,7 @@ import dev.casty.AskTimeoutException;
 import dev.casty.MailboxFullException;
 import dev.casty.SystemEvent;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Slow;
 import dev.casty.runtime.actor.event.EventBus;
 import dev.casty.runtime.manual.ManualDispatcher;
 import dev.casty.runtime.manual.ManualTime;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+@Slow
 class BlockingAskTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final Duration LONGEST = Duration.ofSeconds(Long.MAX_VALUE, 999_999_999);

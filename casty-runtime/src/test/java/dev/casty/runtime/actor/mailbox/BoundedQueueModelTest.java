@@ -1,6 +1,7 @@
 package dev.casty.runtime.actor.mailbox;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Slow;
 import java.util.ArrayDeque;
 import org.jetbrains.lincheck.datastructures.IntGen;
 import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Model-checks the interleavings of senders and a consumer. Public because Lincheck instantiates it. */
 @Param(name = "value", gen = IntGen.class, conf = "1:3")
+@Slow
 public class BoundedQueueModelTest {
     private static final int CAPACITY = 2;
 

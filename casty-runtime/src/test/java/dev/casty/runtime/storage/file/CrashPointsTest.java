@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Slow;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.Stored;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Crashes a small workload at each of its file operations, and checks every disk state that could result. The workload
  * covers batches, segment rolls, compaction, the spare segment, and closing and reopening.
  */
+@Slow
 class CrashPointsTest {
     private static final int SEGMENT = 512;
 

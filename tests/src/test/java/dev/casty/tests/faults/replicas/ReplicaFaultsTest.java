@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
  * Injects faults into a cluster of processes with replicated actors and file journals. Set
  * {@code -Dcasty.faults.seconds=600} for a long run with all kinds of fault; {@link Faults} lists the other properties.
  */
+@Slow
 class ReplicaFaultsTest {
     private final Faults faults = Faults.ofProperties(Pace.LOCAL);
 
@@ -47,7 +48,6 @@ class ReplicaFaultsTest {
     }
 
     @Test
-    @Slow
     void retriedAsksSucceedAcrossRollingRestartsAndFullCrashes() throws IOException {
         var work = faults.length().isZero() ? Duration.ZERO : Duration.ofSeconds(5);
         Faults.Factory<ReplicaRun> maker = (lab, logs, nodes, pace) -> new ReplicaRun(lab, logs, nodes, pace, work);

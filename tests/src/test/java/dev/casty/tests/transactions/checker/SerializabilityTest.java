@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.SharedMemoryJournal;
 import dev.casty.tests.transactions.checker.Operation.Status;
@@ -11,6 +12,7 @@ import java.util.EnumMap;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 
+@Slow
 class SerializabilityTest {
     private static void check(int seeds, LongFunction<Workload> scenario) {
         var counts = new EnumMap<Status, Long>(Status.class);

@@ -3,6 +3,7 @@ package dev.casty.tests.transactions.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Slow;
 import dev.casty.tests.transactions.protocol.Protocol.Rule;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Slow
 class ProtocolModelTest {
     /** The trace is a shortest one, and is empty if there is no violation. */
     private record Result(int states, String violation, List<String> trace) {}

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Slow;
 import dev.casty.runtime.durable.effects.saga.Explorer.Shape;
 import dev.casty.runtime.durable.effects.saga.SagaMachine.Next;
 import dev.casty.runtime.durable.effects.saga.SagaState.Stage;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
+@Slow
 class SagaMachineTest {
     @Test
     void everyShortSagaEndsWithAllEffectsOrNoneWhateverHappens() {
