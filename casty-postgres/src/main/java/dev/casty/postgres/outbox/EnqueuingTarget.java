@@ -7,6 +7,7 @@ import dev.casty.postgres.database.Connector;
 import dev.casty.postgres.database.DatabaseCheck;
 import dev.casty.postgres.database.SqlErrorKind;
 import dev.casty.postgres.database.Tables;
+import dev.casty.runtime.actor.send.TransactionBlock;
 import dev.casty.spi.GeneratedRef;
 import dev.casty.spi.Target;
 import java.sql.Connection;
@@ -28,6 +29,7 @@ public record EnqueuingTarget(
 
     @Override
     public void tell(Object message) {
+        TransactionBlock.forbid("use the outbox");
         var encoded = messages.encode(receiver, message);
         if (encoded.payload().length > MAX_MESSAGE_BYTES) {
             throw new IllegalArgumentException("an outbox message must have at most " + MAX_MESSAGE_BYTES

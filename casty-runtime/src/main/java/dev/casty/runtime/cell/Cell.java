@@ -19,6 +19,7 @@ import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.ForwardingAddress;
 import dev.casty.runtime.actor.host.HostedActor;
 import dev.casty.runtime.actor.host.MarkedFeature;
+import dev.casty.runtime.actor.host.Repetition;
 import dev.casty.runtime.actor.host.StateMergeRequest;
 import dev.casty.runtime.actor.host.Watchable;
 import dev.casty.runtime.actor.host.Watcher;
@@ -67,7 +68,8 @@ import org.jspecify.annotations.Nullable;
  * are thread-safe, and most of them send a {@link SystemMessage}. Unless noted otherwise, everything else, including
  * the collaborators, runs on the actor's thread and needs no locks.
  */
-public final class Cell extends ScheduledCell implements CellContext, HostedActor, PersistentActor, Watcher {
+public final class Cell extends ScheduledCell
+        implements Repetition.Source, CellContext, HostedActor, PersistentActor, Watcher {
     private static final VarHandle STOP_REQUESTED;
 
     static {
@@ -582,6 +584,11 @@ public final class Cell extends ScheduledCell implements CellContext, HostedActo
         // Where states diverge, a tombstone would compete with the state that another node has created.
         boolean mayDiverge = isClustered() && persistence != null && !persistence.isCoordinated();
         return isKeyed() && !mayDiverge && Children.list(this).isEmpty();
+    }
+
+    @Override
+    public Repetition repetition() {
+        return CellTransaction.repetitionOf(this);
     }
 
     @Override

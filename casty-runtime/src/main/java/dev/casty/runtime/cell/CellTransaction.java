@@ -3,8 +3,10 @@ package dev.casty.runtime.cell;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.actor.ask.Ask;
+import dev.casty.runtime.actor.ask.DeliveredMessage;
 import dev.casty.runtime.actor.ask.RequestAttempt;
 import dev.casty.runtime.actor.host.ActorEndpoint;
+import dev.casty.runtime.actor.host.Repetition;
 import dev.casty.runtime.actor.supervision.ActorFailure;
 import dev.casty.runtime.cell.HandlerInvoker.Marks;
 import dev.casty.runtime.dispatch.Runner;
@@ -41,6 +43,17 @@ final class CellTransaction implements HeldActor {
         } finally {
             cell.takeMarks();
         }
+    }
+
+    static Repetition repetitionOf(Cell cell) {
+        if (cell.isMarked(Marks.EFFECT)) {
+            return cell.element() instanceof RequestMessage request && request.isCall()
+                    ? Repetition.CALLED
+                    : Repetition.RETRIED;
+        }
+        return !cell.isMarked(Marks.IN_HOOK) && cell.currentAsk() instanceof DeliveredMessage
+                ? Repetition.RETRIED
+                : Repetition.NONE;
     }
 
     static boolean isHeld(Cell cell) {

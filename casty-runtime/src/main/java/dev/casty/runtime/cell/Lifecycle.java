@@ -154,7 +154,13 @@ final class Lifecycle {
     /** Runs a hook whose failure is only reported. A {@link VirtualMachineError} is rethrown as well. */
     static void runHook(Cell cell, String hook, Object instance, Hook body) {
         try {
-            runAndCommit(cell, instance, body);
+            runAndCommit(cell, instance, () -> {
+                body.run();
+                var persistence = cell.persistence();
+                if (persistence != null) {
+                    persistence.discardIfRolledBack(cell.type().hasLosslessDefaults());
+                }
+            });
         } catch (Throwable e) {
             rollBack(cell, e);
             cell.publish(new SystemEvent.HookFailed(cell.path(), hook, e));

@@ -16,7 +16,6 @@ import dev.casty.runtime.cell.HandlerInvoker.Marks;
 import dev.casty.runtime.durable.effects.RequestMessage;
 import dev.casty.runtime.storage.tenure.SequenceConflictException;
 import dev.casty.spi.OutdatedInstanceException;
-import dev.casty.transaction.TransactionAbortedException;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -384,22 +383,14 @@ final class Supervisor {
         var instance = cell.instanceIfAny();
         try {
             if (instance != null) {
-                Lifecycle.runHook(cell, "@PreRestart", instance, () -> {
-                    cell.type().preRestart(instance, failure.cause(), failure.message(), cell.context());
-                    discardEffectsOfHook(failure.cause());
-                });
+                Lifecycle.runHook(
+                        cell,
+                        "@PreRestart",
+                        instance,
+                        () -> cell.type().preRestart(instance, failure.cause(), failure.message(), cell.context()));
             }
         } finally {
             backOff(current);
-        }
-    }
-
-    /** After a rollback, the hook's changes are discarded, so a message that pays out a field would do so again each time. */
-    private void discardEffectsOfHook(Throwable cause) {
-        var persistence = cell.persistence();
-        if (persistence != null
-                && (cell.type().hasLosslessDefaults() || cause instanceof TransactionAbortedException)) {
-            persistence.discardIfRolledBack(cause);
         }
     }
 

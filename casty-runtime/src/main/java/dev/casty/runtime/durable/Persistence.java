@@ -60,6 +60,9 @@ public final class Persistence {
     private boolean hasFailedWrite;
     /** Whether the instance may hold rolled-back changes, as it does after a failed handler. */
     private boolean rolledBack;
+
+    /** Whether that rollback was of a transaction. */
+    private boolean isAborted;
     /** Whether the state will be deleted when the handler ends. */
     private boolean deleting;
     /** Whether the state was deleted without leaving a tombstone. */
@@ -207,6 +210,7 @@ public final class Persistence {
     public List<Restored<?>> recover(Object instance) {
         var current = loaded();
         rolledBack = false;
+        isAborted = false;
         isUnused = false;
         var behaviors = recoveryStep(() -> current.restore(instance));
         if (actor.rollsBackInPlace(instance)) {
@@ -459,10 +463,21 @@ public final class Persistence {
         effects.endFailed();
     }
 
-    /** Discards the effects of the running hook if it has seen the fields of a failed handler. */
-    public void discardIfRolledBack(Throwable cause) {
-        if (rolledBack) {
-            discard(cause);
+    /** Like {@link #fail}, for the handlers of a transaction. */
+    public void abort(Throwable cause) {
+        isAborted = true;
+        fail(cause);
+    }
+
+    /**
+     * Discards the effects of a stop hook that has seen rolled-back fields. Its changes are discarded too, so a message that pays out
+     * a field would create money.
+     *
+     * @param afterAnyFailure false to do so only after a transaction
+     */
+    public void discardIfRolledBack(boolean afterAnyFailure) {
+        if (rolledBack && (afterAnyFailure || isAborted)) {
+            discard(new IllegalStateException("the hook has seen fields that were rolled back"));
         }
     }
 

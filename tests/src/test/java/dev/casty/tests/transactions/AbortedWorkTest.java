@@ -10,6 +10,7 @@ import dev.casty.annotation.On;
 import dev.casty.annotation.OnStop;
 import dev.casty.annotation.Prefix;
 import dev.casty.transaction.Transaction;
+import dev.casty.transaction.TransactionAbortedException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -31,6 +32,8 @@ class AbortedWorkTest {
         record Forward(long cents) {}
 
         record AwaitApproval() {}
+
+        record Fail() {}
 
         long cents;
 
@@ -56,6 +59,11 @@ class AbortedWorkTest {
             return approval;
         }
 
+        @On
+        void fail(Fail fail) {
+            throw new IllegalStateException("a bug");
+        }
+
         @OnStop
         void payOut(AgentContext ctx) {
             AccountRef.of(ctx, 3).send(new Account.Credit(cents));
@@ -73,6 +81,23 @@ class AbortedWorkTest {
 
             assertThat(agent.ask(new Agent.Earn(0))).isEqualTo(100);
             assertThat(app.balances(2, 3)).containsOnly(0L);
+        });
+    }
+
+    @Test
+    void theStopHookPaysNothingWhenAFailingHandlerRestartsOrStopsItsActor() {
+        Deployment.simulated(1, app -> {
+            var agent = AgentRef.of(app.system(), 1);
+            for (int run = 0; run < 5; run++) {
+                assertThatThrownBy(() -> app.system().transaction(agent).run(tx -> {
+                            agent.within(tx).ask(new Agent.Earn(100));
+                            agent.within(tx).ask(new Agent.Fail());
+                        }))
+                        .isInstanceOf(TransactionAbortedException.class);
+            }
+            app.sleep().accept(Duration.ofSeconds(10));
+
+            assertThat(app.balances(3)).containsOnly(0L);
         });
     }
 

@@ -3,15 +3,25 @@ package dev.casty.tests.transactions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.casty.Result;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
+import dev.casty.annotation.OnResult;
 import dev.casty.annotation.Prefix;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Effects that an abort could not discard are rejected in a block. */
 class BlockLimitsTest {
+    enum Way {
+        DELIVERY,
+        DELIVERY_WITH_ID,
+        CALL
+    }
+
     @Actor
     @Durable
     @Prefix("Cashier")
@@ -20,11 +30,43 @@ class BlockLimitsTest {
 
         record Sell() {}
 
+        record Order(Way way) {}
+
+        record Pay(Way way) {}
+
+        record Remind() {}
+
         int count;
 
         @On
         int count(Count request) {
             return ++count;
+        }
+
+        @On
+        void order(Order order, CashierContext ctx) {
+            if (order.way() == Way.CALL) {
+                ctx.call(ctx.self(), new Pay(order.way()));
+            } else {
+                ctx.deliverTo(ctx.self()).send(new Pay(order.way()));
+            }
+        }
+
+        @On
+        int pay(Pay pay, CashierContext ctx) {
+            var account = AccountRef.of(ctx, 1);
+            var plain = ctx.system().transaction(account);
+            (pay.way() == Way.DELIVERY ? plain : plain.once(ctx.deliveryId().orElseThrow()))
+                    .run(tx -> account.within(tx).ask(new Account.Credit(5)));
+            throw new IllegalStateException("fails after the commit");
+        }
+
+        @OnResult(Cashier.class)
+        void paid(Pay call, Result<Integer> result) {}
+
+        @On
+        void remind(Remind remind, CashierContext ctx) {
+            ctx.system().transaction(AccountRef.of(ctx, 1)).run(tx -> ctx.remind("bonus", Duration.ZERO, new Count()));
         }
 
         @On
@@ -58,9 +100,29 @@ class BlockLimitsTest {
         Deployment.simulated(1, app -> {
             var cashier = app.system().actor("cashier", CashierRef.spec());
 
-            assertThat(cashier.ask(new Cashier.Sell())).contains("must not deliver or call in the block");
+            assertThat(cashier.ask(new Cashier.Sell())).contains("must not deliver or call");
             app.sleep().accept(Duration.ofMinutes(1));
             assertThat(app.balances(1)).containsExactly(0L);
+        });
+    }
+
+    @Test
+    void aReminderOfTheCallingHandlerIsRejected() {
+        Deployment.simulated(
+                1,
+                app -> assertThatThrownBy(() ->
+                                app.system().actor("cashier", CashierRef.spec()).ask(new Cashier.Remind()))
+                        .hasMessageContaining("must not use reminders"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DELIVERY, 0", "DELIVERY_WITH_ID, 5", "CALL, 0"})
+    void aHandlerThatIsRetriedPaysAtMostOnce(Way way, long paid) {
+        Deployment.simulated(1, app -> {
+            app.system().actor("cashier", CashierRef.spec()).ask(new Cashier.Order(way));
+            app.sleep().accept(Duration.ofMinutes(1));
+
+            assertThat(app.balances(1)).containsExactly(paid);
         });
     }
 }

@@ -36,12 +36,12 @@ public final class TransactionBlock {
         return block != null && block.task == Runner.currentTask();
     }
 
-    /** Throws if a handler makes a delivery or a call in its transaction's block, which an abort wouldn't discard. */
-    public static void checkDelivery(String sender) {
+    /** Throws if a block starts an effect that an abort wouldn't discard. The action completes "must not". */
+    public static void forbid(String action) {
         if (isRunning()) {
             throw new IllegalStateException(
-                    sender + " must not deliver or call in the block of a transaction, because that would not be part"
-                            + " of it: do so after the transaction, or in a participant's handler");
+                    "the block of a transaction must not " + action + ", because that would not be part of it:"
+                            + " do so after the transaction, or in a participant's handler");
         }
     }
 

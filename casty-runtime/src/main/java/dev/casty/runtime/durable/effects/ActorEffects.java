@@ -178,7 +178,7 @@ public final class ActorEffects {
     }
 
     private void deliver(GeneratedRef to, Object message, DeliveryTerms.Kind kind, long timeoutMillis) {
-        TransactionBlock.checkDelivery(activation.path);
+        TransactionBlock.forbid("deliver or call");
         if (saga == null) {
             sender().deliver(to, message, kind, timeoutMillis);
         } else {
@@ -221,6 +221,7 @@ public final class ActorEffects {
     }
 
     public EventEmitter emitter() {
+        TransactionBlock.forbid("emit an event");
         if (emitter == null) {
             emitter = new EventEmitter(activation);
         }
@@ -240,6 +241,7 @@ public final class ActorEffects {
     }
 
     public ReminderSchedule reminderSchedule() {
+        TransactionBlock.forbid("use reminders");
         return new ReminderSchedule(activation);
     }
 

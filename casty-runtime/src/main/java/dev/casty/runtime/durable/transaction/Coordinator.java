@@ -5,6 +5,7 @@ import dev.casty.RequestConflictException;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.Receipt;
 import dev.casty.runtime.actor.failure.DeclaredRefusal;
+import dev.casty.runtime.actor.host.Repetition;
 import dev.casty.runtime.actor.host.TransactionObserver;
 import dev.casty.runtime.actor.send.Sending;
 import dev.casty.runtime.actor.send.TransactionBlock;
@@ -104,7 +105,11 @@ final class Coordinator implements TransactionTarget {
                 confirmAbort(doom);
                 throw doom;
             }
-            commit(confirm(new Step.Prepare(), EarlierRun.COMMITTED));
+            var entries = confirm(new Step.Prepare(), EarlierRun.COMMITTED);
+            if (!entries.isEmpty()) {
+                checkCaller();
+            }
+            commit(entries);
             ending = Ending.COMMITTED;
             return result;
         } finally {
@@ -267,6 +272,21 @@ final class Coordinator implements TransactionTarget {
         }
         checkRepetition(reports, expected);
         return reports.stream().flatMap(each -> each.entries().stream()).toList();
+    }
+
+    /** A transaction outlasts the rollback of the handler that runs it. */
+    private void checkCaller() {
+        var repetition = Repetition.current();
+        if (repetition == Repetition.CALLED) {
+            throw new IllegalStateException(
+                    "the transaction was aborted, because a durable actor must not run it in the handler of a call,"
+                        + " whose caller takes a failure to mean that nothing has changed: run it in a saga's step, or"
+                        + " in an actor that is not durable");
+        } else if (repetition == Repetition.RETRIED && !attempt.hasId()) {
+            throw new IllegalStateException(
+                    "the transaction was aborted, because the handler that runs it may be repeated: use once(id), with"
+                        + " ctx.deliveryId(), ctx.requestId(), ctx.reminderTime() or the event's position in the id");
+        }
     }
 
     private boolean isCallerOutdated(long generation) {

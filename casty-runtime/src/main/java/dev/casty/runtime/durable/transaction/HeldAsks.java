@@ -190,7 +190,8 @@ final class HeldAsks {
         if (failure != null) {
             var refused = refusal == null ? declaredRefusalIn(failure) : refusal;
             var cause = Objects.requireNonNullElse(failure.getCause(), failure);
-            var kind = refused != null
+            boolean isRepeatedRefusal = earlier == EarlierRun.REFUSED && !(cause instanceof JournalException);
+            var kind = refused != null || isRepeatedRefusal
                     ? Kind.REFUSED
                     : cause instanceof JournalException ? Kind.TEMPORARY : Kind.PERMANENT;
             return new Failed(kind, String.valueOf(failure.getMessage()), refused == null ? cause : refused);

@@ -231,7 +231,7 @@ final class HeldState {
         needsNewInstance = asks.handlersRun() > 0
                 && !(asks.handlersRun() == 1 && asks.hasRefused() && actor.rollBackInPlace(aborted()));
         if (needsNewInstance) {
-            persistence.fail(aborted());
+            persistence.abort(aborted());
         } else {
             persistence.endWithoutChanges();
         }
@@ -240,7 +240,7 @@ final class HeldState {
     /** Returns the failure of the entries, if there are any. */
     private @Nullable JournalException discard(JournalException cause) {
         staged.forEach(each -> each.receipt().failed(cause));
-        persistence.fail(cause);
+        persistence.abort(cause);
         return hasEntries() ? persistence.settle() : null;
     }
 

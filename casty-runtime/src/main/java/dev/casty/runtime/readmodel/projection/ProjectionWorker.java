@@ -1,6 +1,7 @@
 package dev.casty.runtime.readmodel.projection;
 
 import dev.casty.journal.JournalException;
+import dev.casty.runtime.actor.host.Repetition;
 import dev.casty.runtime.storage.readmodel.LockedPartitions;
 import dev.casty.runtime.storage.readmodel.LogRecord;
 import dev.casty.runtime.storage.readmodel.LogStore;
@@ -159,7 +160,13 @@ final class ProjectionWorker {
             last = PendingEvent.of(record, partitions);
             applied++;
             failures.handling(last);
-            var handling = handler.handle(partitions, record, connection);
+            LogStore.Handling handling;
+            Repetition.enter();
+            try {
+                handling = handler.handle(partitions, record, connection);
+            } finally {
+                Repetition.leave();
+            }
             if (!(handling instanceof LogStore.Handling.Applied)) {
                 last = previous;
                 applied--;

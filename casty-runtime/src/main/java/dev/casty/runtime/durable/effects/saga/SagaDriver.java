@@ -94,7 +94,7 @@ final class SagaDriver<R extends @Nullable Object> {
         }
         var required = machine().beforeAttempt();
         if (!required.equals(state()) && !state.step().equals(session.unattempted)) {
-            session.notes.setLedger(SagaLedger.write(required, progress()));
+            store(required);
             var persistence = session.activation.host.persistence();
             persistence.end(saga);
             persistence.begin();
@@ -173,9 +173,13 @@ final class SagaDriver<R extends @Nullable Object> {
         }
         if (next != Next.END) {
             boolean isPrepared = state().step().equals(session.unattempted);
-            session.notes.setLedger(SagaLedger.write(isPrepared ? machine().beforeAttempt() : state(), progress()));
-            session.notes.setUnsafeToIgnore(SagaLedger.isUnsafeToIgnore(state(), plan));
+            store(isPrepared ? machine().beforeAttempt() : state());
         }
+    }
+
+    private void store(SagaState state) {
+        session.notes.setLedger(SagaLedger.write(state, progress()));
+        session.notes.setUnsafeToIgnore(SagaLedger.isUnsafeToIgnore(state, plan));
     }
 
     private void leaveStep() {

@@ -109,6 +109,7 @@ final class SagaLedger {
         return state.stage() == Stage.BLOCKED
                 || state.stage() == Stage.DECIDING
                 || work.isUndo() && state.phase() == Phase.RUNNING
+                || work.effect().isOfTransaction()
                 || !work.givenUp().isEmpty()
                 || !state.replacements().equals(Replacements.NONE)
                 || state.completed().stream()

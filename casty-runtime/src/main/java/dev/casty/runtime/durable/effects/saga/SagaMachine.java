@@ -140,7 +140,8 @@ final class SagaMachine {
     /** Returns the state that must be durable before an attempt of the current step begins. */
     SagaState beforeAttempt() {
         boolean changes = stage == Stage.ATTEMPTING && work.effect() == Effect.NONE && isExternal();
-        return changes ? state().with(work.with(Effect.UNCERTAIN)) : state();
+        var doubt = changes && current().runsTransaction() ? Effect.TRANSACTION_IN_DOUBT : Effect.UNCERTAIN;
+        return changes ? state().with(work.with(doubt)) : state();
     }
 
     private boolean isExternal() {
@@ -207,9 +208,7 @@ final class SagaMachine {
 
     /** Undoing a transaction that was never committed would create money, and skipping the undo of one that was would lose it. */
     private boolean isTransactionInDoubt() {
-        return !work.isUndo()
-                && (work.effect() == Effect.TRANSACTION_IN_DOUBT
-                        || work.effect() == Effect.UNCERTAIN && current().runsTransaction());
+        return !work.isUndo() && work.effect() == Effect.TRANSACTION_IN_DOUBT;
     }
 
     /** After a commit, the undo method may need the fields that the step sets from the transaction's result. */
@@ -229,10 +228,7 @@ final class SagaMachine {
      * no return must not start to wait for an operator after a restart.
      */
     boolean trustsRefusal() {
-        return isDoubtedOnlyForRestart()
-                && isAtFinalStep()
-                && !current().isPointOfNoReturn()
-                && !isTransactionInDoubt();
+        return isDoubtedOnlyForRestart() && isAtFinalStep() && !current().isPointOfNoReturn();
     }
 
     /**

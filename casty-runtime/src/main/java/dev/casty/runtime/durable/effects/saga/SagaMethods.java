@@ -120,7 +120,7 @@ record SagaMethods(SagaActor<?> saga, SagaSession session, SagaRun.Refusals refu
         return path.substring(path.lastIndexOf('/') + 1);
     }
 
-    private StepId idOf(String step) {
+    StepId idOf(String step) {
         int run = session.notes.run();
         return new StepId(run > 1 ? name() + "/" + run : name(), step);
     }

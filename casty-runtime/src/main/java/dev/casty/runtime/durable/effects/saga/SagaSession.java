@@ -39,6 +39,9 @@ public final class SagaSession {
     @Nullable
     SagaStep uncommitted;
 
+    /** Whether the step that is being undone has run a transaction which is not known to be committed. */
+    boolean lacksTransaction;
+
     /** Whether the current step is undone or final, so that the saga relies on its deliveries. */
     boolean reliesOnStep;
 
@@ -100,9 +103,8 @@ public final class SagaSession {
     }
 
     private boolean reversesNothing(GeneratedRef to) {
-        return uncommitted != null
-                && uncommitted.maySendTo(to.getClass())
-                && to.actorType().standsFor().durable();
+        boolean isInVain = lacksTransaction || uncommitted != null && uncommitted.maySendTo(to.getClass());
+        return isInVain && to.actorType().standsFor().durable();
     }
 
     /** A step counts as done once it is committed, so its deliveries aren't given up unless their handler asks for that. */

@@ -112,7 +112,8 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
         return new StepTransaction(
                 session.activation,
                 driver.machine().current(),
-                driver.state().work(),
+                methods.idOf(driver.state().step()),
+                driver.state(),
                 driver.status().since());
     }
 
@@ -120,6 +121,8 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
         var work = driver.state().work();
         var step = driver.machine().current();
         session.uncommitted = work.effect() == Effect.UNCERTAIN || work.effect().isOfTransaction() ? step : null;
+        session.lacksTransaction =
+                work.effect() == Effect.TRANSACTION_IN_DOUBT || work.effect() == Effect.COMMITTED_WITHOUT_TRANSACTION;
         session.reliesOnStep =
                 step.undo() == null ? driver.machine().isAtFinalStep() : step.undoReach() != SagaStep.Reach.NONE;
         return work.isUndo() ? Scope.UNDO : Scope.STEP;

@@ -4,6 +4,7 @@ import dev.casty.runtime.actor.host.TransactionObserver;
 import dev.casty.runtime.durable.effects.context.EffectContext;
 import dev.casty.runtime.durable.effects.saga.SagaState.Effect;
 import dev.casty.runtime.durable.effects.saga.SagaState.Work;
+import dev.casty.saga.StepId;
 import dev.casty.saga.StepRefusedException;
 import dev.casty.spi.SagaStep;
 import java.time.Instant;
@@ -19,7 +20,9 @@ final class StepTransaction implements TransactionObserver {
 
     private final EffectContext activation;
     private final SagaStep step;
+    private final StepId stepId;
     private final Work work;
+    private final boolean isPastPoint;
     private final Instant since;
 
     private String id = "";
@@ -27,10 +30,12 @@ final class StepTransaction implements TransactionObserver {
     private @Nullable RuntimeException refusal;
 
     /** {@code since} is when the step or its undo began. */
-    StepTransaction(EffectContext activation, SagaStep step, Work work, Instant since) {
+    StepTransaction(EffectContext activation, SagaStep step, StepId stepId, SagaState state, Instant since) {
+        this.stepId = stepId;
+        isPastPoint = state.isPastPoint();
         this.activation = activation;
         this.step = step;
-        this.work = work;
+        work = state.work();
         this.since = since;
     }
 
@@ -60,7 +65,7 @@ final class StepTransaction implements TransactionObserver {
     }
 
     private void checkStep(String requestId) {
-        if (requestId.isEmpty() || !step.reach().isExternal()) {
+        if (!requestId.contains(stepId.toString()) || !step.reach().isExternal()) {
             throw rejection("the step " + step.name() + " may be repeated. Give it a StepId parameter, and use"
                     + " once(id.toString())");
         } else if (outcome == Outcome.COMMITTED
@@ -72,7 +77,7 @@ final class StepTransaction implements TransactionObserver {
     }
 
     private void checkUndo(String requestId) {
-        if (requestId.isEmpty()) {
+        if (!requestId.contains(stepId.toString())) {
             throw rejection("the undo method of " + step.name() + " may be repeated. Give it a StepId parameter, and"
                     + " use once(id.forUndo().toString())");
         } else if (work.effect() == Effect.UNCERTAIN || work.effect() == Effect.TRANSACTION_IN_DOUBT) {
@@ -100,9 +105,10 @@ final class StepTransaction implements TransactionObserver {
                 && (thrown instanceof StepRefusedException || activation.type().isRefusal(thrown));
     }
 
+    /** Past the point of no return, an operator retries the step once the reason for its refusal is gone. */
     @Override
     public boolean keepsRefusals() {
-        return !work.isUndo();
+        return !work.isUndo() && !isPastPoint;
     }
 
     @Override
