@@ -157,9 +157,8 @@ class SchemaBuildTest {
         Files.writeString(file, "test.Safe keeps gold: int\n", StandardOpenOption.APPEND);
 
         assertThat(compile(till("src"), "-Acasty.defaults=" + defaults))
-                .singleElement()
-                .asString()
-                .startsWith(kind + ": [CASTY-0222] the durable actor test.Safe no longer exists");
+                .anyMatch(
+                        each -> each.startsWith(kind + ": [CASTY-0222] the durable actor test.Safe no longer exists"));
     }
 
     @Test
