@@ -80,7 +80,7 @@ public interface ActorSystem extends AutoCloseable {
      * @throws UnsupportedOperationException if the storage can't commit several actors together, as with replicas
      */
     default TransactionBuilder transaction(ActorRef... participants) {
-        return transaction(List.of(participants));
+        return transaction(List.of(Objects.requireNonNull(participants, "participants")));
     }
 
     /** Like {@link #transaction(ActorRef...)}, for a number of participants that is known only at run time. */

@@ -28,6 +28,7 @@ import dev.casty.tests.puppet.Script;
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +59,8 @@ final class Samples {
         add(Arguments.class, Arguments.NONE);
         add(Scope.class, new Scope() {});
         add(ActorRef.class, ref);
+        add(ActorRef[].class, new ActorRef[] {ref});
+        add(Collection.class, List.of(ref));
         add(Recipient.class, ((GeneratedRef) ref).anyRecipient());
         add(UnionRef.class, ref.or(ref));
         add(GeneratedUnion.class, unionOf(ref));

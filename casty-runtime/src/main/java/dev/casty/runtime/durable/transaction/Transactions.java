@@ -93,7 +93,9 @@ public final class Transactions {
     /** Implements {@link dev.casty.ActorSystem#transaction(Collection)}. */
     public TransactionBuilder builder(Collection<? extends ActorRef> participants) {
         var byKey = new TreeMap<String, GeneratedRef>();
-        participants.forEach(each -> byKey.put(each.path(), checked(each)));
+        for (var each : Objects.requireNonNull(participants, "participants")) {
+            byKey.put(Objects.requireNonNull(each, "participant").path(), checked(each));
+        }
         if (byKey.isEmpty() || byKey.size() > TransactionBuilder.MAX_PARTICIPANTS) {
             throw new IllegalArgumentException("a transaction must have 1 to " + TransactionBuilder.MAX_PARTICIPANTS
                     + " participants, but has " + byKey.size() + ". For more, use a saga or deliverTo");
