@@ -318,11 +318,12 @@ class PostgresProjectionsTest {
             awaitError(system, "Thanked number 2");
             var failing = EffectFilter.all().withStatus(EffectReport.Status.FAILING);
 
+            // If the call times out after it has dropped the event, its repetition counts that event as skipped.
             assertThat(system.inspector()
                             .operations()
                             .repair(RepairAction.DROP, failing)
                             .join())
-                    .isEqualTo(new RepairResult(1, 0, 0, List.of()));
+                    .isIn(new RepairResult(1, 0, 0, List.of()), new RepairResult(0, 1, 0, List.of()));
             catchUp(system);
             assertThat(schema.strings(SERIALS)).containsExactly("1", "3", "4");
             assertThat(till.history().stream().map(Logged::event))
