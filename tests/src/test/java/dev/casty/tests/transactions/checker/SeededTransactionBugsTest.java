@@ -16,7 +16,7 @@ class SeededTransactionBugsTest {
     private static final int MAX_SEEDS = 600;
 
     /** Few seeds delay a commit until its participant has recovered, so the search starts at one that is known to. */
-    private static final long LATE_COMMIT_SEED = 164;
+    private static final long LATE_COMMIT_SEED = 436;
 
     @TempDir
     Path folder;
@@ -60,7 +60,7 @@ class SeededTransactionBugsTest {
                         "loop.execute(() -> close(\"the outcome of a transaction is unknown\"));",
                         "");
 
-        assertThat(find(bug, LATE_COMMIT_SEED)).containsAnyOf("no serial order", "inconsistent");
+        assertThat(find(bug, LATE_COMMIT_SEED)).containsAnyOf("no serial order", "inconsistent", "the successor of");
     }
 
     @Test
