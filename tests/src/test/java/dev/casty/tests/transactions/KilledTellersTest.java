@@ -31,6 +31,9 @@ import org.junit.jupiter.api.Test;
 @Slow
 class KilledTellersTest {
     private static final int TRANSFERS = Depth.of(1_000, 1_000, 100_000);
+    /** From this many transfers on, the optimizing compiler pays for itself. */
+    private static final int LONG_RUN = 10_000;
+
     private static final int TRANSFERS_PER_FAULT = Math.clamp(TRANSFERS / 25, 400, 4_000);
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final long TOTAL = ACCOUNTS * INITIAL_BALANCE;
@@ -82,7 +85,7 @@ class KilledTellersTest {
     }
 
     private void awaitTransfers(long goal, PostgresServer server) {
-        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(100)).until(() -> {
+        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(300)).until(() -> {
             lines.merge("sum " + query(server, "SELECT sum(balance) FROM casty_view_tx_account"), 1L, Long::sum);
             return count("transferred") >= goal;
         });
@@ -129,7 +132,7 @@ class KilledTellersTest {
                             ProcessHandle.current().info().command().orElse("java"),
                             "-Xmx256m",
                             "-XX:+UseSerialGC",
-                            "-XX:TieredStopAtLevel=1",
+                            "-XX:TieredStopAtLevel=" + (TRANSFERS < LONG_RUN ? 1 : 4),
                             "-cp",
                             System.getProperty("java.class.path"),
                             TellerProcess.class.getName(),
