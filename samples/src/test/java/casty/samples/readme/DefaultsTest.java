@@ -3,12 +3,10 @@ package casty.samples.readme;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.casty.Result;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
-import dev.casty.annotation.OnResult;
 import dev.casty.annotation.Prefix;
 import dev.casty.annotation.Retry;
 import dev.casty.journal.MemoryJournal;
@@ -73,8 +71,7 @@ class DefaultsTest {
     enum Way {
         DELIVERY,
         LIMITED_DELIVERY,
-        REFUSED_DELIVERY,
-        CALL
+        REFUSED_DELIVERY
     }
 
     @Actor
@@ -83,28 +80,18 @@ class DefaultsTest {
     static final class Payer {
         record Pay(Way way) {}
 
-        boolean hasResult;
+        int payments;
 
         @On
         void pay(Pay pay, PayerContext ctx) {
+            payments++;
             var purse = PurseRef.of(ctx, 1);
             var later = ctx.clock().instant().plus(Duration.ofMinutes(30));
             switch (pay.way()) {
                 case DELIVERY -> ctx.deliverTo(purse).send(new Add(later));
                 case LIMITED_DELIVERY -> ctx.deliverTo(purse).send(new AddOrGiveUp(later));
                 case REFUSED_DELIVERY -> ctx.deliverTo(purse).send(new AddAndRefuse());
-                case CALL -> ctx.call(purse, new Add(later));
             }
-        }
-
-        @OnResult(Purse.class)
-        void added(Add call, Result<Integer> result) {
-            hasResult = true;
-        }
-
-        @On
-        boolean hasResult(Read read) {
-            return hasResult;
         }
     }
 
@@ -133,11 +120,6 @@ class DefaultsTest {
     }
 
     @Test
-    void aCallStillFailsAfterAFewAttempts() {
-        assertThat(pay(Way.CALL).ask(new Read())).isTrue();
-    }
-
-    @Test
     void refuseRollsBackWhatTheHandlerDoesBeforeAndAfterIt() {
         var purse = PurseRef.of(sim.system(), 1);
         assertThatThrownBy(() -> purse.ask(new AddAndRefuse())).hasRootCauseMessage("no");
@@ -161,11 +143,9 @@ class DefaultsTest {
         assertThat(deadLetters()).isEqualTo(1);
     }
 
-    private PayerRef pay(Way way) {
-        var payer = sim.system().actor("payer", PayerRef.spec());
-        payer.ask(new Payer.Pay(way));
+    private void pay(Way way) {
+        sim.system().actor("payer", PayerRef.spec()).ask(new Payer.Pay(way));
         sim.advance(Duration.ofMinutes(5));
-        return payer;
     }
 
     private int coins(int purse) {

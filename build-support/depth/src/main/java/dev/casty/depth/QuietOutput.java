@@ -65,6 +65,10 @@ public final class QuietOutput implements TestExecutionListener {
     @Override
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
         if (result.getStatus() == TestExecutionResult.Status.FAILED) {
+            if (isCapturing) {
+                result.getThrowable()
+                        .ifPresent(Throwable::printStackTrace); // a quiet build's report has only the message
+            }
             show();
         } else if (test.getUniqueIdObject().getLastSegment().getType().equals("class")) {
             tail.reset();

@@ -53,7 +53,7 @@ public record RetryPolicy(
         return Math.clamp(supervision.maxRestarts(), 1, MAX_DEFAULT_ATTEMPTS);
     }
 
-    /** Like {@link #defaultAttempts(Supervision)}, for a message whose failure would be reported to no caller. */
+    /** Like {@link #defaultAttempts(Supervision)}, unless the receiver's version of the defaults has no limit. */
     public static int defaultAttempts(Supervision supervision, ActorType<?, ?> receiver) {
         return receiver.hasLosslessDefaults() ? UNLIMITED : defaultAttempts(supervision);
     }

@@ -154,7 +154,7 @@ public final class OutboxSender {
         var destination = destinations.use(to);
         var promised = timeoutMillis == 0
                 ? stored.withTerms(terms.ofDelivery(destination, message, kind))
-                : stored.withTerms(terms.ofCall(destination, message, kind)).asCall();
+                : stored.withTerms(terms.decide(destination, message, kind)).asCall();
         var delivery = add(destination, to, promised);
         var content = receivers.observe(destination.receiver, message);
         if (timeoutMillis > 0) {

@@ -1,6 +1,5 @@
 package dev.casty.runtime.durable.effects.outbox;
 
-import dev.casty.Supervision;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
 import dev.casty.runtime.actor.delivery.DeliveryTerms.Kind;
 import dev.casty.runtime.actor.retry.RetryPolicy;
@@ -49,21 +48,12 @@ final class SenderTerms {
         return decide(
                 to,
                 message,
-                requested == Kind.ORDINARY && activation.isEvent(to.type, message) ? Kind.EVENT : requested,
-                false);
+                requested == Kind.ORDINARY && activation.isEvent(to.type, message) ? Kind.EVENT : requested);
     }
 
-    /** Decides the terms of a new call, which fails after a few attempts because its caller can act on that. */
-    DeliveryTerms ofCall(Destination to, Object message, Kind kind) {
-        return decide(to, message, kind, true);
-    }
-
-    private DeliveryTerms decide(Destination to, @Nullable Object message, Kind kind, boolean isCall) {
+    DeliveryTerms decide(Destination to, @Nullable Object message, Kind kind) {
         var retry = message == null ? RetrySettings.NONE : RetryPolicy.settingsOf(message, to.type);
-        int attempts = !to.channel.isPipelined()
-                ? 0
-                : isCall ? durableAttempts(to) : RetryPolicy.defaultAttempts(supervisionOf(to), to.type.standsFor());
-        return new DeliveryTerms(kind, attempts, retry, 0);
+        return new DeliveryTerms(kind, to.channel.isPipelined() ? durableAttempts(to) : 0, retry, 0);
     }
 
     /** Returns the terms of a delivery in the outbox. */
@@ -80,7 +70,7 @@ final class SenderTerms {
         var message = content == null ? null : ObservedMessage.unwrap(content);
         boolean isEvent = !stored.isCall()
                 && (message == null ? isEvent(to, stored.type()) : activation.isEvent(to.type, message));
-        return decide(to, message, isEvent ? Kind.EVENT : Kind.ORDINARY, stored.isCall());
+        return decide(to, message, isEvent ? Kind.EVENT : Kind.ORDINARY);
     }
 
     /** Returns the terms to send with an attempt, or null for a receiver that can't store them. */
@@ -97,11 +87,8 @@ final class SenderTerms {
     }
 
     private int durableAttempts(Destination to) {
-        return RetryPolicy.defaultAttempts(supervisionOf(to));
-    }
-
-    private Supervision supervisionOf(Destination to) {
-        return activation.host.receivers().planOf(to.receiver, to.type).supervision();
+        return RetryPolicy.defaultAttempts(
+                activation.host.receivers().planOf(to.receiver, to.type).supervision(), to.type.standsFor());
     }
 
     private boolean isEvent(Destination to, String storedType) {
