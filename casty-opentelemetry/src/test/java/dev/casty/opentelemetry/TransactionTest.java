@@ -15,7 +15,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What an operator sees of a transaction. */
+/** Tests a transaction's span, meters and inspection. */
 class TransactionTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 

@@ -10,7 +10,7 @@ import dev.casty.annotation.On;
 @Durable
 @Keyed("email")
 final class Email {
-    /** Passes the address from one owner to the next. An empty id stands for nobody. */
+    /** Passes the address from one owner to the next. An empty id means no owner. */
     record Pass(String from, String to) {}
 
     String owner = "";

@@ -21,7 +21,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What a transaction does without any fault, on every kind of storage. The accounts 1 to 4 start with 100 cents. */
+/** Tests transactions without faults, on every kind of storage. The accounts 1 to 4 start with 100 cents. */
 abstract class TransactionContract {
     abstract void deploy(Consumer<Deployment> test);
 

@@ -1,6 +1,6 @@
 package dev.casty.runtime.durable.transaction;
 
-/** What a coordinator asks of a participant. The participant answers each step with a {@link StepResult}. */
+/** A coordinator's request to a participant. The participant answers each step with a {@link StepResult}. */
 sealed interface Step {
     /** Only takes the hold. */
     record Wait() implements Step {}

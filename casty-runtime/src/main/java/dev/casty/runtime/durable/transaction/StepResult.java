@@ -25,7 +25,7 @@ sealed interface StepResult {
     /** The transaction must abort. Only after a refusal does the hold continue. */
     record Failed(Kind kind, String text, @Nullable Throwable cause) implements StepResult {}
 
-    /** What a participant knows of an earlier run with the same id. The ordinals are sent between nodes. */
+    /** The stored outcome of an earlier run with the same id. The ordinals are sent between nodes. */
     enum EarlierRun {
         NONE,
         COMMITTED,

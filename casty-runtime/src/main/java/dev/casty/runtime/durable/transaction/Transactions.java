@@ -32,7 +32,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What the transactions of one system share. Thread-safe. */
+/** Creates a system's transactions, and owns their holds and meters. Thread-safe. */
 public final class Transactions {
     private static final Measure ATTEMPTS = Measure.count(
             "casty.transactions", "transactions", "Attempts of transactions: committed, refused, aborted or in_doubt.");

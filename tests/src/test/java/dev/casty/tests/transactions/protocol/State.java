@@ -36,7 +36,7 @@ final class State {
         IS_COMMITTED,
         /** Whether the balances that it has read were not the stored ones when its last hold was granted. */
         HAS_STALE_READS,
-        /** What the caller and the participants are told. */
+        /** The outcome that is reported to the caller and the participants. */
         OUTCOME,
 
         // ---- the coordinator, by transaction and actor

@@ -103,8 +103,8 @@ public final class SagaSession {
     }
 
     private boolean reversesNothing(GeneratedRef to) {
-        boolean isInVain = lacksTransaction || uncommitted != null && uncommitted.maySendTo(to.getClass());
-        return isInVain && to.actorType().standsFor().durable();
+        boolean isUncommitted = lacksTransaction || uncommitted != null && uncommitted.maySendTo(to.getClass());
+        return isUncommitted && to.actorType().standsFor().durable();
     }
 
     /** A step counts as done once it is committed, so its deliveries aren't given up unless their handler asks for that. */
