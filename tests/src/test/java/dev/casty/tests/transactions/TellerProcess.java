@@ -21,7 +21,7 @@ final class TellerProcess {
     static final long INITIAL_BALANCE = 1_000;
 
     private static final int CALLERS = 4;
-    private static final int TRANSFERS_PER_AUDIT = 100;
+    private static final int TRANSFERS_PER_AUDIT = 50;
 
     private TellerProcess() {}
 
@@ -61,23 +61,26 @@ final class TellerProcess {
                 .mapToObj(each -> AccountRef.of(system, each))
                 .toList();
         var random = ThreadLocalRandom.current();
-        for (int round = 0; !isStopped.get(); round++) {
+        int untilAudit = 0;
+        while (!isStopped.get()) {
             var from = accounts.get(random.nextInt(ACCOUNTS));
             var to = accounts.get((accounts.indexOf(from) + random.nextInt(1, ACCOUNTS)) % ACCOUNTS);
             long cents = random.nextLong(1, 100);
             try {
-                if (round % TRANSFERS_PER_AUDIT == 0) {
+                if (untilAudit == 0) {
                     long total = system.transaction(accounts)
                             .call(tx -> accounts.stream()
                                     .mapToLong(each -> each.within(tx).ask(new Account.Balance()))
                                     .sum());
                     System.out.println("total " + total);
+                    untilAudit = TRANSFERS_PER_AUDIT;
                 }
                 system.transaction(from, to).once(UUID.randomUUID().toString()).run(tx -> {
                     to.within(tx).ask(new Account.Credit(cents));
                     from.within(tx).ask(new Account.Debit(cents));
                 });
                 System.out.println("transferred");
+                untilAudit--;
             } catch (InsufficientFunds e) {
                 System.out.println("refused");
             } catch (AskException e) {
