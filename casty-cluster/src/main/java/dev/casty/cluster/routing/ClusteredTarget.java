@@ -142,6 +142,11 @@ public abstract sealed class ClusteredTarget implements Target, ActorEndpoint, W
     }
 
     @Override
+    public final boolean isDurable() {
+        return type.standsFor().durable();
+    }
+
+    @Override
     public final String path() {
         return ActorPaths.pathOf(name);
     }

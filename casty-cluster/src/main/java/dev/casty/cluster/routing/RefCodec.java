@@ -144,7 +144,13 @@ public final class RefCodec implements Addresses, ExceptionTypes.Source {
         return peer.address().equals(self.address())
                         || isInState() && ActorPaths.isClusterPath(path) && known.isTopLevelRunning()
                 ? known
-                : new RemoteTarget(context, context.links().to(peer), number, path, MessageTable.of(type));
+                : new RemoteTarget(
+                        context,
+                        context.links().to(peer),
+                        number,
+                        path,
+                        MessageTable.of(type),
+                        type.standsFor().durable());
     }
 
     /** Returns whether the path alone identifies the actor, because only this node will read it. */

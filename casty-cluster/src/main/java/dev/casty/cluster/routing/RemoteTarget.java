@@ -28,13 +28,16 @@ public final class RemoteTarget implements Target, ActorEndpoint, Watchable {
     private final ActorAddress.Exported address;
     private final String path;
     private final MessageTable table;
+    private final boolean isDurable;
 
-    RemoteTarget(TargetContext context, PeerLink link, long number, String path, MessageTable table) {
+    RemoteTarget(
+            TargetContext context, PeerLink link, long number, String path, MessageTable table, boolean isDurable) {
         this.context = context;
         this.link = link;
         address = new ActorAddress.Exported(number);
         this.path = path;
         this.table = table;
+        this.isDurable = isDurable;
     }
 
     /** Stops the actor. Thread-safe. */
@@ -99,6 +102,11 @@ public final class RemoteTarget implements Target, ActorEndpoint, Watchable {
     public boolean hasLastingPath() {
         int belowScope = ActorPaths.isClusterPath(path) ? path.indexOf('/') + 1 : 0;
         return path.indexOf("/$", belowScope) < 0;
+    }
+
+    @Override
+    public boolean isDurable() {
+        return isDurable;
     }
 
     @Override

@@ -79,6 +79,11 @@ public final class PathTarget implements HostedPath {
     }
 
     @Override
+    public boolean isDurable() {
+        return type.standsFor().durable();
+    }
+
+    @Override
     public String path() {
         var known = path;
         if (known == null) {

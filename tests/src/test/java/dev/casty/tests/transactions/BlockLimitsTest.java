@@ -9,6 +9,7 @@ import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
 import dev.casty.annotation.OnResult;
 import dev.casty.annotation.Prefix;
+import dev.casty.cluster.ClusterScope;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -92,6 +93,33 @@ class BlockLimitsTest {
                             () -> app.system().transaction(app.account(1)).run(tx -> cashier.ask(new Cashier.Count())))
                     .hasMessageContaining("was not sent");
             assertThat(cashier.ask(new Cashier.Count())).isEqualTo(1);
+        });
+    }
+
+    @Test
+    void anAskToANamedDurableActorIsRejectedOnEveryNode() {
+        Deployment.simulatedCluster(1, app -> {
+            for (int node = 0; node < 3; node++) {
+                var system = app.node().apply(node);
+                var cashier = system.actor("cashier", CashierRef.spec().scope(ClusterScope.cluster()));
+                assertThat(cashier.ask(new Cashier.Count())).isEqualTo(node + 1);
+
+                assertThatThrownBy(() -> system.transaction(AccountRef.of(system, 1))
+                                .run(tx -> cashier.send(new Cashier.Count())))
+                        .hasMessageContaining("was not sent");
+            }
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 0", "true, 5"})
+    void aProjectionPaysAtMostOnce(boolean hasId, long paid) {
+        Deployment.simulated(1, app -> {
+            app.system().projections().start(new BonusProjector(new Bonus(app.system(), hasId)));
+            app.account(1).ask(new Account.Credit(100));
+            app.sleep().accept(Duration.ofMinutes(1));
+
+            assertThat(app.balances(2)).containsExactly(paid);
         });
     }
 

@@ -33,6 +33,11 @@ public final class MemoryLog implements LogStore {
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private long lastId;
 
+    /** Whether a worker is running handlers. They take turns, but hold no lock, because they may wait for an actor that logs an event. */
+    private boolean isHandling;
+
+    private boolean hasTurnedAway;
+
     private static final class Positions {
         private final Set<String> emitters;
         private final Set<String> handledEvents;
@@ -54,6 +59,16 @@ public final class MemoryLog implements LogStore {
             copy.ignoredComponents.addAll(ignoredComponents);
             copy.passedEvents.addAll(passedEvents);
             return copy;
+        }
+
+        LockedPartitions lock(List<Integer> partitions) {
+            return new LockedPartitions(
+                    ids.length,
+                    "",
+                    partitions.stream().collect(Collectors.toMap(each -> each, each -> ids[each])),
+                    List.copyOf(handledEvents),
+                    List.copyOf(passedEvents),
+                    List.copyOf(ignoredComponents));
         }
 
         void record(Handling.Unrecorded omission) {
@@ -217,7 +232,36 @@ public final class MemoryLog implements LogStore {
                         + " PostgreSQL");
     }
 
-    /** Handlers run under the log's lock, like a transaction that nothing can interleave with. */
+    private synchronized boolean tryBeginHandling() {
+        if (isHandling) {
+            hasTurnedAway = true;
+            return false;
+        }
+        isHandling = true;
+        return true;
+    }
+
+    private synchronized void endHandling() {
+        isHandling = false;
+        notifyAll();
+        if (hasTurnedAway) {
+            hasTurnedAway = false;
+            listeners.forEach(Runnable::run);
+        }
+    }
+
+    /** Requires the log's lock, which keeps handlers from starting afterwards. */
+    private void awaitHandlers() {
+        try {
+            while (isHandling) {
+                wait();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while waiting for a projection's handler", e);
+        }
+    }
+
     private final class MemoryCursor implements Cursor {
         private final Projector projection;
 
@@ -227,12 +271,11 @@ public final class MemoryLog implements LogStore {
 
         @Override
         public Advance advance(int worker, int limit, Handler handler) throws Exception {
-            synchronized (MemoryLog.this) {
-                var positions = projections.get(projection.name());
-                if (positions == null) {
-                    throw new IllegalStateException("the projection " + projection.name() + " has been removed");
-                }
-                ProjectionChecks.requireEmitters(projection, positions.emitters);
+            if (!tryBeginHandling()) {
+                return Advance.LOCKED;
+            }
+            try {
+                var positions = positions();
                 // Log order satisfies every partition key, and nothing runs in parallel here.
                 boolean isKeyed = !Partitioning.keyName(projection).isEmpty();
                 var all = IntStream.range(0, positions.ids.length).boxed().toList();
@@ -245,39 +288,63 @@ public final class MemoryLog implements LogStore {
                     outcome = outcome == Advance.MOVED || own == Advance.IDLE ? outcome : own;
                 }
                 return outcome;
+            } finally {
+                endHandling();
+            }
+        }
+
+        private Positions positions() {
+            synchronized (MemoryLog.this) {
+                var positions = projections.get(projection.name());
+                if (positions == null) {
+                    throw new IllegalStateException("the projection " + projection.name() + " has been removed");
+                }
+                ProjectionChecks.requireEmitters(projection, positions.emitters);
+                return positions;
             }
         }
 
         private Advance advance(Positions positions, List<Integer> numbers, int limit, Handler handler)
                 throws Exception {
-            var locked = new LockedPartitions(
-                    positions.ids.length,
-                    "",
-                    numbers.stream().collect(Collectors.toMap(each -> each, each -> positions.ids[each])),
-                    List.copyOf(positions.handledEvents),
-                    List.copyOf(positions.passedEvents),
-                    List.copyOf(positions.ignoredComponents));
-            var next = records.tailMap(locked.start(), false).values().stream()
-                    .limit(limit)
-                    .toList();
-            for (var each : next) {
-                if (locked.includes(each.id(), each.hash()) && positions.emitters.contains(each.emitterType())) {
-                    var handling = handler.handle(locked, each, MemoryLog::noConnection);
-                    if (handling instanceof Handling.Postponed) {
-                        return Advance.POSTPONED;
-                    } else if (handling instanceof Handling.Unrecorded omission) {
+            LockedPartitions locked;
+            synchronized (MemoryLog.this) {
+                locked = positions.lock(numbers);
+            }
+            long id = locked.start();
+            for (int handled = 0; handled < limit; handled++) {
+                LogRecord next;
+                boolean isDue;
+                synchronized (MemoryLog.this) {
+                    if (projections.get(projection.name()) != positions) {
+                        return Advance.MOVED; // by a restore or a removal
+                    }
+                    var entry = records.higherEntry(id);
+                    if (entry == null) {
+                        return handled == 0 ? Advance.IDLE : Advance.MOVED;
+                    }
+                    next = entry.getValue();
+                    isDue = locked.includes(next.id(), next.hash()) && positions.emitters.contains(next.emitterType());
+                }
+                id = next.id();
+                var handling = isDue ? handler.handle(locked, next, MemoryLog::noConnection) : null;
+                if (handling instanceof Handling.Postponed) {
+                    return Advance.POSTPONED;
+                }
+                synchronized (MemoryLog.this) {
+                    if (handling instanceof Handling.Unrecorded omission) {
                         positions.record(omission);
                         return Advance.MOVED;
                     }
+                    positions.pass(numbers, id);
                 }
-                positions.pass(numbers, each.id());
             }
-            return next.isEmpty() ? Advance.IDLE : Advance.MOVED;
+            return Advance.MOVED;
         }
 
         @Override
         public Skip skip(LockedPartitions partitions, long id) {
             synchronized (MemoryLog.this) {
+                awaitHandlers();
                 var positions = projections.get(projection.name());
                 if (positions == null
                         || positions.ids.length != partitions.count()
@@ -302,6 +369,7 @@ public final class MemoryLog implements LogStore {
         @Override
         public void rebuild(boolean acceptsPurged, Reset reset) throws Exception {
             synchronized (MemoryLog.this) {
+                awaitHandlers();
                 ProjectionChecks.requireComplete(projection, acceptsPurged ? List.of() : purgedOf(projection));
                 reset.run(MemoryLog::noConnection);
                 restart(projection);
