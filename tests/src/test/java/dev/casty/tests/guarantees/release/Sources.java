@@ -7,16 +7,19 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** The source files of the actors, which are edited with regular expressions. */
-final class Sources {
+public final class Sources {
     /** The texts, by the name that the class has in the first release. */
     private final Map<String, String> texts = new TreeMap<>();
 
-    /** Reads the sources of the first release. */
+    /** Reads the guarantees checker's first release. */
     Sources() throws IOException {
-        var folder = ReleaseLoader.testClasses()
-                .resolve("../../src/test/java")
-                .resolve(ReleaseLoader.PACKAGE.replace('.', '/'));
-        try (var files = Files.newDirectoryStream(folder, "[A-Z]*.java")) {
+        this(ReleaseLoader.PACKAGE, "[A-Z]*.java");
+    }
+
+    /** Reads the matching files of a package of these tests. */
+    public Sources(String packageName, String glob) throws IOException {
+        var folder = ReleaseLoader.testClasses().resolve("../../src/test/java").resolve(packageName.replace('.', '/'));
+        try (var files = Files.newDirectoryStream(folder, glob)) {
             for (var file : files) {
                 texts.put(file.getFileName().toString().replace(".java", ""), Files.readString(file));
             }
@@ -25,7 +28,7 @@ final class Sources {
     }
 
     /** Replaces all matches in one file, which must have at least one. */
-    void replace(String file, String regex, String replacement) {
+    public void replace(String file, String regex, String replacement) {
         var matcher = Pattern.compile(regex).matcher(texts.get(file));
         if (!matcher.find()) {
             throw new IllegalStateException(file + ".java must contain " + regex + ", or its change must be updated");
@@ -38,7 +41,7 @@ final class Sources {
     }
 
     /** Returns the texts by file name. */
-    Map<String, String> files() {
+    public Map<String, String> files() {
         var files = new TreeMap<String, String>();
         texts.forEach((name, text) -> files.put(name + ".java", text));
         return files;

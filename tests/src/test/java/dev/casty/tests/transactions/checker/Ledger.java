@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** An account that lists the operations that have changed it, and that may own a {@link Name}. */
-@Actor(refusals = Ledger.Overdrawn.class)
+@Actor(refusals = Overdrawn.class)
 @Durable
 @Keyed("tx_ledger")
 final class Ledger {
@@ -25,23 +25,6 @@ final class Ledger {
     record Read() {}
 
     record Erase() {}
-
-    /** The state before a change. */
-    record Before(List<Integer> operations, int balance, int name) {}
-
-    static final class Overdrawn extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        final int key;
-
-        @SuppressWarnings("serial") // Casty serializes it
-        final List<Integer> operations;
-
-        Overdrawn(int key, List<Integer> operations) {
-            this.key = key;
-            this.operations = operations;
-        }
-    }
 
     private final int key;
 
