@@ -95,4 +95,15 @@ class AskProblemsTest {
                 .contains("undone")
                 .doesNotContain("secret");
     }
+
+    @Test
+    void aSecondStartOfASagaIsAConflict() {
+        var refusal = new IllegalStateException("secret", new RequestConflictException("secret"));
+
+        assertThat(responseTo(new ActorFailedException("/trip failed", refusal)))
+                .hasStatus(409)
+                .bodyText()
+                .contains("different request")
+                .doesNotContain("secret");
+    }
 }

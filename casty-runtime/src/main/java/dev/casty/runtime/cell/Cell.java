@@ -582,7 +582,8 @@ public final class Cell extends ScheduledCell
     public boolean existsOnlyByState() {
         var persistence = persistence();
         // Where states diverge, a tombstone would compete with the state that another node has created.
-        boolean mayDiverge = isClustered() && persistence != null && !persistence.isCoordinated();
+        boolean mayDiverge =
+                isClustered() && persistence != null && !persistence.ownership().isCoordinated();
         return isKeyed() && !mayDiverge && Children.list(this).isEmpty();
     }
 

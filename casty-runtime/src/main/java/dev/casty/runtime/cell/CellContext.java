@@ -300,7 +300,7 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
         var cell = cell();
         cell.checkOwnThread("fencingToken");
         var persistence = cell.persistence();
-        long token = persistence == null ? 0 : persistence.fencingToken();
+        long token = persistence == null ? 0 : persistence.ownership().fencingToken();
         if (token == 0) {
             throw new IllegalStateException(cell.path()
                     + " has no fencing token, because its owner is not chosen by consensus: annotate "

@@ -147,7 +147,10 @@ public final class CellRepairs {
     private static @Nullable Persistence loaded(Cell cell) {
         var persistence = cell.persistence();
         boolean isEnding = cell.isTerminating() || cell.isStopping() || cell.is(CellState.PASSIVATING);
-        return persistence != null && !isEnding && persistence.isLoaded() && persistence.lost() == null
+        return persistence != null
+                        && !isEnding
+                        && persistence.isLoaded()
+                        && persistence.ownership().lost() == null
                 ? persistence
                 : null;
     }

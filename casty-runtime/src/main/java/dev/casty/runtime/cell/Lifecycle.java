@@ -129,7 +129,7 @@ final class Lifecycle {
     /** Fails the actor if another node has taken it over, for example during a pause. Its messages belong there. */
     static void checkOwnership(Cell cell) {
         var persistence = cell.persistence();
-        var lost = persistence == null ? null : persistence.lost();
+        var lost = persistence == null ? null : persistence.ownership().lost();
         if (lost != null) {
             cell.enterHook();
             Supervisor.fail(cell, lost);

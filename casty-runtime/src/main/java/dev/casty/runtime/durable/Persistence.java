@@ -8,6 +8,7 @@ import dev.casty.runtime.actor.host.EffectHolder;
 import dev.casty.runtime.dispatch.Dispatcher;
 import dev.casty.runtime.durable.fields.StateTracker;
 import dev.casty.runtime.durable.layout.AmbiguousStateException;
+import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.storage.commit.Commit;
 import dev.casty.runtime.storage.readmodel.Attachments;
 import dev.casty.runtime.storage.readmodel.ReadModels;
@@ -323,6 +324,21 @@ public final class Persistence {
         appender.divert(stage, task);
     }
 
+    /**
+     * Makes a note durable in the middle of a handler, without the changes that the handler has made so far.
+     *
+     * @param note changes the given parts in a way that no rollback undoes
+     * @throws JournalException if the entry is rejected
+     */
+    public void writeAhead(Consumer<StateParts> note) {
+        var current = Objects.requireNonNull(state.tracker(), "state");
+        var alone = new StateParts();
+        note.accept(alone);
+        note.accept(current.parts());
+        writer.writeAhead(current, alone);
+        awaitWrites();
+    }
+
     /** Ends a handler that has no changes left to append. */
     public void endWithoutChanges() {
         effects.end(state.tracker() != null);
@@ -604,37 +620,13 @@ public final class Persistence {
         return journal.wakesActors();
     }
 
-    /** Returns why this node no longer owns the state, or null if it still does. */
-    public @Nullable JournalException lost() {
-        return journal.lost(key);
-    }
-
-    /** Returns the journal generation in which the state was read; negative if the journal has none. */
-    public long generation() {
-        return journal.generation(key);
+    public Ownership ownership() {
+        return new Ownership(journal, key);
     }
 
     /** Returns the tenure in which the state was last current, or {@code otherwise} if the journal has none. */
     public long tenureOr(long otherwise) {
         return tenure == null ? otherwise : tenure.validIn();
-    }
-
-    /** Returns the fencing token, or 0 if ownership of this state is not coordinated. */
-    public long fencingToken() {
-        try {
-            return journal.fencingToken(key);
-        } catch (JournalException e) {
-            throw new IllegalStateException(key + " is now owned by another node: " + e.getMessage(), e);
-        }
-    }
-
-    /** Whether the state has a single owner at a time, which any node can find. False once this node has lost it. */
-    public boolean isCoordinated() {
-        try {
-            return journal.fencingToken(key) > 0;
-        } catch (JournalException lost) {
-            return false;
-        }
     }
 
     /** Lets a thread that awaits this actor's reply do the pending write. Returns whether to spin a bit longer. */

@@ -8,6 +8,7 @@ import dev.casty.runtime.durable.fields.StateTracker;
 import dev.casty.runtime.durable.format.ChangeEntry;
 import dev.casty.runtime.durable.format.FormatGuard;
 import dev.casty.runtime.durable.layout.AdaptingJournal;
+import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.storage.readmodel.Attachments;
 import java.util.List;
 import java.util.function.Supplier;
@@ -179,6 +180,15 @@ final class StateWriter {
             snapshots.take(state::tombstone, true);
         }
         announceWakeTime(state);
+    }
+
+    /** Adds the changes of some other parts to a stored state, and leaves those of the running handler pending. */
+    void writeAhead(StateTracker<Object> state, StateParts other) {
+        var payload = state.encodeChanges(other);
+        reportFeature(payload);
+        snapshots.onChange(payload);
+        var attached = Attachments.NONE.withWakeHeldUntil(state.parts().wakeHeldUntilMillis());
+        appender.append(key, Entry.Kind.CHANGE, payload, attached);
     }
 
     /** Replaces the state by its tombstone. */

@@ -91,6 +91,11 @@ public final class AskProblems {
             LOG.debug("A request waited for a saga that was undone", failure);
             return problem(HttpStatus.CONFLICT, "This could not be completed, and has been undone.");
         }
+        if (failure.getCause() instanceof IllegalStateException refusal
+                && refusal.getCause() instanceof RequestConflictException) {
+            LOG.debug("A request tried to start a saga with a second message", failure);
+            return problem(HttpStatus.CONFLICT, "This id was already used for a different request.");
+        }
         if (failure instanceof NoReplyException noReply && noReply.isErased()) {
             LOG.debug("A request was repeated after its reply had been erased", failure);
             return problem(HttpStatus.GONE, "This was already handled, and its result has been erased.");

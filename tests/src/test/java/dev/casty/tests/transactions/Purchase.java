@@ -29,12 +29,16 @@ abstract class Purchase {
         var from = AccountRef.of(ctx, 1);
         var to = AccountRef.of(ctx, 2);
         Till.failAt(Till.Fault.BEFORE_TRANSACTION);
+        if (Till.fault == Till.Fault.SKIPS_TRANSACTION) {
+            return;
+        }
         ctx.system().transaction(from, to).once(id.toString()).run(tx -> {
             from.within(tx).ask(new Account.Debit(100));
             Till.failAt(Till.Fault.IN_BLOCK);
             to.within(tx).ask(new Account.Credit(100));
         });
         hasPaid = true;
+        Till.hangIfTold(ctx.system());
         Till.failAt(Till.Fault.AFTER_COMMIT);
     }
 

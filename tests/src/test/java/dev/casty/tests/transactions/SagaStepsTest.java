@@ -1,7 +1,9 @@
 package dev.casty.tests.transactions;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.casty.RequestConflictException;
 import dev.casty.saga.Abort;
 import dev.casty.saga.GetStatus;
 import dev.casty.saga.Resolve;
@@ -10,6 +12,7 @@ import dev.casty.tests.transactions.Till.Fault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -130,6 +133,50 @@ class SagaStepsTest {
             app.sleep().accept(Duration.ofMinutes(5));
 
             assertThat(purchase(app).ask(new GetStatus()).needsOperator()).isTrue();
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, NONE", "true, NONE", "false, SKIPS_TRANSACTION", "true, SKIPS_TRANSACTION"})
+    void aCrashAfterTheCommitIsSettledByTheTransactionOrByAnOperator(boolean isDelegated, Fault nextRelease) {
+        Deployment.simulatedCluster(1, app -> {
+            order(app, isDelegated, 100, Fault.HANGS_AFTER_COMMIT);
+            Till.fault = nextRelease;
+            app.restart().run();
+
+            boolean isRewritten = nextRelease == Fault.SKIPS_TRANSACTION;
+            assertThat(purchase(app).ask(new GetStatus()).needsOperator()).isEqualTo(isRewritten);
+            assertThat(app.balances(1, 2)).isEqualTo(isRewritten ? List.of(0L, SHOP + 100) : List.of(100L, SHOP));
+        });
+    }
+
+    @Test
+    void aSecondStartIsAConflictOnEveryNode() {
+        Deployment.simulatedCluster(1, app -> {
+            order(app, true, 100, Fault.NONE);
+
+            IntStream.range(0, 3)
+                    .forEach(node -> assertThatThrownBy(() ->
+                                    PurchaseRef.of(app.node().apply(node), 1).ask(new Purchase.Order(false)))
+                            .hasCauseInstanceOf(IllegalStateException.class)
+                            .hasRootCauseInstanceOf(RequestConflictException.class));
+        });
+    }
+
+    @Test
+    void anOperatorRetriesARefusedTransactionPastThePointOfNoReturn() {
+        Deployment.simulated(1, app -> {
+            var invoice = InvoiceRef.of(app.system(), 1);
+            invoice.ask(new Invoice.Issue());
+            app.sleep().accept(Duration.ofMinutes(1));
+            assertThat(invoice.ask(new GetStatus()).needsOperator()).isTrue();
+
+            app.account(1).ask(new Account.Credit(100));
+            invoice.ask(Resolve.retry("collect"));
+            app.sleep().accept(Duration.ofMinutes(1));
+
+            assertThat(invoice.ask(new GetStatus()).phase()).isEqualTo(Phase.COMPLETED);
+            assertThat(app.balances(1, 2)).containsExactly(0L, 100L);
         });
     }
 

@@ -13,7 +13,7 @@ final class Till {
         NO_ID,
         CATCHES_REFUSAL,
         SKIPS_TRANSACTION,
-
+        HANGS_AFTER_COMMIT,
         SECOND_TRANSACTION
     }
 
@@ -57,6 +57,13 @@ final class Till {
             halfway.run();
             to.within(tx).ask(new Account.Credit(100));
         });
+        hangIfTold(system);
+    }
+
+    static void hangIfTold(ActorSystem system) {
+        if (fault == Fault.HANGS_AFTER_COMMIT) {
+            AccountRef.of(system, 9).ask(new Account.Misbehave(Account.How.STASH));
+        }
     }
 
     static void failAt(Fault place) {

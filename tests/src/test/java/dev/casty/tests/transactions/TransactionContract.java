@@ -16,6 +16,7 @@ import dev.casty.transaction.TransactionBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -195,6 +196,27 @@ abstract class TransactionContract {
             check.run();
 
             assertThat(app.balances(1, 2, 3, 4)).containsExactly(200L, 100L, 200L, 0L);
+        });
+    }
+
+    @Test
+    void anUndeclaredRefusalIsRepeated() {
+        test(app -> {
+            var runs = new AtomicInteger();
+            Runnable check =
+                    () -> assertThatThrownBy(() -> over(app, 1, 2).once("a").run(tx -> {
+                                app.account(1).within(tx).ask(new Debit(100));
+                                runs.incrementAndGet();
+                                app.account(2).within(tx).ask(new Account.Misbehave(Account.How.REFUSE));
+                            }))
+                            .isInstanceOf(TransactionAbortedException.class)
+                            .hasRootCauseMessage("no");
+            check.run();
+            app.account(1).ask(new Debit(1)); // which would now refuse the first ask
+            check.run();
+
+            assertThat(runs).hasValueGreaterThan(1);
+            assertThat(app.balances(1, 2)).containsExactly(99L, 100L);
         });
     }
 

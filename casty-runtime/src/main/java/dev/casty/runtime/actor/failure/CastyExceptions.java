@@ -11,6 +11,7 @@ import dev.casty.AskTimeoutException;
 import dev.casty.InvalidKeyException;
 import dev.casty.MailboxFullException;
 import dev.casty.NoReplyException;
+import dev.casty.RequestConflictException;
 import dev.casty.StateException;
 import dev.casty.UnhandledMessageException;
 import dev.casty.codec.CodecException;
@@ -33,6 +34,7 @@ final class CastyExceptions {
                 messageOnly(InvalidKeyException.class, InvalidKeyException::new),
                 messageOnly(MailboxFullException.class, MailboxFullException::new),
                 messageOnly(NoReplyException.class, NoReplyException::new),
+                messageOnly(RequestConflictException.class, RequestConflictException::new),
                 messageOnly(UnhandledMessageException.class, UnhandledMessageException::new),
                 withCause(CodecException.class, CodecException::new),
                 withCause(JournalException.class, JournalException::new),

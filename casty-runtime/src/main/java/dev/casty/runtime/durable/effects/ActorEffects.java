@@ -505,7 +505,7 @@ public final class ActorEffects {
             sender = new OutboxSender(
                     activation,
                     stashed,
-                    () -> close(activation.host.persistence().lost() != null));
+                    () -> close(activation.host.persistence().ownership().lost() != null));
         }
         return sender;
     }

@@ -8,6 +8,7 @@ import dev.casty.codec.Surroundings;
 import dev.casty.journal.QueryableState;
 import dev.casty.runtime.durable.format.ChangeEntry;
 import dev.casty.runtime.durable.format.EntryWriter;
+import dev.casty.runtime.durable.format.PartChanges;
 import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.storage.readmodel.Attachments;
 import dev.casty.runtime.storage.readmodel.LogRecord;
@@ -162,6 +163,13 @@ public final class StateTracker<A> {
         }
         parts().accept();
         return state.encodeParts(hasType, changes);
+    }
+
+    /** Returns an entry with the changes of some other parts, and with the wake time of this state. */
+    public byte[] encodeChanges(StateParts other) {
+        var changes = Objects.requireNonNull(other.changes(state.encoder), "changes");
+        return state.encodeParts(
+                false, new PartChanges(changes.values(), parts().wakeMillis(), true, changes.marker()));
     }
 
     /** Prepares for {@link #rollBack}. The instance must have no undetected changes. */

@@ -57,6 +57,12 @@ public record SagaNotes(StateParts parts) {
         }
     }
 
+    /** Like {@link #setLedgerDespiteFailure}, for a ledger that release 4e69c452 must not ignore. */
+    public void setUnsafeLedgerDespiteFailure(byte[] ledger) {
+        setLedgerDespiteFailure(ledger);
+        parts.requests().note(UNSAFE, entry(UNSAFE, WakeTime.NEVER, StoredReply.none("")));
+    }
+
     /** Sets whether release 4e69c452 would do harm by ignoring the ledger. */
     public void setUnsafeToIgnore(boolean isUnsafe) {
         if (isUnsafe != (get(UNSAFE) != null)) {

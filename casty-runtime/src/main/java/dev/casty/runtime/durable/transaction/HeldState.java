@@ -124,8 +124,8 @@ final class HeldState {
         if (persistence.isInDoubt() && !persistence.isAsStored()) {
             throw new JournalUnavailableException("another instance of the application has changed it", null);
         }
-        long generation = persistence.generation();
-        var lost = persistence.lost();
+        long generation = persistence.ownership().generation();
+        var lost = persistence.ownership().lost();
         if (lost != null) {
             throw lost;
         }

@@ -153,7 +153,7 @@ final class Hold {
 
     /** A coordinator in this process reports the outcome in any case, and a single process has no token to fence it off with. */
     private boolean mustGiveUp(boolean isInterrupted) {
-        if (actor.persistence().lost() != null) {
+        if (actor.persistence().ownership().lost() != null) {
             return true;
         } else if (state.hasEntries() && isLocal()) {
             return false;

@@ -67,7 +67,7 @@ public final class EffectContext {
         this.system = system;
         this.parts = parts;
         path = host.self().path();
-        generation = host.persistence().generation();
+        generation = host.persistence().ownership().generation();
         failures = new FailureTracker(path, type().actorClass(), system);
         bookkeeping = new Bookkeeping(this);
         var retries = parts.retries();

@@ -195,7 +195,7 @@ public final class CallSender {
         return activation.path.indexOf('/') == activation.path.lastIndexOf('/')
                 && ((ActorEndpoint) activation.host.self().target()).hasLastingPath()
                 && persistence.wakesActors()
-                && (isLocal() || persistence.isCoordinated());
+                && (isLocal() || persistence.ownership().isCoordinated());
     }
 
     private String encodeAddress() {

@@ -23,6 +23,7 @@ import dev.casty.spi.SagaStep;
 import io.netty.buffer.Unpooled;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -102,6 +103,21 @@ final class SagaDriver<R extends @Nullable Object> {
         }
         session.unattempted = "";
         session.attempted = state.step();
+    }
+
+    /**
+     * Makes it durable that the current step may have committed a transaction, which {@link #beginAttempt} has done only if the
+     * compiler could see it. After a crash, the saga then insists on its outcome, even in a release that has rewritten the step.
+     */
+    void beginTransaction() {
+        var required = machine().beforeTransaction();
+        var ledger = SagaLedger.write(required, progress());
+        if (!required.equals(state()) && !Arrays.equals(ledger, session.notes.ledger())) {
+            session.activation
+                    .host
+                    .persistence()
+                    .writeAhead(parts -> new SagaNotes(parts).setUnsafeLedgerDespiteFailure(ledger));
+        }
     }
 
     /** Records the failure of an attempt, whose handler is about to be rolled back. */

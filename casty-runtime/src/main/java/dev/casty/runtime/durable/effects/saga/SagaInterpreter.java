@@ -1,6 +1,7 @@
 package dev.casty.runtime.durable.effects.saga;
 
 import dev.casty.ReplyTo;
+import dev.casty.RequestConflictException;
 import dev.casty.Result;
 import dev.casty.runtime.actor.host.CallResult;
 import dev.casty.runtime.durable.effects.saga.SagaMachine.CallOutcome;
@@ -82,7 +83,7 @@ public final class SagaInterpreter<R extends @Nullable Object> implements SagaRu
                 return driver.status();
             }
             var text = methods.name() + " has already been started with a different message";
-            inbox.refuseOrKeep(message, new IllegalStateException(text));
+            inbox.refuseOrKeep(message, new IllegalStateException(text, new RequestConflictException(text)));
             return null;
         }
         var refusal = methods.receive(action, "", message).refusal();

@@ -144,6 +144,12 @@ final class SagaMachine {
         return changes ? state().with(work.with(doubt)) : state();
     }
 
+    /** Returns the state that must be durable before the current step runs a transaction. */
+    SagaState beforeTransaction() {
+        boolean changes = work.effect() == Effect.NONE || work.effect() == Effect.UNCERTAIN;
+        return changes ? state().with(work.with(Effect.TRANSACTION_IN_DOUBT)) : state();
+    }
+
     private boolean isExternal() {
         return current().reach().isExternal();
     }

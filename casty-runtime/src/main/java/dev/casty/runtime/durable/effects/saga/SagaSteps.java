@@ -110,11 +110,7 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
 
     private StepTransaction newTransaction() {
         return new StepTransaction(
-                session.activation,
-                driver.machine().current(),
-                methods.idOf(driver.state().step()),
-                driver.state(),
-                driver.status().since());
+                session.activation, driver, methods.idOf(driver.state().step()));
     }
 
     private Scope scope() {

@@ -19,24 +19,27 @@ final class StepTransaction implements TransactionObserver {
     private static final long LONG_AGO_MILLIS = Long.MAX_VALUE / 4;
 
     private final EffectContext activation;
+    private final SagaDriver<?> driver;
     private final SagaStep step;
     private final StepId stepId;
     private final Work work;
     private final boolean isPastPoint;
+
+    /** When the step or its undo began. */
     private final Instant since;
 
     private String id = "";
     private @Nullable Outcome outcome;
     private @Nullable RuntimeException refusal;
 
-    /** {@code since} is when the step or its undo began. */
-    StepTransaction(EffectContext activation, SagaStep step, StepId stepId, SagaState state, Instant since) {
-        this.stepId = stepId;
-        isPastPoint = state.isPastPoint();
+    StepTransaction(EffectContext activation, SagaDriver<?> driver, StepId stepId) {
         this.activation = activation;
-        this.step = step;
-        work = state.work();
-        this.since = since;
+        this.driver = driver;
+        this.stepId = stepId;
+        step = driver.machine().current();
+        work = driver.state().work();
+        isPastPoint = driver.state().isPastPoint();
+        since = driver.status().since();
     }
 
     /** Returns null if the attempt has not started a transaction. */
@@ -56,6 +59,7 @@ final class StepTransaction implements TransactionObserver {
             checkUndo(requestId);
         } else {
             checkStep(requestId);
+            driver.beginTransaction();
         }
         id = requestId;
         if (!work.isUndo() && work.effect() == Effect.TRANSACTION_COMMITTED) {
@@ -96,7 +100,7 @@ final class StepTransaction implements TransactionObserver {
 
     @Override
     public long generation() {
-        return activation.host.persistence().generation();
+        return activation.host.persistence().ownership().generation();
     }
 
     @Override
