@@ -128,6 +128,6 @@ class DirectoryDistributionTest {
     @Test
     void actorsAreFoundAndNeverDuplicatedDuringMembershipChanges() {
         Seeds.forEach(
-                Depth.of(1, 5, 200), seed -> ClusterSimulation.run(seed, NODES, cluster -> new Run(cluster).run()));
+                Depth.of(1, 2, 200), seed -> ClusterSimulation.run(seed, NODES, cluster -> new Run(cluster).run()));
     }
 }

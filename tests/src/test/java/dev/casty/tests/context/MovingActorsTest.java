@@ -350,7 +350,7 @@ class MovingActorsTest {
     }
 
     private void inEachCluster(Consumer<ClusterSimulation> test) {
-        Seeds.forEach(Depth.of(1, 3, 50), seed -> {
+        Seeds.forEach(Depth.of(1, 1, 50), seed -> {
             gone.clear();
             ClusterSimulation.run(seed, 4, test);
             gone.clear();

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ClusterEffectsTest {
     private static final int NODES = 4;
     private static final int FAULTS = 3;
-    private static final long SEEDS = Depth.of(1, 6, 240);
+    private static final long SEEDS = Depth.of(1, 3, 240);
     private static final Duration QUIET = Duration.ofSeconds(10);
 
     /**

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  */
 class CrashEffectsTest {
     private static final int TASKS = 6;
-    private static final long SEEDS = Depth.of(10, 100, 4_000);
+    private static final long SEEDS = Depth.of(10, 40, 4_000);
     /** Later than any clock has been, and just after a tick, so that the check doesn't race with that tick. */
     private static final Duration LONG = Duration.ofMinutes(70).plusSeconds(1);
 

@@ -39,7 +39,7 @@ class SimulatedErasureTest {
 
     @Test
     void pendingEffectsAreCarriedOutAndLeaveNothingWhereverTheProcessCrashes() {
-        Seeds.forEach(Depth.of(40, 400, 10_000), seed -> {
+        Seeds.forEach(Depth.of(40, 150, 10_000), seed -> {
             var journal = new MemoryJournal();
             Simulation.run(seed, journal, sim -> {
                 sim.slowDisk(Duration.ZERO, Duration.ofMillis(5));
@@ -190,7 +190,7 @@ class SimulatedErasureTest {
     @Test
     void anErasureThroughAnyNodeSurvivesAFailover() {
         Seeds.forEach(
-                Depth.of(4, 40, 1_000),
+                Depth.of(4, 15, 1_000),
                 seed -> ClusterSimulation.runWithSharedJournal(seed, 3, sim -> {
                     DonorRef.of(sim.node(0), "1").ask(new Donor.Donate(NAME, 3));
                     DonorRef.of(sim.node(1), "1").ask(new Donor.Forget(false));

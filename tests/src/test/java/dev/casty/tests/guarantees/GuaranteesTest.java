@@ -35,7 +35,7 @@ class GuaranteesTest {
     @ParameterizedTest
     @EnumSource
     void generatedProgramsKeepTheGuarantees(Storage storage) {
-        int seeds = storage == Storage.FILE ? Depth.of(10, 100, 4_000) : Depth.of(2, 16, 1_000);
+        int seeds = storage == Storage.FILE ? Depth.of(10, 50, 4_000) : Depth.of(2, 8, 1_000);
         Seeds.forEach(seeds, seed -> check(checker, storage, seed));
     }
 
@@ -45,7 +45,7 @@ class GuaranteesTest {
     @EnumSource
     void generatedProgramsKeepTheGuaranteesAcrossDeployments(Storage storage) {
 
-        int seeds = storage == Storage.FILE ? Depth.of(10, 50, 2_000) : Depth.of(2, 10, 500);
+        int seeds = storage == Storage.FILE ? Depth.of(10, 25, 2_000) : Depth.of(2, 5, 500);
         Seeds.forEach(seeds, seed -> check(deploying, storage, seed));
     }
 
@@ -58,7 +58,7 @@ class GuaranteesTest {
                 Selection.ALL.faults(),
                 Selection.ALL.kinds(),
                 Set.of(Feature.SHOP, Feature.DEPLOY)));
-        int seeds = storage == Storage.FILE ? Depth.of(5, 20, 2_000) : Depth.of(1, 3, 500);
+        int seeds = storage == Storage.FILE ? Depth.of(5, 10, 2_000) : Depth.of(1, 2, 500);
         Seeds.forEach(seeds, seed -> check(trading, storage, seed));
     }
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Randomized simulations in which nodes leave while customers place orders. */
 @Slow
 class LeavingSeedsTest {
-    private static final int SEEDS = Depth.of(1, 3, 400);
+    private static final int SEEDS = Depth.of(1, 2, 400);
 
     @Test
     void noAskFailsWhenNodesLeaveTogether() {

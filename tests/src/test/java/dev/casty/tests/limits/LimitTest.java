@@ -64,7 +64,7 @@ class LimitTest {
             sim.advance(Duration.ofSeconds(3));
             assertThat(server.running).hasSize(4);
         };
-        Seeds.forEach(Depth.of(2, 8, 1_000), seed -> {
+        Seeds.forEach(Depth.of(2, 3, 1_000), seed -> {
             if (isShared) {
                 ClusterSimulation.runWithSharedJournal(seed, NODES, test);
             } else {

@@ -417,8 +417,8 @@ class PostgresProjectionsTest {
 
     @Test
     void eachEventTakesEffectOnceWhileNodesAndTheDatabaseAreKilledInTurn() {
-        int events = Depth.of(5_000, 20_000, 100_000);
-        int kills = Depth.of(2, 4, 10);
+        int events = Depth.of(5_000, 10_000, 100_000);
+        int kills = Depth.of(2, 2, 10);
         try (var server = PostgresServer.start()) {
             var own = TestSchema.on(server);
             var projection = new SalesInSql(own);

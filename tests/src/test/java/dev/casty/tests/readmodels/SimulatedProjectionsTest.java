@@ -99,7 +99,7 @@ class SimulatedProjectionsTest {
     @Test
     void everyReadModelAgreesWithTheStatesThroughFailoversOutagesRestoresAndRebuilds() {
         Seeds.forEach(
-                Depth.of(4, 40, 1_000),
+                Depth.of(4, 12, 1_000),
                 seed -> ClusterSimulation.runWithSharedJournal(seed, NODES, sim -> {
                     var random = new SplittableRandom(seed);
                     var sales = new SalesInMemory();

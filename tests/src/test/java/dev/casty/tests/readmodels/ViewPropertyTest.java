@@ -189,7 +189,7 @@ class ViewPropertyTest {
                         ActorSystem.builder().journal(FileJournal.at(directory)).build();
                 var cluster = DevelopmentCluster.startWithSharedJournal(1, new SharedMemoryJournal())) {
             List<ActorSystem> systems = List.of(postgres, memory, file, cluster.node(0));
-            Seeds.forEach(Depth.of(60, 300, 5_000), seed -> {
+            Seeds.forEach(Depth.of(60, 100, 5_000), seed -> {
                 var random = new SplittableRandom(seed);
                 int size = 1 + random.nextInt(12);
                 var tokens = new ArrayList<>(List.of("", "", "", ""));

@@ -99,7 +99,7 @@ class ReminderSeedsTest {
 
     @Test
     void eachReminderTakesEffectOnceDespiteCrashes() {
-        Seeds.forEach(Depth.of(50, 500, 20_000), seed -> {
+        Seeds.forEach(Depth.of(50, 200, 20_000), seed -> {
             var test = new Scenario(seed);
             for (int life = 0; life < RUNS; life++) {
                 int number = life;

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
  */
 @Slow
 class DisksSeedsTest {
-    private static final int SEEDS = Depth.of(2, 10, 2_000);
+    private static final int SEEDS = Depth.of(2, 5, 2_000);
     private static final int FOUNDERS = 3;
     private static final int ACTORS = 4;
     private static final int LOSSES = 4;

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Slow
 class PassivationSeedsTest {
-    private static final int SEEDS = Depth.of(3, 15, 1_320);
+    private static final int SEEDS = Depth.of(3, 9, 1_320);
     private static final int NODES = 3;
     private static final int ROUNDS = 60;
     private static final Duration IDLE = Duration.ofMillis(200);

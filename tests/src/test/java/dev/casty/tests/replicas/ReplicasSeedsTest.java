@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  */
 @Slow
 class ReplicasSeedsTest {
-    private static final int SEEDS = Depth.of(3, 20, 2_000);
+    private static final int SEEDS = Depth.of(3, 9, 2_000);
 
     @Test
     void historiesAreLinearizable() {

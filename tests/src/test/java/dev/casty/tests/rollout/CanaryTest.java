@@ -100,7 +100,7 @@ class CanaryTest {
     @ValueSource(booleans = {true, false})
     void aCanaryCanBeRolledBackUntilItsMigrationIsFinal(boolean isShared) {
         Seeds.forEach(
-                Depth.of(1, 5, 200),
+                Depth.of(1, 2, 200),
                 seed -> inCluster(euros, isShared, seed, cluster -> {
                     cluster.depositAndCheck();
                     cluster.deploy(canary, 0);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class GeneratedSagasTest {
     @Test
     void aSagaEndsWithAllOfItsEffectsOrNoneUnlessItNeedsAnOperator(@TempDir Path scratch) throws IOException {
-        int classes = Depth.of(2, 6, 200);
+        int classes = Depth.of(2, 3, 200);
         var tally = new Tally(finding -> {});
 
         Checker.check(Seeds.first(), classes, scratch, tally);

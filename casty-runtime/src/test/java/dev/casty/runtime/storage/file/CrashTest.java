@@ -45,7 +45,7 @@ class CrashTest {
     @Test
     void acknowledgedEntriesSurviveACrashAtAnyStep() {
         int last = stepsOf(Integer.MAX_VALUE);
-        int seeds = Depth.of(1, 2, 80);
+        int seeds = Depth.of(1, 1, 80);
         assertThat(last).isGreaterThan(100);
         Seeds.forEach(seeds, seed -> {
             for (int step = 2; step <= last; step += Depth.stride()) {

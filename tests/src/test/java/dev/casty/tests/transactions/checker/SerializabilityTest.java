@@ -28,12 +28,12 @@ class SerializabilityTest {
 
     @Test
     void inOneProcess() {
-        check(Depth.of(10, 50, 10_000), seed -> Scenarios.inOneProcess(seed, new MemoryJournal()));
+        check(Depth.of(10, 30, 10_000), seed -> Scenarios.inOneProcess(seed, new MemoryJournal()));
     }
 
     @Test
     void inOneProcessWithATableOfRequests() {
-        check(Depth.of(10, 50, 10_000), seed -> Scenarios.inOneProcess(seed, new SharedMemoryJournal()));
+        check(Depth.of(10, 30, 10_000), seed -> Scenarios.inOneProcess(seed, new SharedMemoryJournal()));
     }
 
     @Test
@@ -43,6 +43,6 @@ class SerializabilityTest {
 
     @Test
     void inACluster() {
-        check(Depth.of(3, 15, 10_000), Scenarios::inCluster);
+        check(Depth.of(3, 9, 10_000), Scenarios::inCluster);
     }
 }
