@@ -56,6 +56,43 @@ final class Activations {
     }
 
     @Actor
+    @Durable
+    @Prefix("Bonus")
+    static final class Bonus {
+        @OnStart
+        void start(BonusContext ctx) {
+            if (!ctx.hasReminder("once")) {
+                ctx.remind("once", Duration.ofDays(1), new End()); // CASTY-0611
+                ctx.remind("daily", Duration.ofDays(1), new End());
+            }
+        }
+
+        @On
+        void end(End end, BonusContext ctx) {
+            ctx.remind("daily", Duration.ofDays(1), end);
+        }
+    }
+
+    @Actor
+    @Durable
+    @Prefix("Offer")
+    static final class Offer {
+        boolean isOver;
+
+        @OnStart
+        void start(OfferContext ctx) {
+            if (!isOver) {
+                ctx.remind("end", Duration.ofDays(1), new End()); // CASTY-0611
+            }
+        }
+
+        @On
+        void end(End end) {
+            isOver = true;
+        }
+    }
+
+    @Actor
     @Prefix("Clerk")
     static final class Clerk {
         record Note() {}
