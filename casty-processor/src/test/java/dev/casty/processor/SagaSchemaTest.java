@@ -163,4 +163,12 @@ class SagaSchemaTest {
                 .asString()
                 .contains("new: shop.JobSaga runs a: step (retired)");
     }
+
+    @Test
+    void aNewActorIsNotMistakenForARenamedSaga() {
+        var module = new SchemaModule(temp).release(saga("a"));
+
+        assertThat(module.update(saga("a") + SchemaModule.cart("", "int count;")))
+                .isEmpty();
+    }
 }

@@ -6,6 +6,7 @@ import dev.casty.processor.read.element.Annotations;
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.KnownTypes;
 import dev.casty.processor.read.element.KotlinClass;
+import dev.casty.processor.read.element.Sagas;
 import dev.casty.processor.read.element.StableNames;
 import dev.casty.processor.read.element.TypeHierarchy;
 import java.util.Collection;
@@ -81,16 +82,16 @@ public final class SchemaDeclarations {
     }
 
     /**
-     * Returns the binary names of the actors with a stable name.
+     * Returns the binary names of the actors with a stable name. That of a saga may not have been generated yet.
      *
      * @param related types whose top-level classes are searched in addition to this compilation's sources. Listing
      *     whole packages instead would make javac compile unrelated files on the source path
      */
     public List<String> actorsNamed(String stableName, Collection<String> related) {
         return candidates(related)
-                .filter(each -> Annotations.has(each, KnownTypes.ACTOR)
-                        && StableNames.of(each, binaryName(each)).equals(stableName))
-                .map(SchemaDeclarations::binaryName)
+                .filter(each -> Annotations.has(each, KnownTypes.ACTOR) || Sagas.isSaga(each))
+                .filter(each -> Sagas.stableName(each).equals(stableName))
+                .map(each -> Sagas.isSaga(each) ? Sagas.actorName(each).reflectionName() : binaryName(each))
                 .distinct()
                 .toList();
     }
