@@ -14,7 +14,7 @@
       <defaultValue>1</defaultValue>
     </requiredProperty>
     <requiredProperty key="package">
-      <defaultValue>wallets</defaultValue>
+      <defaultValue>${groupId}</defaultValue>
     </requiredProperty>
     <!-- Names the file __gitignore__, because Maven leaves a .gitignore out of the archetype's jar. -->
     <requiredProperty key="gitignore">

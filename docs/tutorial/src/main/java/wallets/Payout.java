@@ -33,7 +33,7 @@ abstract class Payout {
         ctx.call(WalletRef.of(ctx, owner), new Wallet.Withdraw(order.amount()));
     }
 
-    @Step(pointOfNoReturn = true)
+    @Step(pointOfNoReturn = true, trustRefusal = true)
     void transfer(@Provided Bank bank, StepId id) {
         receipt = bank.transfer(id.toString(), order.account(), order.amount());
     }

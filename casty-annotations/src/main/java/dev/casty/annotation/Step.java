@@ -43,4 +43,10 @@ public @interface Step {
      * waits for an operator. A step that has no undo method and follows a step with one is such a point without this declaration.
      */
     boolean pointOfNoReturn() default false;
+
+    /**
+     * Whether a refusal of this step proves that no attempt has taken effect, as when a service declines its {@code StepId} and would
+     * have repeated an earlier success. Otherwise, an attempt that failed or was cut off before the refusal may have taken effect.
+     */
+    boolean trustRefusal() default false;
 }

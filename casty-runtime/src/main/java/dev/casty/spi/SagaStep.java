@@ -21,6 +21,7 @@ public final class SagaStep {
     private Callable<?> timeout = () -> null;
     private boolean isOptional;
     private boolean isPointOfNoReturn;
+    private boolean trustsRefusal;
     private boolean isRetired;
     private boolean hasRequest;
     private boolean isTransactional;
@@ -105,6 +106,15 @@ public final class SagaStep {
     public SagaStep pointOfNoReturn() {
         isPointOfNoReturn = true;
         return this;
+    }
+
+    public SagaStep trustRefusal() {
+        trustsRefusal = true;
+        return this;
+    }
+
+    public boolean trustsRefusal() {
+        return trustsRefusal;
     }
 
     /** Takes the stable name of the replacement, or an empty string. */

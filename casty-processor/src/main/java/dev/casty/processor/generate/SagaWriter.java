@@ -348,6 +348,7 @@ public final class SagaWriter {
         }
         return all.add(step.isOptional() ? ".optional()" : "")
                 .add(step.isPointOfNoReturn() ? ".pointOfNoReturn()" : "")
+                .add(step.trustsRefusal() ? ".trustRefusal()" : "")
                 .build();
     }
 }

@@ -117,6 +117,7 @@ public record SagaModel(
             @Nullable DurationText timeout,
             boolean isOptional,
             boolean isPointOfNoReturn,
+            boolean trustsRefusal,
             boolean isRetired,
             String replacedBy,
             StepEffects effects,

@@ -204,6 +204,7 @@ public final class SagaReader {
                 text(annotation, "timeout").map(DurationParser::parse).orElse(null),
                 isSet(annotation, "optional"),
                 isSet(annotation, "pointOfNoReturn"),
+                isSet(annotation, "trustRefusal"),
                 Annotations.has(method, RETIRED),
                 Annotations.find(method, RETIRED)
                         .flatMap(each -> text(each, "replacedBy"))

@@ -3,6 +3,7 @@ package dev.casty.processor.validate.state;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.Durability.Field;
+import dev.casty.processor.model.KeyModel;
 import dev.casty.processor.model.type.JdkTypes;
 import dev.casty.processor.report.Code;
 import dev.casty.processor.report.Violation;
@@ -49,9 +50,11 @@ public final class DurableFieldRule implements Rule<ActorModel> {
                         field.name() + " is final, so recovery cannot restore its value")
                 .because("only collections and fields with the name and type of a constructor parameter may be final")
                 .help(
-                        "remove final; or let the constructor of "
-                                + actor.declaration().name().simpleName() + " take "
-                                + actor.formatter().label(field.type()) + " " + field.name() + ";",
+                        actor.key() instanceof KeyModel.Keyed
+                                ? "remove final;" // another parameter would change the key
+                                : "remove final; or let the constructor of "
+                                        + actor.declaration().name().simpleName() + " take "
+                                        + actor.formatter().label(field.type()) + " " + field.name() + ";",
                         "if it is not state, mark it transient");
     }
 }

@@ -299,7 +299,13 @@ final class SagaDriver<R extends @Nullable Object> {
 
     private void block() {
         if (session.deadLetters.find(SagaStatus.NEEDS_OPERATOR).isEmpty()) {
-            session.deadLetters.keep(takesResolve() ? Resolve.retry(state().step()) : new Resume(), status().reason());
+            var doubt = state().work().effect() == Effect.UNCERTAIN
+                            && !state().work().isUndo()
+                    ? ". An attempt of that step may have taken effect: check that, and send Resolve.skip or"
+                            + " Resolve.undo"
+                    : "";
+            session.deadLetters.keep(
+                    takesResolve() ? Resolve.retry(state().step()) : new Resume(), status().reason() + doubt);
         }
         report(status().reason());
     }

@@ -203,6 +203,13 @@ final class SagaMachine {
         stage = Stage.CALLING;
     }
 
+    /** Precedes {@link #attemptEnded} if a refusal proves that the earlier attempts have had no effect either. */
+    void refusedForGood() {
+        if (work.effect() == Effect.UNCERTAIN) {
+            work = work.with(Effect.NONE);
+        }
+    }
+
     /** Follows {@link #attemptEnded} if the attempt has run a transaction, and its changes are kept. */
     void committedAfterTransaction(Outcome outcome) {
         if (outcome == Outcome.COMMITTED && work.calls() == 0) {

@@ -32,7 +32,10 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
             driver.attemptFailed(transaction.outcome());
             throw e;
         }
-        if (transaction.outcome() == null && returned.refusal() != null && machine.trustsRefusal()) {
+        boolean isRefused = transaction.outcome() == null && returned.refusal() != null;
+        if (isRefused && step.trustsRefusal() && !returned.isAbort()) {
+            machine.refusedForGood();
+        } else if (isRefused && machine.trustsRefusal()) {
             weighRefusal(returned, step);
         }
         if (returned.isThrown()) {
