@@ -3,17 +3,20 @@ package casty.samples.readme;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.casty.MailboxFullException;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
 import dev.casty.annotation.Prefix;
 import dev.casty.annotation.Retry;
+import dev.casty.depth.Slow;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.Simulation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -141,6 +144,19 @@ class DefaultsTest {
 
         assertThat(coins(1)).isZero();
         assertThat(deadLetters()).isEqualTo(1);
+    }
+
+    @Test
+    @Slow
+    void anIdIsKeptForItsTimeHoweverBusyTheActorIs() {
+        var purse = PurseRef.of(sim.system(), 1);
+        var add = new Add(Instant.EPOCH);
+        IntStream.range(0, 100_000).forEach(each -> purse.once("id" + each).ask(add));
+
+        assertThat(purse.once("id0").ask(add)).isEqualTo(1);
+        assertThatThrownBy(() -> purse.once("new").ask(add)).isInstanceOf(MailboxFullException.class);
+        sim.advance(Duration.ofHours(26));
+        assertThat(purse.once("new").ask(add)).isEqualTo(100_001);
     }
 
     private void pay(Way way) {

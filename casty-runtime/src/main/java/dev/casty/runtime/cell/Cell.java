@@ -8,6 +8,7 @@ import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.ask.DeliveredMessage;
+import dev.casty.runtime.actor.ask.RefusalReply;
 import dev.casty.runtime.actor.ask.RequestAttempt;
 import dev.casty.runtime.actor.ask.RuntimeRequest;
 import dev.casty.runtime.actor.behavior.BehaviorStack;
@@ -590,6 +591,13 @@ public final class Cell extends ScheduledCell
     @Override
     public Repetition repetition() {
         return CellTransaction.repetitionOf(this);
+    }
+
+    @Override
+    void onOwnEffect(DeferredEffect effect) {
+        if (effect instanceof RefusalReply refusal && refusal.ask() == currentAsk()) {
+            Replier.refusedThroughHandle(this, refusal.cause());
+        }
     }
 
     @Override

@@ -206,9 +206,7 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
             cell.cold().continuations++;
         }
         var continuation = new Continuation<R, T>(cell, done, failed);
-        if (cell.isHolding() && (cell.type().hasLosslessDefaults() || CellTransaction.isHeld(cell))) {
-            cell.hold(continuation.cancellation());
-        }
+        Cancellation.onRollback(cell, stage instanceof FutureAsk.Reply, continuation::cancel);
         if (!(stage instanceof FutureAsk.Reply reply && reply.continueWith(continuation))) {
             stage.whenComplete(continuation::onOutcome);
         }
@@ -241,7 +239,9 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
             cold.timers = new Timers();
         }
         Losses.started(cell, LossLog.Source.TIMER, message);
-        return cold.timers.start(cell, message, delayNanos, intervalNanos);
+        var timer = cold.timers.start(cell, message, delayNanos, intervalNanos, cell.is(CellState.STARTING));
+        Cancellation.onRollback(cell, timer::cancel);
+        return timer;
     }
 
     @Override
@@ -252,8 +252,13 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
             throw new IllegalArgumentException("the receive timeout must be positive, but was " + timeout);
         }
         cancelReceiveTimeout();
-        cell.cold().receiveTimeout =
-                ReceiveTimeout.start(cell, Objects.requireNonNull(message, "message"), Timers.nanos(timeout));
+        var started = ReceiveTimeout.start(cell, Objects.requireNonNull(message, "message"), Timers.nanos(timeout));
+        cell.cold().receiveTimeout = started;
+        Cancellation.onRollback(cell, () -> {
+            if (cell.cold().receiveTimeout == started) {
+                Lifecycle.cancelReceiveTimeout(cell.cold());
+            }
+        });
         Losses.started(cell, LossLog.Source.TIMER, message);
     }
 

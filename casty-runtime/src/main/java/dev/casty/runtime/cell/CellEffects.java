@@ -13,6 +13,7 @@ import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.runtime.actor.host.CallResult;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.HostedActor;
+import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.durable.PersistentActor;
 import dev.casty.runtime.durable.effects.ActorEffects;
@@ -148,6 +149,17 @@ final class CellEffects implements EffectHost {
         var persistence = cell.plan().durable() ? cell.persistence() : null;
         EventReads.answer(
                 ask, cell.path(), persistence, cell.environment().effects().eventWatches());
+    }
+
+    /** Called when the handler of an effect has failed. Its rollback doesn't take back what it has asked for. */
+    static void warnOfRepeatedAsk(Cell cell, EffectMessage effect) {
+        if (effect.asked() != null) {
+            var text = cell.path() + " has failed while handling " + Descriptions.name(effect.message())
+                    + " after it had asked " + effect.asked()
+                    + ", and each retry asks again. If that changes anything, use ctx.deliverTo(...), ctx.call(...) or"
+                    + " once(id)";
+            cell.environment().eventBus().warn(cell.type().actorClass(), text);
+        }
     }
 
     /** Continues the work that the state contains, after a start, a restart or a merge. */
@@ -330,6 +342,11 @@ final class CellEffects implements EffectHost {
     @Override
     public void rollBackInPlace(Throwable refusal) {
         Lifecycle.rollBackInPlace(cell, refusal);
+    }
+
+    @Override
+    public void refusedThroughHandle(Throwable cause) {
+        Replier.refusedThroughHandle(cell, cause);
     }
 
     @Override

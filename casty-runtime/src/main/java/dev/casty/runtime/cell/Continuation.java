@@ -3,7 +3,6 @@ package dev.casty.runtime.cell;
 import dev.casty.SystemEvent;
 import dev.casty.runtime.actor.ask.FutureAsk;
 import dev.casty.runtime.actor.behavior.BehaviorStack;
-import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.mailbox.Envelope;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.durable.ActorInstance;
@@ -104,22 +103,8 @@ final class Continuation<R, T extends @Nullable Object> extends Envelope impleme
         return Objects.requireNonNullElse(outcome, "null");
     }
 
-    /** Returns an effect that cancels the callbacks if their handler is rolled back. They might otherwise refund what it never paid. */
-    DeferredEffect cancellation() {
-        return new DeferredEffect() {
-            @Override
-            public void release() {}
-
-            @Override
-            public void refuse(String reason, Throwable cause) {
-                isCanceled = true;
-            }
-
-            @Override
-            public boolean mayReleaseOnAnyThread() {
-                return true;
-            }
-        };
+    void cancel() {
+        isCanceled = true;
     }
 
     boolean isCanceled() {

@@ -64,6 +64,7 @@ final class DeathWatch {
         }
         if (of(cell).watched.put(other, message) == null) {
             other.addWatcher(cell);
+            Cancellation.onRollback(cell, () -> forget(cell, other));
         }
         if (!isChild(cell, other)) {
             Losses.started(cell, LossLog.Source.WATCH, message);

@@ -199,6 +199,7 @@ final class HandlerInvoker {
         cell.enterHook();
         try {
             if (cell.element() instanceof EffectMessage effect) {
+                CellEffects.warnOfRepeatedAsk(cell, effect);
                 effect.failed(thrown);
             }
             boolean isRetried = (marks & Marks.EFFECT) != 0 || ask instanceof DeliveredMessage;

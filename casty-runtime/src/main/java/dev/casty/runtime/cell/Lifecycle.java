@@ -399,7 +399,9 @@ final class Lifecycle {
         if (cold.transientReceiver != null) {
             cold.transientReceiver.instanceEnded();
         }
-        if (cold.timers != null) {
+        if (cold.timers != null && cell.type().hasLosslessDefaults()) {
+            cold.timers.interruptAll();
+        } else if (cold.timers != null) {
             cold.timers.cancelAll();
         }
         cancelReceiveTimeout(cold);

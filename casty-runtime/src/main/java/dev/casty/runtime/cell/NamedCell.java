@@ -293,6 +293,7 @@ abstract class NamedCell extends ReceivingCell implements Target, EffectHolder {
     public final void whenDurable(DeferredEffect effect) {
         var holder = EffectHolder.current();
         if (holder == this) {
+            onOwnEffect(effect);
             hold(effect);
         } else if (holder != null) {
             holder.hold(new RelayedEffect(this, effect));
@@ -300,6 +301,9 @@ abstract class NamedCell extends ReceivingCell implements Target, EffectHolder {
             afterOwnCommit(effect);
         }
     }
+
+    /** Called when the running handler uses a {@code ReplyTo} of this actor. */
+    abstract void onOwnEffect(DeferredEffect effect);
 
     /** Like {@link #whenDurable}, but ignores the actor whose handler the current thread is running. */
     final void afterOwnCommit(DeferredEffect effect) {

@@ -12,7 +12,6 @@ import dev.casty.runtime.actor.ask.OwedReplies;
 import dev.casty.runtime.actor.ask.ReceivedAsk;
 import dev.casty.runtime.actor.ask.RefusalReply;
 import dev.casty.runtime.actor.ask.SuccessReply;
-import dev.casty.runtime.actor.event.EventBus;
 import dev.casty.runtime.actor.failure.DeclaredRefusal;
 import dev.casty.runtime.actor.failure.Refusals;
 import dev.casty.runtime.actor.host.AskFailure;
@@ -22,10 +21,12 @@ import dev.casty.runtime.cell.HandlerInvoker.Marks;
 import dev.casty.runtime.durable.effects.RequestMessage;
 import dev.casty.spi.Handlers;
 import dev.casty.spi.Outcome;
+import dev.casty.spi.SagaActor;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,11 +117,27 @@ final class Replier {
 
     static void refuse(Cell cell, Throwable cause) {
         var message = unansweredMessage(cell, "refuse");
-        if (cell.type().hasLosslessDefaults() && cell.plan().durable()) {
-            cell.cold().refusal = cause;
-            cell.mark(Marks.ANSWERED | Marks.REFUSED);
-        } else {
+        if (!refusesAtEnd(cell, cause)) {
             answerWithRefusal(cell, message, mark(cell, cause));
+        }
+    }
+
+    /** Has the running handler rolled back and its message refused when it returns, if the actor's defaults ask for that. */
+    private static boolean refusesAtEnd(Cell cell, Throwable cause) {
+        boolean refuses = cell.type().hasLosslessDefaults()
+                && cell.plan().durable()
+                && !cell.isMarked(Marks.ANSWERED | Marks.IN_HOOK);
+        if (refuses) {
+            cell.cold().refusal = DeclaredRefusal.unwrap(cause);
+            cell.mark(Marks.ANSWERED | Marks.REFUSED);
+        }
+        return refuses;
+    }
+
+    /** The running handler has failed its own message through a {@code ReplyTo}. A saga does that to report an undone result. */
+    static void refusedThroughHandle(Cell cell, Throwable cause) {
+        if (!(cell.instanceIfAny() instanceof SagaActor<?>)) {
+            refusesAtEnd(cell, cause);
         }
     }
 
@@ -190,8 +207,7 @@ final class Replier {
         }
         if (ask == null) {
             var message = cell.currentMessage("replyTo");
-            return new DeadLetterReplyTo<>(
-                    cell.path(), message, cell.environment().eventBus());
+            return new DeadLetterReplyTo<>(cell, message);
         }
         if (ask instanceof DeliveredMessage delivered) {
             Objects.requireNonNull(cell.cold().transientReceiver, "transientReceiver")
@@ -218,19 +234,33 @@ final class Replier {
             return;
         }
         var ask = cell.currentAsk();
-        if (ask != null) {
+        var failure = cell.type().hasLosslessDefaults() ? earlyFailureOf(stage) : null;
+        if (failure != null && refusesAtEnd(cell, failure)) {
+            if (ask == null && !isRefusal(cell, failure)) {
+                stageFailed(cell, null, message, failure);
+            }
+            return;
+        } else if (ask != null) {
             defer(cell, ask);
         }
         if (ask instanceof DeliveredMessage delivered) {
             delivered.runsUntil(stage);
         }
-        stage.whenComplete((reply, failure) -> {
-            if (failure != null) {
-                stageFailed(cell, ask, message, unwrap(failure));
+        stage.whenComplete((reply, later) -> {
+            if (later != null) {
+                stageFailed(cell, ask, message, unwrap(later));
             } else if (ask != null) {
                 cell.whenDurable(new SuccessReply(ask, reply));
             }
         });
+    }
+
+    /** Returns null unless the stage has already failed. Not every stage can be asked for its state. */
+    private static @Nullable Throwable earlyFailureOf(CompletionStage<?> stage) {
+        var found = new AtomicReference<@Nullable Throwable>();
+        stage.whenComplete((reply, failure) -> found.set(failure));
+        var failure = found.get();
+        return failure == null ? null : unwrap(failure);
     }
 
     /**
@@ -287,8 +317,7 @@ final class Replier {
     }
 
     /** The reply handle for a message that was sent rather than asked. Replies become dead letters. */
-    private record DeadLetterReplyTo<R extends @Nullable Object>(String path, Object message, EventBus events)
-            implements ReplyTo<R> {
+    private record DeadLetterReplyTo<R extends @Nullable Object>(Cell cell, Object message) implements ReplyTo<R> {
         @Override
         public void send(R reply) {
             if (reply != null) {
@@ -299,11 +328,18 @@ final class Replier {
         @Override
         public void fail(Throwable cause) {
             drop(DeclaredRefusal.unwrap(Objects.requireNonNull(cause, "cause")));
+            if (cell.isOnOwnThread() && cell.current() == message) {
+                refusedThroughHandle(cell, cause);
+            }
         }
 
         private void drop(Object reply) {
-            events.publish(new SystemEvent.DeadLetter(
-                    path, reply, "a reply to " + Descriptions.name(message) + ", which was sent, not asked"));
+            cell.environment()
+                    .eventBus()
+                    .publish(new SystemEvent.DeadLetter(
+                            cell.path(),
+                            reply,
+                            "a reply to " + Descriptions.name(message) + ", which was sent, not asked"));
         }
     }
 }

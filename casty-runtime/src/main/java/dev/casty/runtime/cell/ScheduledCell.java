@@ -8,6 +8,7 @@ import dev.casty.runtime.actor.ask.AskWait;
 import dev.casty.runtime.actor.ask.BlockingAsk;
 import dev.casty.runtime.actor.ask.LocalDeadlockDetector;
 import dev.casty.runtime.actor.ask.RequestAttempt;
+import dev.casty.runtime.actor.ask.RuntimeRequest;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.EffectHolder;
 import dev.casty.runtime.actor.host.HostedActor;
@@ -29,6 +30,7 @@ import dev.casty.runtime.dispatch.Task;
 import dev.casty.runtime.dispatch.WakeUpBatch;
 import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.durable.RequestLookups;
+import dev.casty.runtime.durable.effects.context.EffectMessage;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.time.Duration;
@@ -542,6 +544,11 @@ abstract class ScheduledCell extends NamedCell implements Task {
         try {
             // First, because it releases the replies of earlier handlers, whose callers then no longer wait.
             beforeBlocking();
+            if (element() instanceof EffectMessage effect
+                    && asked.isDurable()
+                    && !(ask.message() instanceof RuntimeRequest)) {
+                effect.noteAskOf(asked.path());
+            }
             var wait = new AskWait(this, ask, false);
             beginWait(wait);
             LocalDeadlockDetector.checkBeforeSending(wait);

@@ -294,6 +294,10 @@ final class Supervisor {
             // Not counted, or no restarts would be left when the journal recovers.
             return new Restart(failure, Math.max(delayNanos, BLOCKED_JOURNAL_DELAY_NANOS), 0);
         }
+        if (failure.isRetried() && cell.type().hasLosslessDefaults() && !isOnceRequest()) {
+            // The message has a backoff of its own. It may fail forever, and must not keep the others waiting.
+            return new Restart(failure, 0, 0);
+        }
         int count = failure.isRetried() ? 0 : history.restarted(policy(failure), now(), delayNanos);
         return new Restart(failure, delayNanos, count);
     }

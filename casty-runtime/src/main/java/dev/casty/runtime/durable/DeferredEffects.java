@@ -159,12 +159,24 @@ public final class DeferredEffects {
      *     nothing to do with it, can't reveal anything that was rolled back, and are kept
      */
     void discardAndContinue(Throwable cause, Predicate<DeferredEffect> isSuperseded, boolean hadChanged) {
-        queue.discard(EffectQueue.HANDLER_REFUSED, cause, isSuperseded);
+        queue.discard(EffectQueue.HANDLER_REFUSED, cause, effect -> isSuperseded.test(effect) || refuseIfReply(effect));
         if (hadChanged) {
-            crossThread.fail(cause);
+            crossThread.fail(otherRefusal());
             crossThread.restartStep();
             crossThread.drainTo(queue);
         }
+    }
+
+    private static boolean refuseIfReply(DeferredEffect effect) {
+        if (effect.isReply()) {
+            effect.refuse(EffectQueue.HANDLER_REFUSED, otherRefusal());
+        }
+        return effect.isReply();
+    }
+
+    /** The caller of an earlier handler would take the refusal itself for the answer to its own request, which may be committed. */
+    private static Throwable otherRefusal() {
+        return new IllegalStateException("another message was refused, and its handler was rolled back");
     }
 
     /** Called when the handler has failed, after its effects were {@linkplain #discard discarded}. */

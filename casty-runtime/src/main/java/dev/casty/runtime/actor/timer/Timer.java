@@ -64,6 +64,18 @@ public final class Timer extends ScheduledMessage {
         return new TimerMessage(this, observed);
     }
 
+    boolean repeats() {
+        return intervalNanos > 0;
+    }
+
+    boolean isSameSeries(Timer other) {
+        return intervalNanos == other.intervalNanos && message().equals(other.message());
+    }
+
+    long nanosLeft() {
+        return Math.max(0, dueNanos - now());
+    }
+
     /** Describes the timer for inspection. The due time may be one tick out of date. */
     ActorReport.Timer report() {
         return new ActorReport.Timer(

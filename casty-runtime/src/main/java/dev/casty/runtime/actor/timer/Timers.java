@@ -14,6 +14,9 @@ import java.util.stream.Stream;
 public final class Timers {
     private final Set<Timer> pending = ConcurrentHashMap.newKeySet();
 
+    /** Confined to the actor's thread. */
+    private List<Timer> interrupted = List.of();
+
     /** Converts a duration, capped at half the range of a long so that adding it to a clock reading can't overflow. */
     public static long nanos(Duration duration) {
         try {
@@ -23,11 +26,19 @@ public final class Timers {
         }
     }
 
-    /** Starts a timer. An interval of zero makes it a one-shot timer. */
-    public Cancellable start(ReceivingCell receiver, Object message, long delayNanos, long intervalNanos) {
+    /**
+     * Starts a timer. An interval of zero makes it a one-shot timer.
+     *
+     * @param mayResume whether it continues a series that {@link #interruptAll} has ended
+     */
+    public Cancellable start(
+            ReceivingCell receiver, Object message, long delayNanos, long intervalNanos, boolean mayResume) {
         var timer = new Timer(this, receiver, message, intervalNanos);
         pending.add(timer);
-        timer.start(delayNanos);
+        var earlier = mayResume
+                ? interrupted.stream().filter(timer::isSameSeries).findFirst().orElse(null)
+                : null;
+        timer.start(earlier == null ? delayNanos : earlier.nanosLeft());
         return timer;
     }
 
@@ -58,5 +69,11 @@ public final class Timers {
 
     public void cancelAll() {
         pending.forEach(Timer::cancel);
+    }
+
+    /** Cancels all timers, and remembers the repeating ones, so that frequent restarts don't keep postponing their next tick. */
+    public void interruptAll() {
+        interrupted = pending.stream().filter(Timer::repeats).toList();
+        cancelAll();
     }
 }

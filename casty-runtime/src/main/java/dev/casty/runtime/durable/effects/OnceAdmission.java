@@ -76,6 +76,12 @@ final class OnceAdmission {
                     request,
                     "an earlier attempt may have been handled, and its id may have expired since;"
                             + " make the time of @RequestRetention longer than the ask's timeout");
+        } else if (known == null && isId && expiry.isFullOfIds()) {
+            receiver.rejectAsFull(
+                    request.ask,
+                    RequestExpiry.MAX_UNEXPIRED_IDS
+                            + " unexpired request ids. Use PostgreSQL, or set a shorter time or a count in"
+                            + " @RequestRetention");
         } else if (known == null) {
             var prefix = isId ? RequestTable.ID : RequestTable.SOURCE;
             if (table.hasCapacity(prefix, expiry.limitOf(prefix))) {

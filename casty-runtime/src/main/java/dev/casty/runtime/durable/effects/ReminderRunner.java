@@ -2,6 +2,7 @@ package dev.casty.runtime.durable.effects;
 
 import dev.casty.SystemEvent;
 import dev.casty.journal.JournalException;
+import dev.casty.runtime.actor.failure.DeclaredRefusal;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.retry.RetryPolicy;
 import dev.casty.runtime.actor.telemetry.Descriptions;
@@ -253,10 +254,19 @@ final class ReminderRunner {
 
         @Override
         public void failed(Throwable cause) {
+            attemptFailed(cause, RetryPolicy.aborts(message(), activation.type(), cause));
+        }
+
+        @Override
+        public void refused(Throwable refusal) {
+            attemptFailed(DeclaredRefusal.unwrap(refusal), true);
+        }
+
+        private void attemptFailed(Throwable cause, boolean isLast) {
             var terms = reminder.message().terms();
             var policy = RetryPolicy.REMINDER.with(
                     terms != null ? terms.retry() : RetryPolicy.settingsOf(message(), activation.type()));
-            boolean isLast = RetryPolicy.aborts(message(), activation.type(), cause);
+
             var attempts = activation.failures.failed(subjectOf(reminder), policy, isLast, cause);
             if (attempts.isExhausted()) {
                 deadLetter(Descriptions.withRootCause(cause), attempts.total());

@@ -22,6 +22,9 @@ final class RequestExpiry {
 
     private static final int DEFAULT_COUNT = 10_000;
 
+    /** The number of ids in the state of an actor that evicts none before its time. */
+    static final int MAX_UNEXPIRED_IDS = 100_000;
+
     /** A steady stream of expiries shares journal entries. */
     private static final long MIN_DELAY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -49,7 +52,7 @@ final class RequestExpiry {
     void put(Request request) {
         boolean isId = request.prefix().equals(RequestTable.ID);
         // With rows, only a pending id gets here, and it must not evict one that an earlier release has stored.
-        int limit = isId && ids.areRows() ? Integer.MAX_VALUE : limitOf(request.prefix());
+        int limit = isId && (ids.areRows() || keepsAllIds()) ? Integer.MAX_VALUE : limitOf(request.prefix());
         if (isId && table.get(request.key()) == null) {
             warnIfEarly(table.oldestIdExpiryIfFull(limit));
         }
@@ -90,9 +93,22 @@ final class RequestExpiry {
         };
     }
 
+    private boolean keepsAllIds() {
+        return activation.type().hasLosslessDefaults() && !activation.type().hasRequestCount();
+    }
+
+    /** Whether a new id has to wait until an older one expires. */
+    boolean isFullOfIds() {
+        return keepsAllIds()
+                && !ids.areRows()
+                && table.oldestIdExpiryIfFull(MAX_UNEXPIRED_IDS) > clock.earliestMillis();
+    }
+
     /** Whether an id that was answered within this many milliseconds may have been evicted by newer ones. */
     boolean mayHaveEvicted(long millis) {
-        return millis > 0 && table.oldestIdExpiryIfFull(limitOf(RequestTable.ID)) >= retentionEndMillis() - millis;
+        return millis > 0
+                && !keepsAllIds()
+                && table.oldestIdExpiryIfFull(limitOf(RequestTable.ID)) >= retentionEndMillis() - millis;
     }
 
     /** Whether the ref has been retrying for about as long as an id is kept. */

@@ -190,6 +190,9 @@ public final class RequestMessage extends EffectMessage {
         boolean accepts = isHandling && stamp == request.stamp() && answer == null;
         if (accepts) {
             answer = given;
+            if (given.failure() != null) {
+                activation.host.refusedThroughHandle(given.failure());
+            }
         }
         return accepts;
     }

@@ -248,11 +248,11 @@ public final class EffectContext {
 
     /** Records a failure of this actor's handler for a reply or a stashed message. */
     public AttemptHistory handlerFailed(
-            FailureTracker.Subject subject, DeliveryTerms terms, Object message, Throwable cause) {
+            FailureTracker.Subject subject, DeliveryTerms terms, Object message, Throwable cause, boolean isRefusal) {
         if (cause instanceof RequiredComponentException) {
             return failures.missed(subject, cause); // a release with the component will handle it
         }
-        boolean isLast = !terms.kind().isNeverGivenUp() && RetryPolicy.aborts(message, type(), cause);
+        boolean isLast = !terms.kind().isNeverGivenUp() && (isRefusal || RetryPolicy.aborts(message, type(), cause));
         return failures.failed(subject, RetryPolicy.of(terms), isLast, cause);
     }
 

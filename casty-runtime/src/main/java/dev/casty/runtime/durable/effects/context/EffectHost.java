@@ -71,6 +71,9 @@ public interface EffectHost {
     /** Discards the running handler's changes and effects so far. It may then make new ones. */
     void rollBackInPlace(Throwable refusal);
 
+    /** Reports that the running handler has failed its own request through a {@code ReplyTo}. */
+    void refusedThroughHandle(Throwable cause);
+
     /** Returns the position of a running saga, or null for any other actor. */
     @Nullable
     SagaProgress sagaProgress();

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 public abstract class EffectMessage extends Envelope {
     private final Object content;
     private boolean hasBeenStashed;
+    private @Nullable String asked;
 
     /** The content is the message, or an {@link ObservedMessage} with it. */
     public EffectMessage(Object content) {
@@ -65,6 +66,16 @@ public abstract class EffectMessage extends Envelope {
      */
     public void refused(Throwable refusal) {
         failed(DeclaredRefusal.unwrap(refusal));
+    }
+
+    /** Notes that the handler has blocked on a durable actor, with an ask that is not idempotent. */
+    public final void noteAskOf(String path) {
+        asked = path;
+    }
+
+    /** Returns the path that was last passed to {@link #noteAskOf}, or null. */
+    public final @Nullable String asked() {
+        return asked;
     }
 
     /** Returns the id if this is a delivery. */

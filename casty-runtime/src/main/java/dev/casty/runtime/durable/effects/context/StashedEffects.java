@@ -3,6 +3,7 @@ package dev.casty.runtime.durable.effects.context;
 import dev.casty.codec.CodecException;
 import dev.casty.runtime.actor.delivery.DeliveryPosition;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
+import dev.casty.runtime.actor.failure.DeclaredRefusal;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.durable.effects.context.FailureTracker.Subject;
@@ -128,7 +129,7 @@ public final class StashedEffects {
             activation.host.enqueueFirst(new Stashed(item, activation.host.observe(MessageInfo.Kind.MESSAGE, message)));
             return inMemory.add(item.id());
         } catch (RuntimeException e) { // from a codec, or from the constructor of the message
-            failed(item, item.message().type(), e);
+            failed(item, item.message().type(), e, false);
             return false;
         }
     }
@@ -137,10 +138,11 @@ public final class StashedEffects {
         return Long.parseUnsignedLong(item.id(), 0, item.id().indexOf('-'), 16);
     }
 
-    private void failed(Item item, Object message, Throwable cause) {
+    private void failed(Item item, Object message, Throwable cause, boolean isRefusal) {
         var subject = new Subject(keyOf(item), activation.path, item.message().simpleName());
         var terms = item.message().terms();
-        var attempts = activation.handlerFailed(subject, terms != null ? terms : assumedTerms(message), message, cause);
+        var attempts = activation.handlerFailed(
+                subject, terms != null ? terms : assumedTerms(message), message, cause, isRefusal);
         inMemory.remove(item.id());
         holdBack(item);
         if (attempts.isExhausted()) {
@@ -228,7 +230,12 @@ public final class StashedEffects {
 
         @Override
         public void failed(Throwable cause) {
-            StashedEffects.this.failed(item, message(), cause);
+            StashedEffects.this.failed(item, message(), cause, false);
+        }
+
+        @Override
+        public void refused(Throwable refusal) {
+            StashedEffects.this.failed(item, message(), DeclaredRefusal.unwrap(refusal), true);
         }
 
         @Override

@@ -2,6 +2,7 @@ package dev.casty.runtime.durable.effects.outbox;
 
 import dev.casty.SystemEvent;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
+import dev.casty.runtime.actor.failure.DeclaredRefusal;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
@@ -157,7 +158,16 @@ final class DeliveryReplies {
 
         @Override
         public void failed(Throwable cause) {
-            var attempts = activation.handlerFailed(subject(), terms(), message(), cause);
+            attemptFailed(cause, false);
+        }
+
+        @Override
+        public void refused(Throwable refusal) {
+            attemptFailed(DeclaredRefusal.unwrap(refusal), true);
+        }
+
+        private void attemptFailed(Throwable cause, boolean isRefusal) {
+            var attempts = activation.handlerFailed(subject(), terms(), message(), cause, isRefusal);
             if (attempts.isExhausted()) {
                 activation.failures.clear(subject().key());
                 call.finalFailure = Descriptions.withRootCause(cause);

@@ -1,0 +1,226 @@
+package casty.samples.readme;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.casty.ReplyTo;
+import dev.casty.annotation.Actor;
+import dev.casty.annotation.Durable;
+import dev.casty.annotation.Keyed;
+import dev.casty.annotation.On;
+import dev.casty.annotation.Prefix;
+import dev.casty.journal.MemoryJournal;
+import dev.casty.testkit.Simulation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** With {@code -Acasty.defaults=2}, a refusal is final and leaves nothing behind, however it is given. */
+class RefusalRollbackTest {
+    record Change(int cents) {}
+
+    record DebitByHandle() {}
+
+    record DebitByStage() {}
+
+    record DebitLater(Later way) {}
+
+    record Hold(Release way) {}
+
+    record TopUp(boolean blocks) {}
+
+    record Wait() {}
+
+    record WakeAndRefuse() {}
+
+    record Stashed() {}
+
+    record Unstash() {}
+
+    enum Later {
+        REMINDER,
+        STASHED_DELIVERY,
+        REPLY
+    }
+
+    enum Release {
+        TIMER,
+        RECEIVE_TIMEOUT,
+        WATCH
+    }
+
+    @Actor
+    @Prefix("Quote")
+    static final class Quote {
+        @On
+        Change quote(Wait request) {
+            return new Change(-500);
+        }
+    }
+
+    @Actor
+    @Durable
+    @Keyed("jar")
+    @Prefix("Jar")
+    static final class Jar {
+        private static final List<ReplyTo<Integer>> WAITING = new ArrayList<>();
+
+        int cents = 100;
+        boolean isOpen;
+
+        Jar(int number) {}
+
+        @On
+        int change(Change change, JarContext ctx) {
+            ctx.cancelReceiveTimeout();
+            cents += change.cents();
+            if (cents < 0) {
+                ctx.refuse(noFunds());
+            }
+            return cents;
+        }
+
+        @On
+        void debit(DebitByHandle debit, ReplyTo<Integer> reply) {
+            cents -= 500;
+            reply.fail(noFunds());
+        }
+
+        @On
+        CompletionStage<Integer> debit(DebitByStage debit) {
+            cents -= 500;
+            return CompletableFuture.failedStage(noFunds());
+        }
+
+        @On
+        void debit(DebitLater debit, JarContext ctx) {
+            switch (debit.way()) {
+                case REMINDER -> ctx.remind("debit", Duration.ofSeconds(1), new Change(-500));
+                case STASHED_DELIVERY -> ctx.deliverTo(ctx.self()).send(new Stashed());
+                case REPLY ->
+                    ctx.deliverTo(ctx.system().actor("quote", QuoteRef.spec())).send(new Wait());
+            }
+            ctx.remind("open", Duration.ofSeconds(2), new Unstash());
+        }
+
+        @On
+        void stashed(Stashed debit, JarContext ctx) {
+            if (isOpen) {
+                change(new Change(-500), ctx);
+            } else {
+                ctx.stash();
+            }
+        }
+
+        @On
+        void unstash(Unstash unstash, JarContext ctx) {
+            isOpen = true;
+            ctx.unstashAll();
+        }
+
+        @On
+        void hold(Hold hold, JarContext ctx) {
+            cents -= 500;
+            switch (hold.way()) {
+                case TIMER -> ctx.schedule(Duration.ofSeconds(1), new Change(500));
+                case RECEIVE_TIMEOUT -> ctx.receiveTimeout(Duration.ofSeconds(1), new Change(500));
+                case WATCH -> ctx.watch(ctx.system().actor("quote", QuoteRef.spec()), new Change(500));
+            }
+            ctx.refuse(noFunds());
+        }
+
+        @On
+        void topUp(TopUp topUp, JarContext ctx) {
+            ctx.pipeToSelf(
+                    JarRef.of(ctx, 2).askAsync(new Change(-40)),
+                    (self, left) -> self.send(new Change(40)),
+                    (self, failure) -> {});
+            if (topUp.blocks()) {
+                JarRef.of(ctx, 3).ask(new Change(0));
+            }
+            ctx.refuse(noFunds());
+        }
+
+        @On
+        void await(Wait wait, ReplyTo<Integer> reply) {
+            WAITING.add(reply);
+        }
+
+        @On
+        void wakeAndRefuse(WakeAndRefuse wake, JarContext ctx) {
+            WAITING.removeFirst().send(++cents);
+            ctx.refuse(noFunds());
+        }
+
+        private static RuntimeException noFunds() {
+            return new IllegalArgumentException("no funds");
+        }
+    }
+
+    private final Simulation sim = Simulation.seeded(1, new MemoryJournal());
+    private final JarRef jar = JarRef.of(sim.system(), 1);
+
+    @AfterEach
+    void close() {
+        sim.close();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aRefusedEffectDoesNotRunOnceItCould(Later way) {
+        jar.ask(new DebitLater(way));
+        sim.advance(Duration.ofMinutes(1));
+        jar.ask(new Change(500));
+
+        assertThat(settled(1)).isEqualTo(600);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aRefusedHoldIsNotReleased(Release way) {
+        assertThatThrownBy(() -> jar.ask(new Hold(way))).hasRootCauseMessage("no funds");
+        sim.system().stop(sim.actor("quote", QuoteRef.spec()));
+
+        assertThat(settled(1)).isEqualTo(100);
+    }
+
+    @Test
+    void aFailureThroughTheHandlersOwnHandleOrStageRollsBack() {
+        assertThatThrownBy(() -> jar.ask(new DebitByHandle())).hasRootCauseMessage("no funds");
+        assertThatThrownBy(() -> jar.once("a").ask(new DebitByHandle())).hasRootCauseMessage("no funds");
+        assertThatThrownBy(() -> jar.once("a").ask(new DebitByHandle())).hasRootCauseMessage("no funds");
+        assertThatThrownBy(() -> jar.ask(new DebitByStage())).hasRootCauseMessage("no funds");
+        jar.send(new DebitByHandle());
+        jar.send(new DebitByStage());
+
+        assertThat(settled(1)).isEqualTo(100);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCallbackRunsIfAndOnlyIfItsAskWasSent(boolean blocks) {
+        assertThatThrownBy(() -> jar.ask(new TopUp(blocks))).hasRootCauseMessage("no funds");
+
+        assertThat(List.of(settled(1), settled(2))).isEqualTo(blocks ? List.of(140, 60) : List.of(100, 100));
+    }
+
+    @Test
+    void anotherCallerDoesNotGetTheRefusal() {
+        var waiting = jar.askAsync(new Wait());
+
+        assertThatThrownBy(() -> jar.ask(new WakeAndRefuse())).hasRootCauseMessage("no funds");
+        assertThatThrownBy(() -> sim.await(waiting)).rootCause().hasMessageContaining("another message was refused");
+    }
+
+    private int settled(int number) {
+        sim.advance(Duration.ofHours(1));
+        return JarRef.of(sim.system(), number).ask(new Change(0));
+    }
+}
