@@ -151,12 +151,15 @@ class DefaultsTest {
     void anIdIsKeptForItsTimeHoweverBusyTheActorIs() {
         var purse = PurseRef.of(sim.system(), 1);
         var add = new Add(Instant.EPOCH);
-        IntStream.range(0, 100_000).forEach(each -> purse.once("id" + each).ask(add));
+        assertThatThrownBy(() -> IntStream.rangeClosed(0, 100_000)
+                        .forEach(each -> purse.once("id" + each).ask(add)))
+                .isInstanceOf(MailboxFullException.class);
+        int accepted = coins(1);
 
+        assertThat(accepted).isGreaterThan(10_000);
         assertThat(purse.once("id0").ask(add)).isEqualTo(1);
-        assertThatThrownBy(() -> purse.once("new").ask(add)).isInstanceOf(MailboxFullException.class);
         sim.advance(Duration.ofHours(26));
-        assertThat(purse.once("new").ask(add)).isEqualTo(100_001);
+        assertThat(purse.once("new").ask(add)).isEqualTo(accepted + 1);
     }
 
     private void pay(Way way) {

@@ -40,6 +40,7 @@ class FailingDeliveryTest {
         @OnStart
         void start(SinkContext ctx) {
             ctx.tick(Duration.ofMinutes(1), new Tick());
+            ctx.schedule(Duration.ofMinutes(9), new Tick());
         }
 
         @On
@@ -87,7 +88,7 @@ class FailingDeliveryTest {
         sim.advance(Duration.ofSeconds(630));
 
         assertThat(SinkRef.of(sim.system(), 1).ask(new Count(), Duration.ofMillis(100)))
-                .isEqualTo(10);
+                .isEqualTo(11);
     }
 
     @Test

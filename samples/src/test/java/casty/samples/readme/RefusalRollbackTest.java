@@ -8,6 +8,8 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
+import dev.casty.annotation.OnStart;
+import dev.casty.annotation.OnStop;
 import dev.casty.annotation.Prefix;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.Simulation;
@@ -44,6 +46,16 @@ class RefusalRollbackTest {
 
     record Unstash() {}
 
+    record DebitByChain() {}
+
+    static final class Empty extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        Empty(String message) {
+            super(message);
+        }
+    }
+
     enum Later {
         REMINDER,
         STASHED_DELIVERY,
@@ -53,7 +65,8 @@ class RefusalRollbackTest {
     enum Release {
         TIMER,
         RECEIVE_TIMEOUT,
-        WATCH
+        WATCH,
+        CHILD
     }
 
     @Actor
@@ -67,12 +80,71 @@ class RefusalRollbackTest {
 
     @Actor
     @Durable
+    @Prefix("Courier")
+    static final class Courier {
+        boolean hasPaid;
+
+        @OnStart
+        void start(CourierContext ctx) {
+            if (!hasPaid) {
+                hasPaid = true;
+                ctx.deliverTo(JarRef.of(ctx, 1)).send(new Change(500));
+            }
+        }
+
+        @On
+        void ping(Wait wait) {}
+    }
+
+    /** Pays its coins into a jar when it stops, with one more as a tip. */
+    @Actor
+    @Durable
+    @Prefix("Drawer")
+    static final class Drawer {
+        record Sell(int coins) {}
+
+        int coins;
+        int starts;
+
+        @OnStart
+        void start(DrawerContext ctx) {
+            starts++;
+            ctx.receiveTimeout(Duration.ofMinutes(1), new Unstash());
+        }
+
+        @On
+        int sell(Sell sale, DrawerContext ctx) {
+            coins += sale.coins();
+            ctx.receiveTimeout(Duration.ofDays(sale.coins() < 0 ? 1 : 2), new Unstash());
+            if (sale.coins() > 100) {
+                throw new IllegalStateException("a bug");
+            } else if (sale.coins() < 0) {
+                ctx.refuse(new IllegalArgumentException("no refunds"));
+            }
+            return starts;
+        }
+
+        @On
+        void close(Unstash idle, DrawerContext ctx) {
+            ctx.stop();
+        }
+
+        @OnStop
+        void stop(DrawerContext ctx) {
+            JarRef.of(ctx, 1).ask(new Change(coins + 1));
+            coins = 0;
+        }
+    }
+
+    @Actor(refusals = Empty.class)
+    @Durable
     @Keyed("jar")
     @Prefix("Jar")
     static final class Jar {
         private static final List<ReplyTo<Integer>> WAITING = new ArrayList<>();
 
         int cents = 100;
+
         boolean isOpen;
 
         Jar(int number) {}
@@ -96,7 +168,13 @@ class RefusalRollbackTest {
         @On
         CompletionStage<Integer> debit(DebitByStage debit) {
             cents -= 500;
-            return CompletableFuture.failedStage(noFunds());
+            return CompletableFuture.failedStage(new Empty("no funds"));
+        }
+
+        @On
+        CompletionStage<Integer> debit(DebitByChain debit) {
+            cents -= 50;
+            return CompletableFuture.<Integer>failedStage(new Empty("declined")).thenApply(paid -> paid);
         }
 
         @On
@@ -132,6 +210,7 @@ class RefusalRollbackTest {
                 case TIMER -> ctx.schedule(Duration.ofSeconds(1), new Change(500));
                 case RECEIVE_TIMEOUT -> ctx.receiveTimeout(Duration.ofSeconds(1), new Change(500));
                 case WATCH -> ctx.watch(ctx.system().actor("quote", QuoteRef.spec()), new Change(500));
+                case CHILD -> ctx.actor("courier", CourierRef.spec());
             }
             ctx.refuse(noFunds());
         }
@@ -139,7 +218,7 @@ class RefusalRollbackTest {
         @On
         void topUp(TopUp topUp, JarContext ctx) {
             ctx.pipeToSelf(
-                    JarRef.of(ctx, 2).askAsync(new Change(-40)),
+                    JarRef.of(ctx, 2).askAsync(new Change(-40)).thenApply(left -> left),
                     (self, left) -> self.send(new Change(40)),
                     (self, failure) -> {});
             if (topUp.blocks()) {
@@ -196,7 +275,7 @@ class RefusalRollbackTest {
         assertThatThrownBy(() -> jar.ask(new DebitByHandle())).hasRootCauseMessage("no funds");
         assertThatThrownBy(() -> jar.once("a").ask(new DebitByHandle())).hasRootCauseMessage("no funds");
         assertThatThrownBy(() -> jar.once("a").ask(new DebitByHandle())).hasRootCauseMessage("no funds");
-        assertThatThrownBy(() -> jar.ask(new DebitByStage())).hasRootCauseMessage("no funds");
+        assertThatThrownBy(() -> jar.ask(new DebitByStage())).isInstanceOf(Empty.class);
         jar.send(new DebitByHandle());
         jar.send(new DebitByStage());
 
@@ -209,6 +288,34 @@ class RefusalRollbackTest {
         assertThatThrownBy(() -> jar.ask(new TopUp(blocks))).hasRootCauseMessage("no funds");
 
         assertThat(List.of(settled(1), settled(2))).isEqualTo(blocks ? List.of(140, 60) : List.of(100, 100));
+    }
+
+    @Test
+    void aFailedChainOfStagesIsCommittedBecauseItsCallbacksMayCompensate() {
+
+        assertThatThrownBy(() -> jar.ask(new DebitByChain())).isInstanceOf(Empty.class);
+        assertThatThrownBy(() -> jar.once("a").ask(new DebitByChain())).isInstanceOf(Empty.class);
+
+        assertThat(settled(1)).isZero();
+    }
+
+    @Test
+    void aRefusalKeepsTheInstanceAndItsReceiveTimeout() {
+        var drawer = sim.actor("drawer", DrawerRef.spec());
+        assertThatThrownBy(() -> drawer.ask(new Drawer.Sell(-1))).hasRootCauseMessage("no refunds");
+        assertThat(settled(1)).as("the tip of one stop").isEqualTo(101);
+
+        assertThat(sim.actor("drawer", DrawerRef.spec()).ask(new Drawer.Sell(0)))
+                .isEqualTo(2);
+    }
+
+    @Test
+    void aStopHookDoesNotPayOutFieldsThatWereRolledBack() {
+        var drawer = sim.actor("drawer", DrawerRef.spec());
+        drawer.ask(new Drawer.Sell(10));
+        assertThatThrownBy(() -> drawer.ask(new Drawer.Sell(900))).hasRootCauseMessage("a bug");
+
+        assertThat(settled(1)).isEqualTo(111);
     }
 
     @Test

@@ -41,7 +41,6 @@ final class DispatchWriter {
             RetryWriter::emit,
             LimitWriter::emit,
             DispatchWriter::addState,
-            DispatchWriter::addDerivedState,
             KeyWriter::addDescriptor,
             ViewWriter::addDescriptor,
             DispatchWriter::addSensitive,
@@ -69,8 +68,9 @@ final class DispatchWriter {
                         actor.declaration().name(),
                         actor.ref().name()));
         MemberEmitter.emitAll(RULES, actor, type);
+        addDerivedState(actor, defaultsVersion, type);
         if (defaultsVersion > 1) {
-            addDefaults(actor, defaultsVersion, type);
+            addDefaults(defaultsVersion, type);
         }
         addCodecs(actor, defaults, type);
         return file.build(type);
@@ -187,18 +187,10 @@ final class DispatchWriter {
     // public boolean mayHoldDerivedState() {
     //     return true;
     // }
-    private static void addDerivedState(ActorModel actor, TypeSpec.Builder dispatch) {
-        if (declaresRefusals(actor)) {
-            addDerivedStateIfAny(actor, dispatch);
-        }
-    }
-
-    private static boolean declaresRefusals(ActorModel actor) {
-        return !actor.refusals().isEmpty() || !actor.steps().isEmpty();
-    }
-
-    private static void addDerivedStateIfAny(ActorModel actor, TypeSpec.Builder dispatch) {
-        if (actor.mayHoldDerivedState()) {
+    private static void addDerivedState(ActorModel actor, int defaultsVersion, TypeSpec.Builder dispatch) {
+        boolean declaresRefusals = !actor.refusals().isEmpty() || !actor.steps().isEmpty();
+        // In version 2, ctx.refuse rolls back too, and a rollback covers timers, watches and children.
+        if (defaultsVersion > 1 ? actor.mayHoldDerivedFields() : declaresRefusals && actor.mayHoldDerivedState()) {
             dispatch.addMethod(getter("mayHoldDerivedState", TypeName.BOOLEAN, CodeBlock.of("true")));
         }
     }
@@ -207,11 +199,8 @@ final class DispatchWriter {
     // public int defaults() {
     //     return 2;
     // }
-    private static void addDefaults(ActorModel actor, int version, TypeSpec.Builder dispatch) {
+    private static void addDefaults(int version, TypeSpec.Builder dispatch) {
         dispatch.addMethod(getter("defaults", TypeName.INT, CodeBlock.of("$L", version)));
-        if (!declaresRefusals(actor)) { // ctx.refuse rolls back too
-            addDerivedStateIfAny(actor, dispatch);
-        }
     }
 
     private static MethodSpec getter(String name, TypeName type, CodeBlock value) {

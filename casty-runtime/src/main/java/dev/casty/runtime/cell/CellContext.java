@@ -206,7 +206,7 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
             cell.cold().continuations++;
         }
         var continuation = new Continuation<R, T>(cell, done, failed);
-        Cancellation.onRollback(cell, stage instanceof FutureAsk.Reply, continuation::cancel);
+        Rollbacks.cancel(cell, continuation);
         if (!(stage instanceof FutureAsk.Reply reply && reply.continueWith(continuation))) {
             stage.whenComplete(continuation::onOutcome);
         }
@@ -240,7 +240,7 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
         }
         Losses.started(cell, LossLog.Source.TIMER, message);
         var timer = cold.timers.start(cell, message, delayNanos, intervalNanos, cell.is(CellState.STARTING));
-        Cancellation.onRollback(cell, timer::cancel);
+        Rollbacks.undo(cell, timer::cancel);
         return timer;
     }
 
@@ -251,20 +251,16 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
         if (!Objects.requireNonNull(timeout, "timeout").isPositive()) {
             throw new IllegalArgumentException("the receive timeout must be positive, but was " + timeout);
         }
+        Objects.requireNonNull(message, "message");
         cancelReceiveTimeout();
-        var started = ReceiveTimeout.start(cell, Objects.requireNonNull(message, "message"), Timers.nanos(timeout));
-        cell.cold().receiveTimeout = started;
-        Cancellation.onRollback(cell, () -> {
-            if (cell.cold().receiveTimeout == started) {
-                Lifecycle.cancelReceiveTimeout(cell.cold());
-            }
-        });
+        cell.cold().receiveTimeout = ReceiveTimeout.start(cell, message, Timers.nanos(timeout));
         Losses.started(cell, LossLog.Source.TIMER, message);
     }
 
     @Override
     default void cancelReceiveTimeout() {
         cell().checkOwnThread("cancelReceiveTimeout");
+        Rollbacks.restoreReceiveTimeout(cell());
         Lifecycle.cancelReceiveTimeout(cell().coldIfAny());
     }
 

@@ -101,6 +101,9 @@ final class ColdFields {
     /** Whether the passivation in progress is the stop of a keyed actor. */
     boolean isKeyedStop;
 
+    /** Whether the handler that spawned this child was rolled back before the child was launched. */
+    boolean isDiscarded;
+
     /** Whether a keyed actor has stopped with a rejected write, so that its next activation must back off. */
     boolean isStartDelayed;
 

@@ -64,7 +64,7 @@ final class DeathWatch {
         }
         if (of(cell).watched.put(other, message) == null) {
             other.addWatcher(cell);
-            Cancellation.onRollback(cell, () -> forget(cell, other));
+            Rollbacks.undo(cell, () -> forget(cell, other));
         }
         if (!isChild(cell, other)) {
             Losses.started(cell, LossLog.Source.WATCH, message);
@@ -89,8 +89,19 @@ final class DeathWatch {
     static void unwatch(Cell cell, ActorRef ref) {
         if (GeneratedRef.of(ref).target() instanceof Watchable target) {
             var other = incarnation(target);
+            var watch = ifAny(cell);
+            var message = watch == null ? null : watch.watched.get(other);
+            if (message != null) {
+                Rollbacks.undo(cell, () -> resume(cell, other, message));
+            }
             forget(cell, other);
             cancelStashed(cell, other);
+        }
+    }
+
+    private static void resume(Cell cell, Watchable other, Object message) {
+        if (cell.isRunning() && of(cell).watched.put(other, message) == null) {
+            other.addWatcher(cell);
         }
     }
 

@@ -53,7 +53,11 @@ final class Lifecycle {
     static void activate(Cell cell) {
         cell.enterHook();
         try {
-            start(cell, null);
+            if (cell.hasCold() && cell.cold().isDiscarded) {
+                stop(cell);
+            } else {
+                start(cell, null);
+            }
         } finally {
             cell.leaveHook();
         }

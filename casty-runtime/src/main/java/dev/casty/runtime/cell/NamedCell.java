@@ -271,6 +271,10 @@ abstract class NamedCell extends ReceivingCell implements Target, EffectHolder {
     public final void beforeBlocking() {
         var persistence = persistence();
         if (persistence != null) {
+            if (isHolding() && persistence.discardsEffects(type().hasLosslessDefaults())) {
+                throw new IllegalStateException(
+                        path() + " must not ask another actor in a hook that sees fields which were rolled back");
+            }
             persistence.effects().beforeBlocking();
         }
     }

@@ -19,9 +19,9 @@ import dev.casty.runtime.actor.host.CallResult;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.cell.HandlerInvoker.Marks;
 import dev.casty.runtime.durable.effects.RequestMessage;
+import dev.casty.saga.GetResult;
 import dev.casty.spi.Handlers;
 import dev.casty.spi.Outcome;
-import dev.casty.spi.SagaActor;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -136,7 +136,7 @@ final class Replier {
 
     /** The running handler has failed its own message through a {@code ReplyTo}. A saga does that to report an undone result. */
     static void refusedThroughHandle(Cell cell, Throwable cause) {
-        if (!(cell.instanceIfAny() instanceof SagaActor<?>)) {
+        if (!(cell.current() instanceof GetResult)) {
             refusesAtEnd(cell, cause);
         }
     }
@@ -228,19 +228,19 @@ final class Replier {
             return;
         } else if (cell.isMarked(Marks.EFFECT)) {
             throwIfFailed(cell, stage, message);
+            cell.mark(Marks.ANSWERED); // so that a failure from here on doesn't count as the handler's refusal
             if (cell.element() instanceof RequestMessage request) {
                 request.replyWhenDone(stage);
             }
             return;
         }
         var ask = cell.currentAsk();
-        var failure = cell.type().hasLosslessDefaults() ? earlyFailureOf(stage) : null;
-        if (failure != null && refusesAtEnd(cell, failure)) {
-            if (ask == null && !isRefusal(cell, failure)) {
-                stageFailed(cell, null, message, failure);
-            }
+        var failure = cell.type().hasLosslessDefaults() ? directFailureOf(stage) : null;
+        if (failure != null && isRefusal(cell, failure) && refusesAtEnd(cell, failure)) {
             return;
-        } else if (ask != null) {
+        }
+        cell.mark(Marks.ANSWERED);
+        if (ask != null) {
             defer(cell, ask);
         }
         if (ask instanceof DeliveredMessage delivered) {
@@ -255,12 +255,12 @@ final class Replier {
         });
     }
 
-    /** Returns null unless the stage has already failed. Not every stage can be asked for its state. */
-    private static @Nullable Throwable earlyFailureOf(CompletionStage<?> stage) {
+    /** Returns null unless the stage has already failed, and not because of a stage that it depends on. */
+    private static @Nullable Throwable directFailureOf(CompletionStage<?> stage) {
         var found = new AtomicReference<@Nullable Throwable>();
         stage.whenComplete((reply, failure) -> found.set(failure));
         var failure = found.get();
-        return failure == null ? null : unwrap(failure);
+        return failure instanceof CompletionException ? null : failure;
     }
 
     /**
@@ -270,7 +270,10 @@ final class Replier {
     private static void throwIfFailed(Cell cell, CompletionStage<?> stage, Object message) {
         var early = new CompletableFuture<@Nullable Void>();
         stage.whenComplete((result, failure) -> {
-            if (failure != null && !early.completeExceptionally(unwrap(failure))) {
+            // The callbacks of a chain may have compensated the handler's change on another thread, so a race must not
+            // undo it too.
+            boolean isLate = cell.type().hasLosslessDefaults() && failure instanceof CompletionException;
+            if (failure != null && (isLate || !early.completeExceptionally(unwrap(failure)))) {
                 stageFailed(cell, null, message, unwrap(failure));
             }
         });

@@ -6,6 +6,7 @@ import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +47,11 @@ public final class DeferredEffects {
     /** Whether effects are being deferred, which is the case while a handler or hook runs. */
     public boolean isHolding() {
         return crossThread.isHandling();
+    }
+
+    /** Returns the effects of the running handler. */
+    public Stream<DeferredEffect> held() {
+        return queue.current();
     }
 
     public void hold(DeferredEffect effect) {
@@ -159,7 +165,10 @@ public final class DeferredEffects {
      *     nothing to do with it, can't reveal anything that was rolled back, and are kept
      */
     void discardAndContinue(Throwable cause, Predicate<DeferredEffect> isSuperseded, boolean hadChanged) {
-        queue.discard(EffectQueue.HANDLER_REFUSED, cause, effect -> isSuperseded.test(effect) || refuseIfReply(effect));
+        queue.discard(
+                EffectQueue.HANDLER_REFUSED,
+                cause,
+                effect -> isSuperseded.test(effect) || !hadChanged && effect.followsFields() || refuseIfReply(effect));
         if (hadChanged) {
             crossThread.fail(otherRefusal());
             crossThread.restartStep();

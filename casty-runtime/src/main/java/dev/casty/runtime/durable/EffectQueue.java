@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +58,11 @@ final class EffectQueue {
             first = further == null ? null : further.poll();
         }
         return effect;
+    }
+
+    /** Returns the running handler's effects. */
+    Stream<DeferredEffect> current() {
+        return Stream.concat(Stream.ofNullable(first), further == null ? Stream.empty() : further.stream());
     }
 
     private int currentSize() {

@@ -492,9 +492,14 @@ public final class Persistence {
      * @param afterAnyFailure false to do so only after a transaction
      */
     public void discardIfRolledBack(boolean afterAnyFailure) {
-        if (rolledBack && (afterAnyFailure || isAborted)) {
+        if (discardsEffects(afterAnyFailure)) {
             discard(new IllegalStateException("the hook has seen fields that were rolled back"));
         }
+    }
+
+    /** Whether {@link #discardIfRolledBack} will discard the running hook's effects. */
+    public boolean discardsEffects(boolean afterAnyFailure) {
+        return rolledBack && (afterAnyFailure || isAborted);
     }
 
     /**
@@ -593,6 +598,11 @@ public final class Persistence {
     /** Returns the number of the last entry with a change, which keeps growing across restarts. */
     public long lastChange() {
         return appender.lastChange();
+    }
+
+    /** Returns the size of the largest entry that the journal takes. */
+    public int maxEntryBytes() {
+        return journal.maxPayloadBytes(key);
     }
 
     /** Returns the approximate size of the state's journal entries. */

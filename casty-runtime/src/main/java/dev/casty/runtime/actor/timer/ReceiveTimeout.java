@@ -41,6 +41,11 @@ public final class ReceiveTimeout extends ScheduledMessage {
         }
     }
 
+    /** Returns a running copy of a timeout that was canceled. */
+    public ReceiveTimeout startAgain(ReceivingCell receiver) {
+        return start(receiver, message(), timeoutNanos);
+    }
+
     public long lastActivityNanos() {
         return lastActivityNanos;
     }

@@ -64,11 +64,7 @@ public final class Timer extends ScheduledMessage {
         return new TimerMessage(this, observed);
     }
 
-    boolean repeats() {
-        return intervalNanos > 0;
-    }
-
-    boolean isSameSeries(Timer other) {
+    boolean isLike(Timer other) {
         return intervalNanos == other.intervalNanos && message().equals(other.message());
     }
 

@@ -29,16 +29,16 @@ public final class Timers {
     /**
      * Starts a timer. An interval of zero makes it a one-shot timer.
      *
-     * @param mayResume whether it continues a series that {@link #interruptAll} has ended
+     * @param mayResume whether it takes the place of an equal timer that {@link #interruptAll} has ended
      */
     public Cancellable start(
             ReceivingCell receiver, Object message, long delayNanos, long intervalNanos, boolean mayResume) {
         var timer = new Timer(this, receiver, message, intervalNanos);
         pending.add(timer);
         var earlier = mayResume
-                ? interrupted.stream().filter(timer::isSameSeries).findFirst().orElse(null)
+                ? interrupted.stream().filter(timer::isLike).findFirst().orElse(null)
                 : null;
-        timer.start(earlier == null ? delayNanos : earlier.nanosLeft());
+        timer.start(earlier == null ? delayNanos : Math.min(delayNanos, earlier.nanosLeft()));
         return timer;
     }
 
@@ -71,9 +71,9 @@ public final class Timers {
         pending.forEach(Timer::cancel);
     }
 
-    /** Cancels all timers, and remembers the repeating ones, so that frequent restarts don't keep postponing their next tick. */
+    /** Cancels all timers, and remembers them, so that frequent restarts don't keep postponing those of the start hook. */
     public void interruptAll() {
-        interrupted = pending.stream().filter(Timer::repeats).toList();
+        interrupted = List.copyOf(pending);
         cancelAll();
     }
 }

@@ -79,7 +79,7 @@ final class OnceAdmission {
         } else if (known == null && isId && expiry.isFullOfIds()) {
             receiver.rejectAsFull(
                     request.ask,
-                    RequestExpiry.MAX_UNEXPIRED_IDS
+                    expiry.maxUnexpiredIds()
                             + " unexpired request ids. Use PostgreSQL, or set a shorter time or a count in"
                             + " @RequestRetention");
         } else if (known == null) {

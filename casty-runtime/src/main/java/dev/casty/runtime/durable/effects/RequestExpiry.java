@@ -22,8 +22,11 @@ final class RequestExpiry {
 
     private static final int DEFAULT_COUNT = 10_000;
 
-    /** The number of ids in the state of an actor that evicts none before its time. */
-    static final int MAX_UNEXPIRED_IDS = 100_000;
+    /** Limits an actor that evicts no id before its time, as do the heap and the size of a snapshot. */
+    private static final int MAX_UNEXPIRED_IDS = 100_000;
+
+    private static final long HEAP_PER_ID = 8_192;
+    private static final int SNAPSHOT_BYTES_PER_ID = 400;
 
     /** A steady stream of expiries shares journal entries. */
     private static final long MIN_DELAY_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -101,7 +104,13 @@ final class RequestExpiry {
     boolean isFullOfIds() {
         return keepsAllIds()
                 && !ids.areRows()
-                && table.oldestIdExpiryIfFull(MAX_UNEXPIRED_IDS) > clock.earliestMillis();
+                && table.oldestIdExpiryIfFull(maxUnexpiredIds()) > clock.earliestMillis();
+    }
+
+    int maxUnexpiredIds() {
+        long byHeap = Runtime.getRuntime().maxMemory() / HEAP_PER_ID;
+        long bySnapshot = activation.host.persistence().maxEntryBytes() / SNAPSHOT_BYTES_PER_ID;
+        return Math.clamp(Math.min(byHeap, bySnapshot), DEFAULT_COUNT, MAX_UNEXPIRED_IDS);
     }
 
     /** Whether an id that was answered within this many milliseconds may have been evicted by newer ones. */

@@ -181,7 +181,9 @@ public final class OutboxSender {
     /** Backpressure only slows a sender down, which is not enough behind a delivery that fails forever. */
     private void requireRoom(Destination destination) {
         var head = outbox.pendingBytes() > MAX_STUCK_BYTES ? destination.channel.head() : null;
-        if (head != null && activation.type().hasLosslessDefaults() && activation.failures.isFailing(head.entry.id())) {
+        if (head != null
+                && (activation.type().hasLosslessDefaults() || destination.type.hasLosslessDefaults())
+                && activation.failures.isFailing(head.entry.id())) {
             throw new MailboxFullException(activation.path + " can't deliver more to " + destination.receiver.path()
                     + ": a delivery keeps failing, and the backlog has reached " + (MAX_STUCK_BYTES >> 20)
                     + " MiB, a sixteenth of the heap");
