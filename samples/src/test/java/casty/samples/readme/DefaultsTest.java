@@ -16,6 +16,7 @@ import dev.casty.testkit.Simulation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,8 @@ class DefaultsTest {
     record Add(Instant worksFrom) {}
 
     record AddOrGiveUp(Instant worksFrom) {}
+
+    record AddInStage(Instant worksFrom) {}
 
     record AddAndRefuse() {}
 
@@ -55,6 +58,11 @@ class DefaultsTest {
         }
 
         @On
+        CompletionStage<Integer> addInStage(AddInStage add, PurseContext ctx) {
+            return CompletableFuture.completedFuture(new Add(add.worksFrom())).thenApply(each -> add(each, ctx));
+        }
+
+        @On
         void addAndRefuse(AddAndRefuse add, PurseContext ctx) {
             coins++;
             ctx.refuse(new IllegalArgumentException("no"));
@@ -74,6 +82,7 @@ class DefaultsTest {
     enum Way {
         DELIVERY,
         LIMITED_DELIVERY,
+        DELIVERY_WITH_STAGE,
         REFUSED_DELIVERY
     }
 
@@ -93,6 +102,7 @@ class DefaultsTest {
             switch (pay.way()) {
                 case DELIVERY -> ctx.deliverTo(purse).send(new Add(later));
                 case LIMITED_DELIVERY -> ctx.deliverTo(purse).send(new AddOrGiveUp(later));
+                case DELIVERY_WITH_STAGE -> ctx.deliverTo(purse).send(new AddInStage(later));
                 case REFUSED_DELIVERY -> ctx.deliverTo(purse).send(new AddAndRefuse());
             }
         }
@@ -113,6 +123,14 @@ class DefaultsTest {
 
         assertThat(coins(1)).isEqualTo(1);
         assertThat(deadLetters()).isZero();
+    }
+
+    @Test
+    void aDeliveryWhoseStageHasFailedIsRetried() {
+        pay(Way.DELIVERY_WITH_STAGE);
+        sim.advance(Duration.ofHours(1));
+
+        assertThat(coins(1)).isEqualTo(1);
     }
 
     @Test

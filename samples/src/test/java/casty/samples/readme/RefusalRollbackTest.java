@@ -22,7 +22,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** With {@code -Acasty.defaults=2}, a refusal is final and leaves nothing behind, however it is given. */
 class RefusalRollbackTest {
@@ -36,7 +35,7 @@ class RefusalRollbackTest {
 
     record Hold(Release way) {}
 
-    record TopUp(boolean blocks) {}
+    record TopUp(Blocks blocks) {}
 
     record Wait() {}
 
@@ -54,6 +53,12 @@ class RefusalRollbackTest {
         Empty(String message) {
             super(message);
         }
+    }
+
+    enum Blocks {
+        NEVER,
+        BEFORE_PIPE,
+        AFTER_PIPE
     }
 
     enum Later {
@@ -136,6 +141,43 @@ class RefusalRollbackTest {
         }
     }
 
+    /** Has a worker and two installments, which its start hook sets up. */
+    @Actor
+    @Durable
+    @Prefix("Lender")
+    static final class Lender {
+        record Close() {}
+
+        record Due() {}
+
+        record Status() {}
+
+        int installments;
+
+        @OnStart
+        void start(LenderContext ctx) {
+            ctx.actor("worker", QuoteRef.spec());
+            ctx.schedule(Duration.ofDays(30), new Due());
+            ctx.schedule(Duration.ofDays(60), new Due());
+        }
+
+        @On
+        void close(Close close, LenderContext ctx) {
+            ctx.children().forEach(ctx::stop);
+            ctx.refuse(new IllegalArgumentException("not paid off"));
+        }
+
+        @On
+        void due(Due due) {
+            installments++;
+        }
+
+        @On
+        List<Integer> status(Status status, LenderContext ctx) {
+            return List.of(ctx.children().size(), installments);
+        }
+    }
+
     @Actor(refusals = Empty.class)
     @Durable
     @Keyed("jar")
@@ -205,7 +247,6 @@ class RefusalRollbackTest {
 
         @On
         void hold(Hold hold, JarContext ctx) {
-            cents -= 500;
             switch (hold.way()) {
                 case TIMER -> ctx.schedule(Duration.ofSeconds(1), new Change(500));
                 case RECEIVE_TIMEOUT -> ctx.receiveTimeout(Duration.ofSeconds(1), new Change(500));
@@ -217,11 +258,12 @@ class RefusalRollbackTest {
 
         @On
         void topUp(TopUp topUp, JarContext ctx) {
-            ctx.pipeToSelf(
-                    JarRef.of(ctx, 2).askAsync(new Change(-40)).thenApply(left -> left),
-                    (self, left) -> self.send(new Change(40)),
-                    (self, failure) -> {});
-            if (topUp.blocks()) {
+            var debit = JarRef.of(ctx, 2).askAsync(new Change(-40)).thenApply(left -> left);
+            if (topUp.blocks() == Blocks.BEFORE_PIPE) {
+                JarRef.of(ctx, 3).ask(new Change(0));
+            }
+            ctx.pipeToSelf(debit, (self, left) -> self.send(new Change(40)), (self, failure) -> {});
+            if (topUp.blocks() == Blocks.AFTER_PIPE) {
                 JarRef.of(ctx, 3).ask(new Change(0));
             }
             ctx.refuse(noFunds());
@@ -283,11 +325,12 @@ class RefusalRollbackTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aCallbackRunsIfAndOnlyIfItsAskWasSent(boolean blocks) {
+    @EnumSource
+    void aCallbackRunsIfAndOnlyIfItsAskWasSent(Blocks blocks) {
         assertThatThrownBy(() -> jar.ask(new TopUp(blocks))).hasRootCauseMessage("no funds");
 
-        assertThat(List.of(settled(1), settled(2))).isEqualTo(blocks ? List.of(140, 60) : List.of(100, 100));
+        assertThat(List.of(settled(1), settled(2)))
+                .isEqualTo(blocks != Blocks.NEVER ? List.of(140, 60) : List.of(100, 100));
     }
 
     @Test
@@ -307,6 +350,18 @@ class RefusalRollbackTest {
 
         assertThat(sim.actor("drawer", DrawerRef.spec()).ask(new Drawer.Sell(0)))
                 .isEqualTo(2);
+    }
+
+    @Test
+    void aRefusalThatHasStoppedAChildRestartsTheActorWithItsTimers() {
+        var lender = sim.actor("lender", LenderRef.spec());
+        sim.advance(Duration.ofDays(20));
+        assertThatThrownBy(() -> lender.ask(new Lender.Close())).hasRootCauseMessage("not paid off");
+
+        sim.advance(Duration.ofDays(11));
+        assertThat(lender.ask(new Lender.Status())).containsExactly(1, 1);
+        sim.advance(Duration.ofDays(30));
+        assertThat(lender.ask(new Lender.Status())).containsExactly(1, 2);
     }
 
     @Test

@@ -189,7 +189,7 @@ final class DispatchWriter {
     // }
     private static void addDerivedState(ActorModel actor, int defaultsVersion, TypeSpec.Builder dispatch) {
         boolean declaresRefusals = !actor.refusals().isEmpty() || !actor.steps().isEmpty();
-        // In version 2, ctx.refuse rolls back too, and a rollback covers timers, watches and children.
+        // In version 2, ctx.refuse rolls back too, and the runtime notices a change of the timers or children.
         if (defaultsVersion > 1 ? actor.mayHoldDerivedFields() : declaresRefusals && actor.mayHoldDerivedState()) {
             dispatch.addMethod(getter("mayHoldDerivedState", TypeName.BOOLEAN, CodeBlock.of("true")));
         }

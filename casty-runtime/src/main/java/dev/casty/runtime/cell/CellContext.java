@@ -91,6 +91,7 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
     default void stopChild(ActorRef child) {
         var parent = cell();
         parent.checkOwnThread("stop");
+        Rollbacks.undoByRestart(parent);
         switch (GeneratedRef.of(child).target()) {
             case Cell cell when cell.parent() == parent -> cell.requestStop();
             case PathTarget stored when stored.isChildOf(parent) -> stored.requestStop();
@@ -239,9 +240,8 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
             cold.timers = new Timers();
         }
         Losses.started(cell, LossLog.Source.TIMER, message);
-        var timer = cold.timers.start(cell, message, delayNanos, intervalNanos, cell.is(CellState.STARTING));
-        Rollbacks.undo(cell, timer::cancel);
-        return timer;
+        Rollbacks.undoByRestart(cell);
+        return cold.timers.start(cell, message, delayNanos, intervalNanos, cell.is(CellState.STARTING));
     }
 
     @Override

@@ -197,9 +197,10 @@ final class Lifecycle {
             return;
         }
         var ask = cell.currentAsk();
+        boolean needsRestart = Rollbacks.needRestart(cell);
         boolean hadChanged = persistence.rollBackInPlace(
                 refusal, effect -> ask != null && ask.isAnsweredBy(effect), stack -> restoreBehaviors(cell, stack));
-        if (hadChanged && cell.type().mayHoldDerivedState()) {
+        if (needsRestart || hadChanged && cell.type().mayHoldDerivedState()) {
             Supervisor.of(cell).markStale(refusal);
         }
         cell.unmark(Marks.ANSWERED);

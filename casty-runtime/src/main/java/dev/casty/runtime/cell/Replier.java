@@ -226,20 +226,27 @@ final class Replier {
         }
         if (cell.isMarked(Marks.STASHED)) {
             return;
+        }
+        boolean isRetried =
+                cell.isMarked(Marks.EFFECT) && !(cell.element() instanceof RequestMessage once && !once.isCall());
+        if (cell.type().hasLosslessDefaults() && !isRetried) {
+            // After any other failure, the stage's callbacks may have compensated the handler's change on another
+            // thread.
+            var failure = directFailureOf(stage);
+            if (failure != null && isRefusal(cell, failure) && refusesAtEnd(cell, failure)) {
+                return;
+            }
         } else if (cell.isMarked(Marks.EFFECT)) {
             throwIfFailed(cell, stage, message);
-            cell.mark(Marks.ANSWERED); // so that a failure from here on doesn't count as the handler's refusal
-            if (cell.element() instanceof RequestMessage request) {
-                request.replyWhenDone(stage);
-            }
+        }
+        cell.mark(Marks.ANSWERED); // so that a failure from here on doesn't count as the handler's refusal
+        if (cell.element() instanceof RequestMessage request) {
+            request.replyWhenDone(stage);
+        }
+        if (cell.isMarked(Marks.EFFECT)) {
             return;
         }
         var ask = cell.currentAsk();
-        var failure = cell.type().hasLosslessDefaults() ? directFailureOf(stage) : null;
-        if (failure != null && isRefusal(cell, failure) && refusesAtEnd(cell, failure)) {
-            return;
-        }
-        cell.mark(Marks.ANSWERED);
         if (ask != null) {
             defer(cell, ask);
         }
@@ -270,10 +277,7 @@ final class Replier {
     private static void throwIfFailed(Cell cell, CompletionStage<?> stage, Object message) {
         var early = new CompletableFuture<@Nullable Void>();
         stage.whenComplete((result, failure) -> {
-            // The callbacks of a chain may have compensated the handler's change on another thread, so a race must not
-            // undo it too.
-            boolean isLate = cell.type().hasLosslessDefaults() && failure instanceof CompletionException;
-            if (failure != null && (isLate || !early.completeExceptionally(unwrap(failure)))) {
+            if (failure != null && !early.completeExceptionally(unwrap(failure))) {
                 stageFailed(cell, null, message, unwrap(failure));
             }
         });

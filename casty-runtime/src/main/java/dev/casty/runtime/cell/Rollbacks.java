@@ -1,14 +1,16 @@
 package dev.casty.runtime.cell;
 
 import dev.casty.runtime.actor.host.DeferredEffect;
+import dev.casty.runtime.durable.DeferredEffects;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Extends the rollback of a handler to its callbacks, timers, watches and children, which might otherwise pay or refund what it
- * never took. This applies with version 2 of the defaults, and in a transaction.
+ * never took. What can't be undone exactly is undone by a restart, from which the start hook rebuilds it. This applies with
+ * version 2 of the defaults, and in a transaction.
  */
 final class Rollbacks {
     private Rollbacks() {}
@@ -25,8 +27,13 @@ final class Rollbacks {
         }
     }
 
-    /** The steps that undo one handler's changes of its timers and watches, latest first. */
-    private record UndoLog(Deque<Runnable> steps) implements DeferredEffect {
+    /** How to undo one handler's changes outside of its state. */
+    private static final class UndoLog implements DeferredEffect {
+        /** Latest first. */
+        final Deque<Runnable> steps = new ArrayDeque<>(1);
+
+        boolean needsRestart;
+
         @Override
         public void release() {}
 
@@ -34,34 +41,50 @@ final class Rollbacks {
         public void refuse(String reason, Throwable cause) {
             steps.forEach(Runnable::run);
         }
-
-        @Override
-        public boolean followsFields() {
-            return true;
-        }
     }
 
     private static boolean apply(Cell cell) {
         return cell.isHolding() && (cell.type().hasLosslessDefaults() || CellTransaction.isHeld(cell));
     }
 
-    private static Stream<DeferredEffect> held(Cell cell) {
-        return Objects.requireNonNull(cell.persistence(), "persistence")
-                .effects()
-                .held();
+    private static DeferredEffects effectsOf(Cell cell) {
+        return Objects.requireNonNull(cell.persistence(), "persistence").effects();
     }
 
-    /** Undoes a change of a timer or a watch, unless a refusal has left all fields as they were. */
+    private static @Nullable UndoLog logIfAny(Cell cell) {
+        return (UndoLog) effectsOf(cell)
+                .held()
+                .filter(UndoLog.class::isInstance)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static UndoLog logOf(Cell cell) {
+        var log = logIfAny(cell);
+        if (log == null) {
+            log = new UndoLog();
+            cell.hold(log);
+        }
+        return log;
+    }
+
     static void undo(Cell cell, Runnable step) {
         if (apply(cell)) {
-            var log = (UndoLog)
-                    held(cell).filter(UndoLog.class::isInstance).findFirst().orElse(null);
-            if (log == null) {
-                log = new UndoLog(new ArrayDeque<>(1));
-                cell.hold(log);
-            }
-            log.steps().addFirst(step);
+            logOf(cell).steps.addFirst(step);
         }
+    }
+
+    /** Called for a change of the timers or children, whose handles may be in fields that no rollback restores. */
+    static void undoByRestart(Cell cell) {
+        if (apply(cell)) {
+            logOf(cell).needsRestart = true;
+        }
+    }
+
+    /** Whether a rollback of the running handler must replace the instance. */
+    static boolean needRestart(Cell cell) {
+        var log = apply(cell) ? logIfAny(cell) : null;
+        return log != null && log.needsRestart;
     }
 
     /** Called before each change of the receive timeout. */
@@ -75,10 +98,11 @@ final class Rollbacks {
         });
     }
 
-    /** Cancels a callback, unless a blocking ask has sent the handler's earlier asks, for which it may be waiting. */
+    /** Cancels a callback, unless a blocking ask sends the handler's earlier asks, for which it may be waiting. */
     static void cancel(Cell cell, Continuation<?, ?> callback) {
-        if (apply(cell)) {
-            cell.hold(new Either(() -> {}, callback::cancel, held(cell).anyMatch(DeferredEffect::mayReleaseEarly)));
+        if (apply(cell) && !effectsOf(cell).hasReleasedEarly()) {
+            boolean followsMessages = effectsOf(cell).held().anyMatch(DeferredEffect::mayReleaseEarly);
+            cell.hold(new Either(() -> {}, callback::cancel, followsMessages));
         }
     }
 
@@ -93,6 +117,7 @@ final class Rollbacks {
             child.requestStop();
             launch.run();
         };
+        undoByRestart(parent);
         parent.hold(new Either(launch, discard, true));
     }
 }

@@ -30,6 +30,7 @@ public final class DeferredEffects {
     private final CrossThreadEffects crossThread;
 
     private boolean isInTransaction;
+    private boolean hasReleasedEarly;
 
     DeferredEffects(String key, OpenJournal journal, JournalAppender appender, SettleRequest request) {
         this.appender = appender;
@@ -41,6 +42,7 @@ public final class DeferredEffects {
 
     /** Called when a handler or hook starts. */
     void begin() {
+        hasReleasedEarly = false;
         crossThread.nextStep();
     }
 
@@ -84,7 +86,13 @@ public final class DeferredEffects {
         crossThread.setBlocked(true);
         crossThread.drainTo(queue);
         queue.release(appender.lastChange());
+        hasReleasedEarly |= held().anyMatch(DeferredEffect::mayReleaseEarly);
         queue.releaseEarly(DeferredEffect::mayReleaseEarly);
+    }
+
+    /** Whether {@link #beforeBlocking} has released any of the running handler's messages. */
+    public boolean hasReleasedEarly() {
+        return hasReleasedEarly;
     }
 
     /** Called when the awaited reply has arrived or failed. */
@@ -165,10 +173,7 @@ public final class DeferredEffects {
      *     nothing to do with it, can't reveal anything that was rolled back, and are kept
      */
     void discardAndContinue(Throwable cause, Predicate<DeferredEffect> isSuperseded, boolean hadChanged) {
-        queue.discard(
-                EffectQueue.HANDLER_REFUSED,
-                cause,
-                effect -> isSuperseded.test(effect) || !hadChanged && effect.followsFields() || refuseIfReply(effect));
+        queue.discard(EffectQueue.HANDLER_REFUSED, cause, effect -> isSuperseded.test(effect) || refuseIfReply(effect));
         if (hadChanged) {
             crossThread.fail(otherRefusal());
             crossThread.restartStep();

@@ -50,11 +50,6 @@ public interface DeferredEffect {
         return false;
     }
 
-    /** Whether a refusal leaves the effect in place if its handler has changed no field. */
-    default boolean followsFields() {
-        return false;
-    }
-
     /** Whether the effect does nothing but notify a waiting caller. */
     default boolean isReply() {
         return false;

@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A one-shot or fixed-rate timer that sends a message to its actor. At most one tick is in the mailbox at a time. */
 public final class Timer extends ScheduledMessage {
+    /** Null unless a start hook has set this timer. */
+    final @Nullable Origin origin;
+
     private final Timers owner;
     private final @Nullable ObservedMessage observed;
     /** Zero for a one-shot timer. */
@@ -18,8 +21,12 @@ public final class Timer extends ScheduledMessage {
     private volatile boolean isEnqueued;
     private long dueNanos;
 
-    Timer(Timers owner, ReceivingCell receiver, Object message, long intervalNanos) {
+    /** The arguments with which a start hook has set a timer. */
+    record Origin(Object message, long delayNanos, long intervalNanos) {}
+
+    Timer(Timers owner, ReceivingCell receiver, Object message, long intervalNanos, @Nullable Origin origin) {
         super(receiver, message);
+        this.origin = origin;
         this.owner = owner;
         this.intervalNanos = intervalNanos;
         observed = receiver.observe(MessageInfo.Kind.TIMER, message);
@@ -62,10 +69,6 @@ public final class Timer extends ScheduledMessage {
     /** Returns the message to handle after {@link #consume}. */
     public TimerMessage firing() {
         return new TimerMessage(this, observed);
-    }
-
-    boolean isLike(Timer other) {
-        return intervalNanos == other.intervalNanos && message().equals(other.message());
     }
 
     long nanosLeft() {

@@ -5,7 +5,9 @@ import dev.casty.inspect.ActorReport;
 import dev.casty.runtime.actor.send.ReceivingCell;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -14,8 +16,8 @@ import java.util.stream.Stream;
 public final class Timers {
     private final Set<Timer> pending = ConcurrentHashMap.newKeySet();
 
-    /** Confined to the actor's thread. */
-    private List<Timer> interrupted = List.of();
+    /** The timers of the start hook that a restart has canceled. Confined to the actor's thread. */
+    private Map<Timer.Origin, Timer> interrupted = Map.of();
 
     /** Converts a duration, capped at half the range of a long so that adding it to a clock reading can't overflow. */
     public static long nanos(Duration duration) {
@@ -29,16 +31,15 @@ public final class Timers {
     /**
      * Starts a timer. An interval of zero makes it a one-shot timer.
      *
-     * @param mayResume whether it takes the place of an equal timer that {@link #interruptAll} has ended
+     * @param isOfStartHook whether it takes the due time of an equal one that {@link #interruptAll} has canceled
      */
     public Cancellable start(
-            ReceivingCell receiver, Object message, long delayNanos, long intervalNanos, boolean mayResume) {
-        var timer = new Timer(this, receiver, message, intervalNanos);
+            ReceivingCell receiver, Object message, long delayNanos, long intervalNanos, boolean isOfStartHook) {
+        var origin = isOfStartHook ? new Timer.Origin(message, delayNanos, intervalNanos) : null;
+        var timer = new Timer(this, receiver, message, intervalNanos, origin);
         pending.add(timer);
-        var earlier = mayResume
-                ? interrupted.stream().filter(timer::isLike).findFirst().orElse(null)
-                : null;
-        timer.start(earlier == null ? delayNanos : Math.min(delayNanos, earlier.nanosLeft()));
+        var earlier = origin == null || interrupted.isEmpty() ? null : interrupted.remove(origin);
+        timer.start(earlier == null ? delayNanos : earlier.nanosLeft());
         return timer;
     }
 
@@ -73,7 +74,12 @@ public final class Timers {
 
     /** Cancels all timers, and remembers them, so that frequent restarts don't keep postponing those of the start hook. */
     public void interruptAll() {
-        interrupted = List.copyOf(pending);
+        interrupted = new HashMap<>();
+        for (var each : pending) {
+            if (each.origin != null) {
+                interrupted.put(each.origin, each);
+            }
+        }
         cancelAll();
     }
 }

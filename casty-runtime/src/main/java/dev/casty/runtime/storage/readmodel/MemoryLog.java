@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -25,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * event instead. A handler that throws before it has changed anything therefore takes effect exactly once.
  */
 public final class MemoryLog implements LogStore {
+    private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(8);
+
     private final NavigableMap<Long, LogRecord> records = new TreeMap<>();
     private final Map<String, Positions> projections = new TreeMap<>();
     private final Map<String, String> classes = new TreeMap<>();
@@ -250,11 +253,17 @@ public final class MemoryLog implements LogStore {
         }
     }
 
-    /** Requires the log's lock, which keeps handlers from starting afterwards. */
+    /** Requires the log's lock. The wait is bounded, because a simulation can't run a handler meanwhile. */
     private void awaitHandlers() {
+        long deadline = System.nanoTime() + MAX_WAIT_NANOS;
         try {
             while (isHandling) {
-                wait();
+                long left = deadline - System.nanoTime();
+                if (left <= 0) {
+                    throw new IllegalStateException(
+                            "a projection's handler is still running: try again when it has returned");
+                }
+                TimeUnit.NANOSECONDS.timedWait(this, left);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -371,9 +380,16 @@ public final class MemoryLog implements LogStore {
             synchronized (MemoryLog.this) {
                 awaitHandlers();
                 ProjectionChecks.requireComplete(projection, acceptsPurged ? List.of() : purgedOf(projection));
+                isHandling = true;
+            }
+            try {
                 reset.run(MemoryLog::noConnection);
-                restart(projection);
-                listeners.forEach(Runnable::run);
+                synchronized (MemoryLog.this) {
+                    restart(projection);
+                    hasTurnedAway = true; // wakes the workers
+                }
+            } finally {
+                endHandling();
             }
         }
 
