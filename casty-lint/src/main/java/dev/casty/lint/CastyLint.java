@@ -32,7 +32,8 @@ public final class CastyLint implements Plugin {
                 new NonDurableDeliveryCheck(),
                 new EscapingStateCheck(task.getElements()),
                 new EarlyReleaseCheck(),
-                new StartHookCheck());
+                new StartHookCheck(),
+                new CapturedStateCheck());
         task.addTaskListener(new CheckRunner(Trees.instance(task), checks));
     }
 }

@@ -7,6 +7,7 @@ import dev.casty.AskException;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.DevelopmentCluster;
+import dev.casty.depth.Slow;
 import dev.casty.tests.patience.PatientCluster;
 import java.time.Duration;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Smoke tests of a {@link DevelopmentCluster}, whose nodes use real threads, clocks and sockets. */
+@Slow
 class SocketClusterTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 

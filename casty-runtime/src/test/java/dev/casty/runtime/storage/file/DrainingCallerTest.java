@@ -2,6 +2,7 @@ package dev.casty.runtime.storage.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.depth.Slow;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.FileJournal;
 import dev.casty.journal.JournalException;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests callers that drain the write queue while they wait for a receipt. */
+@Slow
 class DrainingCallerTest {
     @TempDir
     Path directory;

@@ -3,6 +3,7 @@ package dev.casty.runtime.storage.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Slow;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.Receipt;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The entries of a transaction are in the file journal together, or not at all. */
+@Slow
 class GroupsTest {
     private static final int SEGMENT = 1024;
     private static final int GROUPS = 6;
