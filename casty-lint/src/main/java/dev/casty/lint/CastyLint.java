@@ -33,7 +33,9 @@ public final class CastyLint implements Plugin {
                 new EscapingStateCheck(task.getElements()),
                 new EarlyReleaseCheck(),
                 new StartHookCheck(),
-                new CapturedStateCheck());
+                new CapturedStateCheck(),
+                new ViewTimeCheck(),
+                new StageAfterChangeCheck());
         task.addTaskListener(new CheckRunner(Trees.instance(task), checks));
     }
 }

@@ -22,7 +22,10 @@ class PagesTest {
     Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"0601", "0602", "0603", "0604", "0605", "0606", "0607", "0608", "0610", "0611", "0612"})
+    @ValueSource(
+            strings = {
+                "0601", "0602", "0603", "0604", "0605", "0606", "0607", "0608", "0610", "0611", "0612", "0613", "0614"
+            })
     void theFailingExampleGetsTheDocumentedWarningAndTheFixedOneNone(String code) throws IOException {
         var page = Path.of("..", "docs", "errors", "CASTY-" + code + ".md");
         var text = Files.readString(page);

@@ -98,6 +98,11 @@ final class OutboxSynchronization implements TransactionSynchronization {
                 return; // Hibernate has restored it, so the messages were sent just before the commit
             } else if (holder.isRollbackOnly()) {
                 connection.rollback();
+                LOG.error(
+                        "Outbox messages that were sent after their transaction's commit have been discarded, because"
+                            + " a method that joined that transaction has asked for a rollback. Send them before the"
+                            + " commit",
+                        new Throwable("the end of that transaction"));
             } else {
                 connection.commit();
                 wake.run();

@@ -196,7 +196,9 @@ class TransactionalOutboxTest {
                         pooled.executeWithoutResult(status -> add(context, 5));
 
                         assertThat(refusal.get()).isInstanceOf(IllegalTransactionStateException.class);
-                        assertThat(log.getOut()).containsOnlyOnce("was sent after its transaction's commit");
+                        assertThat(log.getOut())
+                                .containsOnlyOnce("was sent after its transaction's commit")
+                                .contains("commit have been discarded");
                         await().atMost(Duration.ofMinutes(1))
                                 .untilAsserted(() ->
                                         assertThat(purse.ask(new Purse.Coins())).containsExactly(1, 2, 3, 4, 5));

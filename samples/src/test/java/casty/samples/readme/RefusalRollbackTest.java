@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +47,8 @@ class RefusalRollbackTest {
     record Unstash() {}
 
     record DebitByChain() {}
+
+    record PayWithFee() {}
 
     static final class Empty extends RuntimeException {
         private static final long serialVersionUID = 1;
@@ -146,6 +149,10 @@ class RefusalRollbackTest {
     @Durable
     @Prefix("Lender")
     static final class Lender {
+        static final AtomicInteger BILLS = new AtomicInteger();
+
+        record Bill() {}
+
         record Close() {}
 
         record Due() {}
@@ -165,6 +172,13 @@ class RefusalRollbackTest {
         void close(Close close, LenderContext ctx) {
             ctx.children().forEach(ctx::stop);
             ctx.refuse(new IllegalArgumentException("not paid off"));
+        }
+
+        @On
+        void bill(Bill bill, LenderContext ctx) {
+            BILLS.incrementAndGet();
+            ctx.schedule(Duration.ofMinutes(1), bill);
+            ctx.refuse(new IllegalArgumentException("no funds"));
         }
 
         @On
@@ -270,6 +284,17 @@ class RefusalRollbackTest {
         }
 
         @On
+        void pay(PayWithFee payment, JarContext ctx) {
+            JarRef.of(ctx, 3).askAsync(new Change(0)).join();
+            cents -= 500;
+            ctx.pipeToSelf(
+                    JarRef.of(ctx, 2).askAsync(new Change(500)),
+                    (self, paid) -> {},
+                    (self, failure) -> self.send(new Change(500)));
+            ctx.refuse(noFunds());
+        }
+
+        @On
         void await(Wait wait, ReplyTo<Integer> reply) {
             WAITING.add(reply);
         }
@@ -334,12 +359,26 @@ class RefusalRollbackTest {
     }
 
     @Test
-    void aFailedChainOfStagesIsCommittedBecauseItsCallbacksMayCompensate() {
-
-        assertThatThrownBy(() -> jar.ask(new DebitByChain())).isInstanceOf(Empty.class);
+    void aOnceRequestWhoseStageHasFailedIsRolledBack() {
         assertThatThrownBy(() -> jar.once("a").ask(new DebitByChain())).isInstanceOf(Empty.class);
 
-        assertThat(settled(1)).isZero();
+        assertThat(settled(1)).isEqualTo(100);
+    }
+
+    @Test
+    void aRefundDoesNotFollowAnAskThatWasNeverSent() {
+        assertThatThrownBy(() -> jar.ask(new PayWithFee())).hasRootCauseMessage("no funds");
+
+        assertThat(List.of(settled(1), settled(2))).containsExactly(100, 100);
+    }
+
+    @Test
+    void aRefusedJobKeepsItsNextRunAndItsInstance() {
+        var lender = sim.actor("lender", LenderRef.spec());
+        lender.send(new Lender.Bill());
+        sim.advance(Duration.ofSeconds(150));
+
+        assertThat(Lender.BILLS.getAndSet(0)).isEqualTo(3);
     }
 
     @Test

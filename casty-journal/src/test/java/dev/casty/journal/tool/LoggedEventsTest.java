@@ -67,7 +67,7 @@ class LoggedEventsTest {
     }
 
     @Test
-    void aCopyWarnsOfTheOutboxMessagesThatItLacks() throws SQLException {
+    void aCopyThatWouldLackOutboxMessagesNeedsAConfirmation() throws SQLException {
         var url = TestServer.url();
         var journal = TestServer.journal(url);
         try (var system = ActorSystem.builder().journal(journal).build();
@@ -78,7 +78,9 @@ class LoggedEventsTest {
             connection.commit();
         }
 
-        assertThat(run("copy", url, directory.resolve("files").toString())).contains("the copy lacks 1 outbox message");
+        var files = directory.resolve("files").toString();
+        assertThat(Run.of(directory, "copy", url, files).err()).contains("nothing was copied", "1 outbox message");
+        assertThat(run("copy", url, files, "--yes")).contains("the copy lacks 1 outbox message");
     }
 
     @Test

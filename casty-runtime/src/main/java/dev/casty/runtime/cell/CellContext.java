@@ -207,7 +207,7 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
             cell.cold().continuations++;
         }
         var continuation = new Continuation<R, T>(cell, done, failed);
-        Rollbacks.cancel(cell, continuation);
+        Rollbacks.cancel(cell, continuation, stage);
         if (!(stage instanceof FutureAsk.Reply reply && reply.continueWith(continuation))) {
             stage.whenComplete(continuation::onOutcome);
         }
@@ -240,8 +240,8 @@ interface CellContext extends ActorCell, StoredReplyTo.Owner {
             cold.timers = new Timers();
         }
         Losses.started(cell, LossLog.Source.TIMER, message);
-        Rollbacks.undoByRestart(cell);
-        return cold.timers.start(cell, message, delayNanos, intervalNanos, cell.is(CellState.STARTING));
+        var timer = cold.timers.start(cell, message, delayNanos, intervalNanos, cell.is(CellState.STARTING));
+        return Rollbacks.follow(cell, timer, message.getClass());
     }
 
     @Override

@@ -227,17 +227,15 @@ final class Replier {
         if (cell.isMarked(Marks.STASHED)) {
             return;
         }
-        boolean isRetried =
-                cell.isMarked(Marks.EFFECT) && !(cell.element() instanceof RequestMessage once && !once.isCall());
-        if (cell.type().hasLosslessDefaults() && !isRetried) {
+        if (cell.isMarked(Marks.EFFECT)) {
+            throwIfFailed(cell, stage, message);
+        } else if (cell.type().hasLosslessDefaults()) {
             // After any other failure, the stage's callbacks may have compensated the handler's change on another
             // thread.
             var failure = directFailureOf(stage);
             if (failure != null && isRefusal(cell, failure) && refusesAtEnd(cell, failure)) {
                 return;
             }
-        } else if (cell.isMarked(Marks.EFFECT)) {
-            throwIfFailed(cell, stage, message);
         }
         cell.mark(Marks.ANSWERED); // so that a failure from here on doesn't count as the handler's refusal
         if (cell.element() instanceof RequestMessage request) {

@@ -1,10 +1,13 @@
 package dev.casty.runtime.cell;
 
+import dev.casty.Cancellable;
+import dev.casty.runtime.actor.ask.FutureAsk;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.durable.DeferredEffects;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,6 +84,27 @@ final class Rollbacks {
         }
     }
 
+    /** Returns the handle of a timer that has just been started. */
+    static Cancellable follow(Cell cell, Cancellable timer, Class<?> message) {
+        if (!apply(cell)) {
+            return timer;
+        }
+        timerChanged(cell, message);
+        return () -> {
+            if (cell.isOnOwnThread()) {
+                timerChanged(cell, message);
+            }
+            timer.cancel();
+        };
+    }
+
+    /** A timer that repeats the current message stays, so that a refusal doesn't end or restart a periodic job. */
+    private static void timerChanged(Cell cell, Class<?> message) {
+        if (!message.isInstance(cell.current())) {
+            undoByRestart(cell);
+        }
+    }
+
     /** Whether a rollback of the running handler must replace the instance. */
     static boolean needRestart(Cell cell) {
         var log = apply(cell) ? logIfAny(cell) : null;
@@ -98,11 +122,16 @@ final class Rollbacks {
         });
     }
 
-    /** Cancels a callback, unless a blocking ask sends the handler's earlier asks, for which it may be waiting. */
-    static void cancel(Cell cell, Continuation<?, ?> callback) {
-        if (apply(cell) && !effectsOf(cell).hasReleasedEarly()) {
-            boolean followsMessages = effectsOf(cell).held().anyMatch(DeferredEffect::mayReleaseEarly);
-            cell.hold(new Either(() -> {}, callback::cancel, followsMessages));
+    /** Cancels a callback, unless it waits for an ask that a blocking one has sent, and that no rollback takes back. */
+    static void cancel(Cell cell, Continuation<?, ?> callback, CompletionStage<?> stage) {
+        if (!apply(cell)) {
+            return;
+        }
+        boolean isHeld = FutureAsk.isHeldFor(stage);
+        boolean isSent =
+                FutureAsk.isSourceOf(stage) && !isHeld && effectsOf(cell).hasReleasedEarly();
+        if (!isSent) {
+            cell.hold(new Either(() -> {}, callback::cancel, isHeld));
         }
     }
 

@@ -3,11 +3,13 @@ package casty.samples.billing;
 import dev.casty.annotation.Await;
 import dev.casty.annotation.Keyed;
 import dev.casty.annotation.Limit;
+import dev.casty.annotation.On;
 import dev.casty.annotation.Provided;
 import dev.casty.annotation.Saga;
 import dev.casty.annotation.Sleep;
 import dev.casty.annotation.Start;
 import dev.casty.annotation.Step;
+import dev.casty.saga.SagaStatus;
 import dev.casty.saga.StepId;
 import java.time.Duration;
 
@@ -21,6 +23,8 @@ abstract class Dunning {
     record Collect(int cents) {}
 
     record TransferReceived() {}
+
+    record Paid() {}
 
     private final String customer;
     int cents;
@@ -55,9 +59,7 @@ abstract class Dunning {
     }
 
     @Await(when = "isUnpaid", timeout = "14d", optional = true)
-    void transfer(TransferReceived transfer) {
-        isPaid = true;
-    }
+    void transfer(Paid paid) {}
 
     @Step(pointOfNoReturn = true)
     void settle(DunningContext ctx) {
@@ -68,6 +70,17 @@ abstract class Dunning {
     void refund(@Provided PaymentProvider provider, StepId id) {
         provider.refund(id.toString());
     }
+
+    /** A transfer may come during the grace period, and must then prevent the second charge. */
+    @On
+    void received(TransferReceived transfer, DunningContext ctx) {
+        if (!isPaid && status().step().equals("transfer")) {
+            ctx.deliverTo(ctx.self()).send(new Paid());
+        }
+        isPaid = true;
+    }
+
+    abstract SagaStatus status();
 
     boolean isUnpaid() {
         return !isPaid;

@@ -53,6 +53,21 @@ class BillingTest {
     }
 
     @Test
+    void aTransferDuringTheGracePeriodPreventsTheSecondCharge() {
+        Simulation.run(1, new MemoryJournal(), sim -> {
+            sim.provide(PaymentProvider.class, provider);
+            var dunning = DunningRef.of(sim.system(), "xavier", 1);
+            dunning.ask(new Dunning.Collect(900));
+            sim.advance(Duration.ofDays(1));
+
+            dunning.ask(new Dunning.TransferReceived());
+            sim.advance(Duration.ofHours(49));
+
+            assertThat(dunning.ask(new GetStatus()).completed()).containsExactly("charge", "gracePeriod", "settle");
+        });
+    }
+
+    @Test
     void aYearOfRenewalsOnThreeNodes() {
         ClusterSimulation.runWithSharedJournal(1, 3, cluster -> {
             IntStream.range(0, 3).forEach(node -> cluster.provide(node, PaymentProvider.class, provider));

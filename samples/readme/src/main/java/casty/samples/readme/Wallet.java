@@ -31,8 +31,12 @@ final class Wallet {
     }
 
     @On
-    void credit(Credit credit) {
-        balance += credit.cents();
+    void credit(Credit credit, WalletContext ctx) {
+        if (credit.cents() <= 0) {
+            ctx.refuse(new IllegalArgumentException("can't credit " + credit.cents()));
+            return;
+        }
+        balance = Math.addExact(balance, credit.cents());
     }
 }
 // endregion wallet

@@ -11,7 +11,13 @@ import dev.casty.annotation.Step;
 @Saga
 @Keyed("transfer")
 abstract class Transfer {
-    record Order(String from, String to, long euros) {}
+    record Order(String from, String to, long euros) {
+        Order {
+            if (euros < 0) {
+                throw new IllegalArgumentException("the amount must not be negative, but was " + euros);
+            }
+        }
+    }
 
     record Approve(String by) {}
 

@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 public record CopyCommand(List<JournalLocation> from, JournalLocation to, Set<String> options) implements Command {
     /** Reports what would be copied, without writing anything. */
     static final String DRY_RUN = "--dry-run";
-    /** Copies even the states that may be stale, or that would lose request ids. */
+    /** Copies even the states that may be stale, or that would lose request ids or outbox messages. */
     static final String YES = "--yes";
     /** Converts a standalone system's actors for a cluster. */
     static final String CLUSTER = "--cluster";
@@ -89,6 +89,7 @@ public record CopyCommand(List<JournalLocation> from, JournalLocation to, Set<St
                 var totals = copier.run(states, converter, target::put);
                 requireConfirmed(converter.warnings(), "Specify the journals of all nodes");
                 requireConfirmed(requests.warnings(), "Wait until they have expired, copy into tables of version 4");
+                requireDrainedOutboxes(sources);
                 copier.verify(target);
                 requests.copy(target);
                 target.commit();
@@ -105,6 +106,18 @@ public record CopyCommand(List<JournalLocation> from, JournalLocation to, Set<St
         return ExitStatus.OK;
     }
 
+    private void requireDrainedOutboxes(List<StoredStates> sources) {
+        long waiting = sources.stream()
+                .mapToLong(each ->
+                        each instanceof DatabaseStates tables ? tables.reading().outboxMessages() : 0)
+                .sum();
+        if (waiting > 0 && !options.contains(YES)) {
+            throw new UsageException("nothing was copied: the copy would lack "
+                    + Text.count(waiting, "outbox message", "outbox messages")
+                    + ". Let the application drain its outbox, use pg_dump, or add --yes to copy the states anyway");
+        }
+    }
+
     private static void warnOfOtherTables(DatabaseStates source, PrintStream out) {
         if (source.reading().hasLoggedEvents()) {
             out.println(
@@ -113,8 +126,7 @@ public record CopyCommand(List<JournalLocation> from, JournalLocation to, Set<St
         }
         long waiting = source.reading().outboxMessages();
         if (waiting > 0) {
-            out.println("Warning: the copy lacks " + Text.count(waiting, "outbox message", "outbox messages")
-                    + ". Let the application drain its outbox and copy again, or use pg_dump");
+            out.println("Warning: the copy lacks " + Text.count(waiting, "outbox message", "outbox messages"));
         }
     }
 

@@ -72,6 +72,17 @@ public final class FutureAsk extends TimedAsk implements BooleanSupplier, Runnab
         held = on;
     }
 
+    /** Whether a stage is the future of an ask, or is derived from one. */
+    public static boolean isSourceOf(CompletionStage<?> stage) {
+        return stage instanceof AskFuture<?>;
+    }
+
+    /** Whether a stage waits for an ask that its caller is holding back. */
+    public static boolean isHeldFor(CompletionStage<?> stage) {
+        var source = stage instanceof AskFuture<?> future ? future.source() : null;
+        return source != null && source.held;
+    }
+
     /** Starts the timeout. Call it before sending the message. */
     public void timeOutAfter(Duration limit, Scheduler scheduler) {
         timeout = limit;
