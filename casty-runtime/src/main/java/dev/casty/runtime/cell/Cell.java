@@ -28,6 +28,7 @@ import dev.casty.runtime.actor.mailbox.Envelope;
 import dev.casty.runtime.actor.mailbox.LinkedQueue;
 import dev.casty.runtime.actor.mailbox.QueueNode;
 import dev.casty.runtime.actor.send.ReceivingCell;
+import dev.casty.runtime.actor.supervision.CellState;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.actor.timer.Timers;
 import dev.casty.runtime.cell.HandlerInvoker.Marks;

@@ -14,6 +14,7 @@ import dev.casty.runtime.actor.delivery.StoredReplyTo;
 import dev.casty.runtime.actor.event.LossLog;
 import dev.casty.runtime.actor.failure.DeclaredRefusal;
 import dev.casty.runtime.actor.host.CallResult;
+import dev.casty.runtime.actor.supervision.CellState;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.actor.timer.ReceiveTimeout;
 import dev.casty.runtime.actor.timer.TimerMessage;

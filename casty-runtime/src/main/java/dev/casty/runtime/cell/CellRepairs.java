@@ -2,6 +2,7 @@ package dev.casty.runtime.cell;
 
 import dev.casty.inspect.EffectReport;
 import dev.casty.runtime.actor.host.DeferredEffect;
+import dev.casty.runtime.actor.supervision.CellState;
 import dev.casty.runtime.actor.telemetry.Descriptions;
 import dev.casty.runtime.durable.Persistence;
 import dev.casty.runtime.durable.effects.ActorEffects;

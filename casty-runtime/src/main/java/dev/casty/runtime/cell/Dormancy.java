@@ -13,6 +13,7 @@ import dev.casty.runtime.actor.host.StateMergeRequest;
 import dev.casty.runtime.actor.host.WaitEdge;
 import dev.casty.runtime.actor.host.Watcher;
 import dev.casty.runtime.actor.mailbox.Envelope;
+import dev.casty.runtime.actor.supervision.CellState;
 import dev.casty.runtime.actor.telemetry.ObservedMessage;
 import dev.casty.runtime.actor.timer.ReceiveTimeout;
 import dev.casty.runtime.cell.spawn.Reactivation;

@@ -6,6 +6,7 @@ import dev.casty.runtime.actor.behavior.BehaviorStack;
 import dev.casty.runtime.actor.host.ForwardingAddress;
 import dev.casty.runtime.actor.host.StateMergeRequest;
 import dev.casty.runtime.actor.jfr.JfrEvents;
+import dev.casty.runtime.actor.supervision.CellState;
 import dev.casty.runtime.actor.timer.TimerMessage;
 import dev.casty.runtime.cell.HandlerInvoker.Marks;
 import dev.casty.runtime.durable.EmptyStateType;

@@ -4,6 +4,7 @@ import dev.casty.runtime.actor.ask.LocalDeadlockDetector;
 import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.MessageWait;
 import dev.casty.runtime.actor.host.WaitEdge;
+import dev.casty.runtime.actor.supervision.CellState;
 import dev.casty.runtime.dispatch.Runner;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

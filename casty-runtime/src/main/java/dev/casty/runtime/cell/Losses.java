@@ -3,6 +3,7 @@ package dev.casty.runtime.cell;
 import dev.casty.runtime.actor.event.LossLog;
 import dev.casty.runtime.actor.event.LossLog.Source;
 import dev.casty.runtime.actor.host.ForwardingAddress;
+import dev.casty.runtime.actor.supervision.CellState;
 import dev.casty.runtime.actor.timer.TimerMessage;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,6 +2,7 @@ package dev.casty.runtime.cell;
 
 import dev.casty.ActorSpec;
 import dev.casty.runtime.actor.host.ForwardingAddress;
+import dev.casty.runtime.actor.supervision.CellState;
 import dev.casty.runtime.actor.timer.ReceiveTimeout;
 import dev.casty.runtime.cell.spawn.Reactivation;
 import dev.casty.runtime.durable.Persistence;

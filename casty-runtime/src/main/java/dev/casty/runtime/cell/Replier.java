@@ -339,12 +339,8 @@ final class Replier {
         }
 
         private void drop(Object reply) {
-            cell.environment()
-                    .eventBus()
-                    .publish(new SystemEvent.DeadLetter(
-                            cell.path(),
-                            reply,
-                            "a reply to " + Descriptions.name(message) + ", which was sent, not asked"));
+            var reason = "a reply to " + Descriptions.name(message) + ", which was sent, not asked";
+            cell.environment().eventBus().publish(new SystemEvent.DeadLetter(cell.path(), reply, reason));
         }
     }
 }

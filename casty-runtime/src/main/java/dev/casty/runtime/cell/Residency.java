@@ -1,6 +1,7 @@
 package dev.casty.runtime.cell;
 
 import dev.casty.runtime.actor.ask.Ask;
+import dev.casty.runtime.actor.supervision.CellState;
 import dev.casty.runtime.cell.budget.MemoryBudget;
 import dev.casty.runtime.cell.budget.Resident;
 import dev.casty.runtime.durable.Persistence;

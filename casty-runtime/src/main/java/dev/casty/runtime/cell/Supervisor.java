@@ -10,6 +10,7 @@ import dev.casty.journal.JournalUnavailableException;
 import dev.casty.runtime.actor.event.RepeatedFailure;
 import dev.casty.runtime.actor.host.StateLostException;
 import dev.casty.runtime.actor.supervision.ActorFailure;
+import dev.casty.runtime.actor.supervision.CellState;
 import dev.casty.runtime.actor.supervision.FailureHistory;
 import dev.casty.runtime.actor.supervision.SupervisionDecision;
 import dev.casty.runtime.cell.HandlerInvoker.Marks;

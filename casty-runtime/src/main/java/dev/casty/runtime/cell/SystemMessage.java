@@ -4,6 +4,7 @@ import dev.casty.runtime.actor.host.ForwardingAddress;
 import dev.casty.runtime.actor.host.Watchable;
 import dev.casty.runtime.actor.host.Watcher;
 import dev.casty.runtime.actor.supervision.ActorFailure;
+import dev.casty.runtime.actor.supervision.CellState;
 import dev.casty.runtime.actor.supervision.SupervisionDecision;
 import org.jspecify.annotations.Nullable;
 

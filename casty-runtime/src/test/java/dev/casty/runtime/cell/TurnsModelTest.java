@@ -6,6 +6,7 @@ import dev.casty.depth.Depth;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.actor.event.EventBus;
 import dev.casty.runtime.actor.mailbox.QueueNode;
+import dev.casty.runtime.actor.supervision.CellState;
 import dev.casty.runtime.actor.telemetry.SystemListeners;
 import dev.casty.runtime.dispatch.Dispatcher;
 import dev.casty.runtime.dispatch.Task;

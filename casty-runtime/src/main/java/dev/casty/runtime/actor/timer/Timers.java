@@ -72,7 +72,7 @@ public final class Timers {
         pending.forEach(Timer::cancel);
     }
 
-    /** Cancels all timers, and remembers them, so that frequent restarts don't keep postponing those of the start hook. */
+    /** Cancels all timers, and remembers those of the start hook, so that frequent restarts don't keep postponing them. */
     public void interruptAll() {
         interrupted = new HashMap<>();
         for (var each : pending) {

@@ -96,13 +96,11 @@ public final class SpawnRules {
         var name = spec.type().name();
         if (resources.journal(path) == null) {
             throw new IllegalStateException(name + " is @Durable, but the system has no journal: configure one with"
-                    + " ActorSystem.builder().journal(FileJournal.at(path)) or, for a"
-                    + " cluster node, with"
-                    + " ClusterConfig.lan().journal(FileJournal.at(path)), or spawn the"
-                    + " actor with .durable(false). In Spring Boot, set casty.journal to"
-                    + " a directory, or set casty.postgres.enabled to true. In a cluster,"
-                    + " a shared journal stores only keyed actors, actors with a"
-                    + " ClusterScope, and their descendants");
+                    + " ActorSystem.builder().journal(FileJournal.at(path)) or, for a cluster node, with"
+                    + " ClusterConfig.lan().journal(FileJournal.at(path)), or spawn the actor with"
+                    + " .durable(false). In Spring Boot, set casty.journal to a directory, or set"
+                    + " casty.postgres.enabled to true. In a cluster, a shared journal stores only keyed actors,"
+                    + " actors with a ClusterScope, and their descendants");
         }
         resources.admit(spec.type());
         if (!named) {

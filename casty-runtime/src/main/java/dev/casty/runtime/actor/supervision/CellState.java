@@ -1,4 +1,4 @@
-package dev.casty.runtime.cell;
+package dev.casty.runtime.actor.supervision;
 
 /**
  * The lifecycle states of an actor.
@@ -19,7 +19,7 @@ package dev.casty.runtime.cell;
  * <p>Messages are handled only in {@code RUNNING}. System messages, including a stop, are handled in every state. No
  * transition blocks: a step that depends on another actor or on time ends the turn, and a system message continues it.
  */
-enum CellState {
+public enum CellState {
     STARTING,
     RUNNING,
     /** Running, but handling no messages until its backlog of deliveries has shrunk. */
