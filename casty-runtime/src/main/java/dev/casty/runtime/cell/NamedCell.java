@@ -307,7 +307,7 @@ abstract class NamedCell extends ReceivingCell implements Target, EffectHolder {
     }
 
     /** Called when the running handler uses a {@code ReplyTo} of this actor. */
-    abstract void onOwnEffect(DeferredEffect effect);
+    void onOwnEffect(DeferredEffect effect) {}
 
     /** Like {@link #whenDurable}, but ignores the actor whose handler the current thread is running. */
     final void afterOwnCommit(DeferredEffect effect) {
