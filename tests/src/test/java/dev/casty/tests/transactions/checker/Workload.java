@@ -245,7 +245,7 @@ final class Workload {
         List<String> violations() {
             boolean haveOneOwner = NAMES.stream()
                     .allMatch(name -> LEDGERS.stream()
-                            .allMatch(key -> (ledgers.get(key).name() == name) == (owners.get(name) == key)));
+                            .allMatch(key -> (ledgers.get(key).name() == name) == key.equals(owners.get(name))));
             return haveOneOwner && total() <= LEDGERS.size() * Ledger.INITIAL_BALANCE
                     ? List.of()
                     : List.of("inconsistent: " + this);
