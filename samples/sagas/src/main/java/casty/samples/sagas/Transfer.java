@@ -7,17 +7,12 @@ import dev.casty.annotation.OnResult;
 import dev.casty.annotation.Saga;
 import dev.casty.annotation.Start;
 import dev.casty.annotation.Step;
+import dev.casty.saga.StepRefusedException;
 
 @Saga
 @Keyed("transfer")
 abstract class Transfer {
-    record Order(String from, String to, long euros) {
-        Order {
-            if (euros < 0) {
-                throw new IllegalArgumentException("the amount must not be negative, but was " + euros);
-            }
-        }
-    }
+    record Order(String from, String to, long euros) {}
 
     record Approve(String by) {}
 
@@ -27,6 +22,9 @@ abstract class Transfer {
 
     @Start
     void place(Order placed) {
+        if (placed.euros() <= 0) {
+            throw new StepRefusedException("the amount must be positive, but was " + placed.euros());
+        }
         order = placed;
     }
 
