@@ -122,7 +122,7 @@ final class Replier {
         }
     }
 
-    /** Has the running handler rolled back and its message refused when it returns, if the actor's defaults ask for that. */
+    /** Marks the running handler for a rollback and a refusal. Returns false if that does not apply to it. */
     private static boolean refusesAtEnd(Cell cell, Throwable cause) {
         boolean refuses = cell.type().hasLosslessDefaults()
                 && cell.plan().durable()

@@ -4,7 +4,7 @@ import dev.casty.journal.JournalException;
 import dev.casty.journal.OpenJournal;
 import org.jspecify.annotations.Nullable;
 
-/** What the journal knows about this node's right to write one actor's state. */
+/** Queries the journal about this node's ownership of one actor's state. */
 public record Ownership(OpenJournal journal, String key) {
     /** Returns why this node no longer owns the state, or null if it still does. */
     public @Nullable JournalException lost() {
