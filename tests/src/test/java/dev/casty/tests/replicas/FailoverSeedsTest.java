@@ -9,6 +9,7 @@ import dev.casty.depth.Seeds;
 import dev.casty.testkit.ClusterSimulation;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -22,6 +23,10 @@ class FailoverSeedsTest {
     private static final int NODES = 3;
     /** Until then the first node is still handing shards to the others, so actors may move. */
     private static final Duration SETTLING = Duration.ofSeconds(10);
+
+    private static final Duration JOURNAL_LATENCY = Duration.ofMillis(20);
+    /** A failover waits for about five requests, each of which queues behind a dozen shard lookups. */
+    private static final int SLOW_REQUESTS = 5 * 12;
 
     @Test
     void failoverTakesUnderSixSecondsIfConnectionsAreRefused() {
@@ -45,18 +50,45 @@ class FailoverSeedsTest {
                 .isLessThan(Duration.ofSeconds(6));
     }
 
-    /** The survivors scan all shards of the failed node, and must renew their own leases in between. */
+    /**
+     * The survivors scan all shards of the failed node, and must renew their own leases in between. A node that loses
+     * its lease restarts its actors with new fencing tokens.
+     */
     @Test
     void survivorsKeepTheirLeasesWhenTheSharedJournalIsSlow() {
-        assertThat(longest(
-                        "killed, with a slow journal",
-                        ClusterSimulation::kill,
-                        (seed, test) -> ClusterSimulation.runWithSharedJournal(seed, NODES, cluster -> {
-                            cluster.advance(SETTLING);
-                            cluster.slowJournal(Duration.ofMillis(20));
-                            test.accept(cluster);
-                        })))
-                .isLessThan(Duration.ofSeconds(6));
+        Seeds.forEach(
+                SEEDS,
+                seed -> ClusterSimulation.runWithSharedJournal(seed, NODES, cluster -> {
+                    cluster.advance(SETTLING);
+                    var owner = tally(cluster, 0).ask(new Tally.Where());
+                    var bystanders = IntStream.range(0, NODES)
+                            .filter(node -> !cluster.node(node).nodeId().equals(owner))
+                            .mapToObj(node -> tallyOwnedBy(cluster, node))
+                            .toList();
+                    var tokens = tokensOf(bystanders);
+                    cluster.slowJournal(JOURNAL_LATENCY);
+
+                    var failover = lose(cluster, ClusterSimulation::kill);
+                    cluster.advance(SETTLING);
+
+                    assertThat(tokensOf(bystanders)).isEqualTo(tokens);
+                    assertThat(failover)
+                            .isLessThan(Duration.ofSeconds(6).plus(JOURNAL_LATENCY.multipliedBy(SLOW_REQUESTS)));
+                }));
+    }
+
+    private static TallyRef tallyOwnedBy(ClusterSimulation cluster, int number) {
+        var node = cluster.node(number);
+        var spec = TallyRef.spec().scope(ClusterScope.replicas(NODES));
+        return IntStream.iterate(0, each -> each + 1)
+                .mapToObj(each -> node.actor("bystander-" + each, spec))
+                .filter(tally -> tally.ask(new Tally.Where()).equals(node.nodeId()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static List<Long> tokensOf(List<TallyRef> tallies) {
+        return tallies.stream().map(tally -> tally.ask(new Tally.Token())).toList();
     }
 
     private static Duration longest(String name, ObjIntConsumer<ClusterSimulation> loss) {
