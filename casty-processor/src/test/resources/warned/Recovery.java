@@ -69,6 +69,107 @@ final class Recovery {
         }
     }
 
+    record Bill(String id, List<Long> lines) {
+        Bill copy() {
+            return new Bill(id, new ArrayList<>(lines));
+        }
+
+        Bill withId(String id) {
+            return new Bill(id, lines);
+        }
+    }
+
+    @Actor
+    @Durable
+    static final class Renamed {
+        List<Bill> bills = new ArrayList<>(); // CASTY-0213 bills and archive
+        List<Bill> archive = new ArrayList<>();
+
+        @On
+        void go(Go go) {
+            bills.forEach(each -> archive.add(each.withId(go.name())));
+            bills.getFirst().lines().add(1L);
+        }
+    }
+
+    @Actor
+    @Durable
+    static final class Found {
+        Map<String, List<Long>> months = new HashMap<>(); // CASTY-0213 months and current
+        List<Long> current = new ArrayList<>();
+        List<Bill> bills = new ArrayList<>(); // CASTY-0213 bills and open
+        Bill open;
+
+        @On
+        void go(Go go) {
+            current = months.values().stream().findFirst().orElseThrow();
+            current.add(1L);
+            open = bills.stream().filter(each -> each.id().equals(go.name())).findFirst().orElseThrow();
+            open.lines().add(1L);
+        }
+    }
+
+    @Actor
+    @Durable
+    static final class Visited {
+        List<Bill> bills = new ArrayList<>(); // CASTY-0213 bills and byId
+        Map<String, Bill> byId = new HashMap<>();
+
+        @On
+        void go(Go go) {
+            bills.forEach(each -> byId.put(each.id(), each));
+            byId.get(go.name()).lines().add(1L);
+        }
+    }
+
+    @Actor
+    @Durable
+    static final class Referenced {
+        Map<String, Bill> byId = new HashMap<>(); // CASTY-0213 byId and due
+        List<Bill> due = new ArrayList<>();
+
+        @On
+        void go(Go go) {
+            byId.entrySet().stream().map(Map.Entry::getValue).forEach(due::add);
+            due.getFirst().lines().add(1L);
+        }
+    }
+
+    @Actor
+    @Durable
+    static final class Collected {
+        List<Bill> bills = new ArrayList<>(); // CASTY-0213 bills and byId
+        Map<String, Bill> byId = new HashMap<>();
+
+        @On
+        void go(Go go) {
+            byId = bills.stream().collect(java.util.stream.Collectors.toMap(Bill::id, each -> each));
+            byId.get(go.name()).lines().add(1L);
+        }
+    }
+
+    @Actor
+    @Durable
+    static final class CopiedByStreams {
+        List<Bill> bills = new ArrayList<>();
+        List<Bill> archive = new ArrayList<>();
+        Map<String, Bill> byId = new HashMap<>();
+        List<String> ids = new ArrayList<>();
+        List<Long> amounts = new ArrayList<>();
+
+        @On
+        void go(Go go) {
+            bills.forEach(each -> archive.add(new Bill(each.id(), new ArrayList<>(each.lines()))));
+            bills.stream().map(Bill::copy).forEach(archive::add);
+            byId = bills.stream().collect(java.util.stream.Collectors.toMap(Bill::id, Bill::copy));
+            ids = new ArrayList<>(bills.stream().map(Bill::id).toList());
+            amounts = new ArrayList<>(bills.stream().flatMap(each -> each.lines().stream()).toList());
+            ids.add(go.name());
+            amounts.add(1L);
+            bills.getFirst().lines().add(1L);
+        }
+    }
+
     @Actor
     @Durable
     static final class Branches {

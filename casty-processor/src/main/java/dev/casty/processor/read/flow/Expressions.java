@@ -3,12 +3,17 @@ package dev.casty.processor.read.flow;
 import dev.casty.processor.read.flow.Routines.Routine;
 import dev.casty.processor.read.flow.Variables.Variable;
 import dev.casty.processor.read.source.Tokens;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Evaluates the expressions of one invocation of a method, with their effects on its variables. */
 final class Expressions {
     /** An expression with one of these operators has a primitive or a string as its value. */
     private static final String[] OPERATORS = {"==", "!=", "instanceof", "+", "-", "*", "/", "&", "|", "!", "<", ">"};
+
+    /** The name of a method reference's argument, which has none in the source. */
+    private static final String ARGUMENT = "$argument";
 
     private final Interpreter interpreter;
     private final Routines routines;
@@ -134,7 +139,12 @@ final class Expressions {
     private Reach call(Tokens code, int dot, boolean isDirect, Variable variable, Reach receiver) {
         var owner = code.at(dot - 1);
         var method = code.at(dot + 1);
-        var arguments = arguments(code, dot + 2);
+        var call = Call.of(method);
+        var arguments = call.passesElements()
+                ? code.inside(dot + 2).splitAtCommas().stream()
+                        .map(each -> apply(each, receiver.element()))
+                        .toList()
+                : arguments(code, dot + 2);
         if (owner.equals("EnumSet")) {
             return Reach.of(Site.creating(owner, Tokens.NONE, Tokens.NONE));
         }
@@ -146,16 +156,61 @@ final class Expressions {
         if (!known.isEmpty()) {
             return invoke(withArity(known, arguments), arguments);
         }
-        var call = Call.of(method);
+        if (call == Call.OTHER && !receiver.equals(Reach.NOTHING)) {
+            var ofRecord = new RecordCalls(interpreter, routines).result(receiver, method, arguments);
+            if (ofRecord.isPresent()) {
+                variables.add(variable, call.gain(call.passed(arguments)));
+                return ofRecord.get();
+            }
+        }
         var passed = call.passed(arguments);
         if (variable.isField() && isDirect) {
             fields.called(variable.name(), call, code.inside(dot + 2), passed);
-        } else if (receiver.equals(Reach.NOTHING) && call != Call.READ) {
+        } else if (receiver.equals(Reach.NOTHING) && call.mayKeepCallback()) {
             fields.add(Fields.OUTSIDE, passed.onlyKept());
         }
         boolean addsToPart = call == Call.ADD && !isDirect;
         variables.add(variable, addsToPart ? call.gain(passed.created()).or(passed.asKept()) : call.gain(passed));
-        return call.result(receiver, passed);
+        var result = call.result(receiver, passed);
+        return method.equals("collect") && collectsElements(code.inside(dot + 2))
+                ? result.or(receiver.onlyElements())
+                : result;
+    }
+
+    /** Returns whether a collector keeps the elements themselves, rather than values that it computes from them. */
+    private static boolean collectsElements(Tokens collector) {
+        return collector.list().stream().noneMatch(each -> each.matches("mapping|flatMapping|reducing"))
+                && IntStream.range(0, collector.size())
+                        .filter(at -> collector.at(at).matches("to\\w*Map"))
+                        .mapToObj(at -> collector.inside(at + 1).splitAtCommas())
+                        .allMatch(functions -> functions.size() > 1 && isIdentity(functions.get(1)));
+    }
+
+    private static boolean isIdentity(Tokens function) {
+        return function.is(1, "->")
+                ? function.size() == 3 && function.is(2, function.at(0))
+                : function.list().contains("identity");
+    }
+
+    /** Calls a lambda or a method reference. The argument goes to the last parameter, which is a map's value. */
+    private Reach apply(Tokens function, Reach argument) {
+        int arrow = function.find("->");
+        if (arrow < function.size()) {
+            var parameter = function.at(function.is(arrow - 1, ")") ? arrow - 2 : arrow - 1);
+            return variables.with(parameter, argument, () -> evaluate(function.from(arrow + 1)));
+        }
+        int colons = function.size() - 2;
+        var owner = function.at(colons - 1);
+        var method = function.at(colons + 1);
+        if (!function.is(colons, "::") || method.equals("new")) {
+            return evaluate(function);
+        }
+        boolean isUnbound = Character.isUpperCase(owner.charAt(0))
+                && routines.staticMethods(owner, method).isEmpty();
+        var call = new ArrayList<>(
+                isUnbound ? List.of(ARGUMENT) : function.slice(0, colons).list());
+        call.addAll(isUnbound ? List.of(".", method, "(", ")") : List.of(".", method, "(", ARGUMENT, ")"));
+        return variables.with(ARGUMENT, argument, () -> evaluate(new Tokens(call)));
     }
 
     /** Calls a method without a receiver, which may also be a constructor or an imported method. */

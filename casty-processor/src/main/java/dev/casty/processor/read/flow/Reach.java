@@ -54,6 +54,16 @@ public record Reach(Set<Site> same, Set<Site> elements, Set<Site> kept) {
         return new Reach(Set.of(), elements, kept);
     }
 
+    /** Returns what a stream over this yields. It refers to nothing else once it has been consumed. */
+    Reach onlyElements() {
+        return new Reach(Set.of(), elements, Set.of());
+    }
+
+    /** Returns the object alone. */
+    Reach withoutContents() {
+        return new Reach(same, Set.of(), Set.of());
+    }
+
     /** Returns what an object gains if it keeps this. */
     Reach asKept() {
         return new Reach(Set.of(), Set.of(), all());

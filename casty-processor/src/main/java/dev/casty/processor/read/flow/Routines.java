@@ -19,11 +19,15 @@ final class Routines {
     private final ClassSource source;
     private final List<Routine> methods;
     private final List<Routine> constructors;
+    private final List<SourceMember> records;
 
     Routines(ClassSource source, Collection<String> fieldNames) {
         this.source = source;
         methods = source.methods(fieldNames).stream().map(Routine::of).toList();
         constructors = source.constructors().stream().map(Routine::of).toList();
+        records = source.knownTypes().stream()
+                .filter(each -> each.hasKeyword("record"))
+                .toList();
     }
 
     List<Routine> constructors() {
@@ -42,6 +46,10 @@ final class Routines {
                 .filter(each -> each.hasKeyword("static"))
                 .map(Routine::of)
                 .toList();
+    }
+
+    List<SourceMember> records() {
+        return records;
     }
 
     boolean isKnown(String type) {

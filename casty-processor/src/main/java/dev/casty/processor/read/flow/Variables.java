@@ -3,6 +3,7 @@ package dev.casty.processor.read.flow;
 import dev.casty.processor.read.source.Tokens;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** The variables that one invocation of a method sees: its own, and the actor's fields. */
 final class Variables {
@@ -33,6 +34,14 @@ final class Variables {
 
     void declare(String name, Reach value) {
         locals.put(name, value);
+    }
+
+    /** Evaluates the body of a lambda, whose parameter may hide a field. */
+    Reach with(String parameter, Reach value, Supplier<Reach> body) {
+        locals.put(parameter, value);
+        var result = body.get();
+        locals.remove(parameter);
+        return result;
     }
 
     /** {@code target} ends with the variable, or with a part of it, and may start with a type. */
