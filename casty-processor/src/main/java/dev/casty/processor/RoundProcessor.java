@@ -93,7 +93,7 @@ final class RoundProcessor {
         this.names = new GeneratedNames(new SourceFiles(environment.getElementUtils()));
         this.reporter = new Reporter(environment.getMessager());
         this.defaults = DefaultsOption.read(environment);
-        this.schemaGate = new SchemaGate(environment, defaults > DefaultsOption.ORIGINAL);
+        this.schemaGate = new SchemaGate(environment, defaults);
     }
 
     /** The outcome for one actor or union. An incomplete result may improve in the next round. */

@@ -7,6 +7,7 @@ import dev.casty.processor.evolution.ProjectionRule;
 import dev.casty.processor.evolution.RemovedActors;
 import dev.casty.processor.evolution.SchemaRules;
 import dev.casty.processor.evolution.UnmigratedMessageRule;
+import dev.casty.processor.evolution.UnnoticedChangeRule;
 import dev.casty.processor.model.ActorModel;
 import dev.casty.processor.model.Durability.Durable;
 import dev.casty.processor.model.ProjectionModel;
@@ -51,7 +52,10 @@ final class SchemaGate {
     private final ProcessingEnvironment environment;
     private final Optional<Path> named;
     private final boolean isUpdating;
-    private final boolean expectsFile;
+    private final int defaults;
+    /** The kind of remark about a missing file or a deleted class. */
+    private final Kind missingSeverity;
+
     private final SchemaUpdates updates;
 
     /** The contents of each file; empty if it is unusable, which is reported once. */
@@ -70,10 +74,10 @@ final class SchemaGate {
         List<Violation> with(SchemaFile file, Baseline baseline);
     }
 
-    /** {@code expectsFile} makes a missing file a warning instead of a note. */
-    SchemaGate(ProcessingEnvironment environment, boolean expectsFile) {
+    SchemaGate(ProcessingEnvironment environment, int defaults) {
         this.environment = environment;
-        this.expectsFile = expectsFile;
+        this.defaults = defaults;
+        missingSeverity = defaults > DefaultsOption.ORIGINAL ? Kind.WARNING : Kind.NOTE;
         var options = environment.getOptions();
         named = Optional.ofNullable(options.get(FILE))
                 .filter(each -> !each.isBlank())
@@ -113,7 +117,7 @@ final class SchemaGate {
             ModuleFolder.of(compilation, declaration.origin().element(), environment.getFiler())
                     .filter(each -> !each.isTest() && fileIn(each).isEmpty())
                     .ifPresent(each -> addRemark(
-                            expectsFile ? Kind.WARNING : Kind.NOTE,
+                            missingSeverity,
                             "[" + Code.UNUSABLE_SCHEMA
                                     + "] changes that make stored states unreadable are not detected, because "
                                     + each.path().resolve(FILE)
@@ -261,6 +265,8 @@ final class SchemaGate {
             }
             findings.risks().forEach(each -> addRemark(isUpdating ? Kind.WARNING : Kind.NOTE, tolerated(each, file)));
         }
+        var unnoticed = new UnnoticedChangeRule(evolution, defaults);
+        report(unnoticed, file);
         var unmigrated = UnmigratedMessageRule.ofNewMigrations(evolution);
         if (!isUpdating) {
             return unmigrated.isEmpty() ? omissions(evolution, findings, compilation) : unmigrated;
@@ -269,10 +275,21 @@ final class SchemaGate {
         var consequence = "this warning is not repeated, because " + file.name() + " now records the migration";
         unmigrated.forEach(each -> addRemark(Kind.WARNING, DiagnosticFormatter.of(each.because(consequence))));
         if (!now.facts().isEmpty()) {
-            var facts = new NullMarks(evolution).marked().with(findings.waivers());
+            var facts =
+                    new NullMarks(evolution).marked().with(findings.waivers()).with(unnoticed.newLines());
             updates.add(file, ActorFacts.subject(actor), ActorFacts.version(actor), facts);
         }
         return List.of();
+    }
+
+    private void report(UnnoticedChangeRule rule, SchemaFile file) {
+        rule.warnings().forEach(each -> addRemark(Kind.WARNING, DiagnosticFormatter.of(each)));
+        if (!isUpdating && rule.unrecordedView().isPresent()) {
+            addRemark(
+                    Kind.NOTE,
+                    file.name() + " does not list all views, so changing their methods would go unnoticed. Compile once"
+                            + " with -A" + UPDATE + "=true");
+        }
     }
 
     /**
@@ -335,7 +352,7 @@ final class SchemaGate {
             baselines.values().stream()
                     .flatMap(Optional::stream)
                     .flatMap(each -> RemovedActors.in(each.schema(), new SourceDeclarationLookup(compilation)).stream())
-                    .forEach(each -> addRemark(expectsFile ? Kind.WARNING : Kind.NOTE, each));
+                    .forEach(each -> addRemark(missingSeverity, each));
         }
         remarks.forEach(each -> environment.getMessager().printMessage(each.kind(), each.text()));
         if (!hasErrors) {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param unaffectedBy the state versions whose migrations don't change the rows
  * @param row the row's class, or null if the method doesn't return a record or a Kotlin data class
  * @param isOptional whether the method wraps the row in an {@code Optional}
+ * @param checksum covers the code that computes the row; empty if the source is unavailable
  */
 public record ViewModel(
         Method method,
@@ -23,7 +24,8 @@ public record ViewModel(
         @Nullable ClassName row,
         Visibility rowVisibility,
         boolean isOptional,
-        List<Column> columns) {
+        List<Column> columns,
+        String checksum) {
     private static final Set<String> RANGED = Set.of(
             "java.lang.String", "java.lang.Integer", "java.lang.Long", "java.lang.Double", "java.math.BigDecimal");
     private static final Set<String> TEMPORAL = Set.of("java.time.Instant", "java.time.LocalDate");

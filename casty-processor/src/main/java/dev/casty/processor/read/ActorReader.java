@@ -110,7 +110,7 @@ public final class ActorReader {
         var refusals = exceptionReader.refusals();
         var exceptions = withPeers ? exceptionReader.read(hierarchy, behaviors) : List.<ExceptionModel>of();
         var events = new EventReader(compilation, types, table, actor);
-        var views = new ViewReader(compilation, types, methods).read(members);
+        var views = new ViewReader(compilation, types, methods).read(actor, members);
         var shapes = table.read();
         if (withPeers
                 && durability instanceof Durable durable

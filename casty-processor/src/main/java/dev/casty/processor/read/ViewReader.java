@@ -39,14 +39,14 @@ final class ViewReader {
         this.methods = methods;
     }
 
-    List<ViewModel> read(List<Members.Member> members) {
+    List<ViewModel> read(TypeElement actor, List<Members.Member> members) {
         return members.stream()
                 .filter(each -> each.annotations().contains(VIEW))
-                .map(this::read)
+                .map(each -> read(each, ViewChecksum.of(compilation, actor)))
                 .toList();
     }
 
-    private ViewModel read(Members.Member member) {
+    private ViewModel read(Members.Member member, String checksum) {
         var returned = methods.typeOf(member.method()).getReturnType();
         var wrapped = compilation.argument(returned, ClassName.get(Optional.class));
         var row = compilation
@@ -71,7 +71,8 @@ final class ViewReader {
                 row.map(ClassName::get).orElse(null),
                 row.map(Declarations::effectiveVisibility).orElse(Visibility.PUBLIC),
                 wrapped.isPresent(),
-                row.map(this::columns).orElse(List.of()));
+                row.map(this::columns).orElse(List.of()),
+                checksum);
     }
 
     /** Returns the fields that the row's constructor sets, in its order. A Kotlin data class has a component method for each. */

@@ -50,6 +50,7 @@ public enum Code {
     UNMIGRATED_MESSAGE("0230", "A migration doesn't convert stored messages"),
     RECOMPUTED_PROPERTY("0231", "A Kotlin property is not serialized"),
     UNERASABLE_VALUE("0232", "An erasure can't remove a sensitive value"),
+    OLDER_DEFAULTS("0233", "A durable actor is compiled with older defaults than before"),
 
     UNION_OVERLAP("0301", "Two union members accept the same message"),
     UNION_MEMBER("0302", "A union member is not an actor"),
@@ -125,6 +126,7 @@ public enum Code {
     UNPROJECTED_EVENT("0764", "An event doesn't have exactly one handler in a projection"),
     CHANGED_PROJECTION("0765", "A projection was renamed or has lost an emitter"),
     UNPERSISTED_IN_VIEW("0766", "A @View method reads a field that is not persisted"),
+    CHANGED_VIEW("0767", "A @View method has changed without a new version"),
     INVALID_PARTITION_KEY("0768", "An event lacks the partition key of a projection"),
     UNUSED_PARTITIONS("0769", "A projection of several classes has partitions but no key"),
 

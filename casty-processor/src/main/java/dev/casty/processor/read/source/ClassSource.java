@@ -44,6 +44,13 @@ public final class ClassSource {
                 .toList();
     }
 
+    /** Returns the declarations of static fields, and the static initializers. */
+    public List<SourceMember> statics() {
+        return members(SourceMember.Kind.OTHER)
+                .filter(each -> each.hasKeyword("static"))
+                .toList();
+    }
+
     public List<SourceMember> constructors() {
         return members(SourceMember.Kind.METHOD).filter(this::isConstructor).toList();
     }

@@ -1,0 +1,112 @@
+package dev.casty.processor.evolution;
+
+import dev.casty.processor.model.Durability.Durable;
+import dev.casty.processor.model.ViewModel;
+import dev.casty.processor.report.Code;
+import dev.casty.processor.report.Violation;
+import dev.casty.processor.schema.ActorFacts;
+import dev.casty.processor.schema.Fact;
+import dev.casty.processor.schema.Verb;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Warns about changes that leave stored data readable, but silently change what an actor does with it. The schema file
+ * records the code of a view and the version of the defaults:
+ *
+ * <pre>
+ * view:shop.Account runs v1-0c5e7a31: 5f0c21aa
+ * defaults:shop.Account version 2
+ * </pre>
+ *
+ * <p>The lines reuse verbs, so that processors that predate them can still read the file. An update never replaces one:
+ * the warning stays until the change is undone or declared, or its line is deleted.
+ *
+ * @param defaults the version of the defaults in this compilation
+ */
+public record UnnoticedChangeRule(Evolution evolution, int defaults) {
+    public List<Violation> warnings() {
+        return Stream.concat(changedView().stream(), olderDefaults().stream()).toList();
+    }
+
+    /** Returns the lines that an update adds. */
+    public List<Fact> newLines() {
+        var defaultsLine = Optional.of(new Fact(defaultsSubject(), Verb.VERSION, "", String.valueOf(defaults)))
+                .filter(any -> defaults > 1 && evolution.actor().durability() instanceof Durable);
+        return Stream.concat(unrecordedView().stream(), defaultsLine.stream()).toList();
+    }
+
+    /** Returns the line for a view whose current version the file doesn't list. */
+    public Optional<Fact> unrecordedView() {
+        return viewLine().filter(each -> recorded(each).isEmpty());
+    }
+
+    private Optional<Fact> viewLine() {
+        return evolution.actor().views().stream()
+                .filter(each -> !each.checksum().isEmpty())
+                .findFirst()
+                .map(each -> new Fact("view:" + evolution.subject(), Verb.RUNS, revision(each), each.checksum()));
+    }
+
+    /** Names everything that makes Casty compute the rows again when it changes. */
+    private String revision(ViewModel view) {
+        var shape = Stream.concat(
+                        Stream.of(String.valueOf(ActorFacts.version(evolution.actor()))),
+                        view.columns().stream().map(each -> each.stableName() + " " + kind(each)))
+                .sorted()
+                .toList();
+        return "v" + view.version() + "-" + HexFormat.of().toHexDigits(shape.hashCode());
+    }
+
+    private static Object kind(ViewModel.Column column) {
+        return column.constants() == null ? column.type().box() : column.constants();
+    }
+
+    private List<Fact> recorded(Fact line) {
+        return evolution.recorded().part(line.subject(), line.verb(), line.name());
+    }
+
+    private Optional<Violation> changedView() {
+        return viewLine()
+                .filter(each -> !recorded(each).contains(each))
+                .flatMap(each -> recorded(each).stream().findFirst())
+                .map(this::changedView);
+    }
+
+    private Violation changedView(Fact line) {
+        int next = evolution.actor().views().getFirst().version() + 1;
+        return Violation.of(
+                        Code.CHANGED_VIEW,
+                        evolution.origin(),
+                        "the @View method of " + evolution.label() + " has changed, but its version has not")
+                .because(
+                        "actors that don't change would keep the rows that the old code computed",
+                        evolution.quoted(line))
+                .help(
+                        "if it now returns other rows, write @View(version = " + next + ");",
+                        "if not, delete that line, and compile once with -Acasty.schema.update=true");
+    }
+
+    private Optional<Violation> olderDefaults() {
+        return evolution.recorded().parts(defaultsSubject(), Verb.VERSION).stream()
+                .filter(each -> Integer.parseInt(each.type()) > defaults)
+                .findFirst()
+                .map(line -> Violation.of(
+                                Code.OLDER_DEFAULTS,
+                                evolution.origin(),
+                                evolution.label() + " was written for version " + line.type()
+                                        + " of the defaults, but is compiled with version " + defaults)
+                        .because(
+                                "its deliveries could be given up, and a refusal could keep the handler's changes",
+                                evolution.quoted(line))
+                        .help(
+                                "pass -Acasty.defaults=" + line.type() + " to the compiler;",
+                                "or, if you have removed that option deliberately, delete the line"));
+    }
+
+    private String defaultsSubject() {
+        return "defaults:" + evolution.subject();
+    }
+}
