@@ -57,8 +57,12 @@ record SimulatedLog(LogStore log, Runnable connectionCheck) implements LogStore 
     }
 
     @Override
-    public Cursor open(Projector projection, @Nullable ProjectionTransactions transactions, Consumer<String> warnings) {
-        var cursor = reached().open(projection, transactions, warnings);
+    public Cursor open(
+            Projector projection,
+            @Nullable ProjectionTransactions transactions,
+            Consumer<String> warnings,
+            Runnable pause) {
+        var cursor = reached().open(projection, transactions, warnings, pause);
         return new Cursor() {
             @Override
             public Advance advance(int worker, int limit, Handler handler) throws Exception {

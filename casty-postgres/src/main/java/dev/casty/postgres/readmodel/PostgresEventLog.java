@@ -144,7 +144,11 @@ record PostgresEventLog(
     }
 
     @Override
-    public Cursor open(Projector projection, @Nullable ProjectionTransactions transactions, Consumer<String> warnings) {
+    public Cursor open(
+            Projector projection,
+            @Nullable ProjectionTransactions transactions,
+            Consumer<String> warnings,
+            Runnable pause) {
         var tables = pool.run("starting the projection " + projection.name(), connection -> {
             database.identify(connection);
             connection.inTransaction(() -> {

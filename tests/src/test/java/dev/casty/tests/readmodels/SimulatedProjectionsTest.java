@@ -50,6 +50,25 @@ class SimulatedProjectionsTest {
     }
 
     @Test
+    void aRebuildWaitsForASlowHandler() {
+        Simulation.run(1, new MemoryJournal(), sim -> {
+            var readings = new Sensor.Readings();
+            var projections = sim.system().projections();
+            readings.beforeEach = () -> projections.await("readings", Duration.ofSeconds(30));
+            SensorRef.of(sim.system(), "roof").send(new Sensor.Reading(1));
+            sim.advance(Duration.ofSeconds(1));
+            projections.start(new Sensor_ReadingsProjector(readings));
+            sim.advance(Duration.ofSeconds(1));
+            readings.beforeEach = () -> {};
+
+            projections.rebuild("readings");
+
+            assertThat(projections.await("readings", Duration.ofSeconds(1))).isTrue();
+            assertThat(readings.values).containsExactly(1);
+        });
+    }
+
+    @Test
     void aHandlerThatDoesNotReturnIsAStuckEffect() {
         Simulation.run(1, new MemoryJournal(), sim -> {
             var readings = new Sensor.Readings();

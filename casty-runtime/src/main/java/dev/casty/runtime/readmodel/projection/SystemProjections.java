@@ -35,6 +35,7 @@ import org.slf4j.LoggerFactory;
 public final class SystemProjections implements Projections {
     private static final long FIRST_AWAIT_MILLIS = 1;
     private static final long MAX_AWAIT_MILLIS = 100;
+    private static final long PAUSE_NANOS = 1_000_000;
 
     private static final Duration MAX_POLL_INTERVAL = Duration.ofSeconds(5);
 
@@ -119,8 +120,11 @@ public final class SystemProjections implements Projections {
         var store = log(name);
         var emitters = new HashMap<String, ActorType<?, ?>>();
         projection.emitters().forEach(each -> emitters.put(each, types.get().require(each)));
-        var cursor =
-                store.open(projection, transactions, text -> effects.events().warn(projection.projectionClass(), text));
+        var cursor = store.open(
+                projection,
+                transactions,
+                text -> effects.events().warn(projection.projectionClass(), text),
+                () -> platform.dispatcher().park(PAUSE_NANOS));
         var started = new RunningProjection(
                 projection, emitters, decoding, store, cursor, transactions, platform, effects, polls);
         if (!add(name, started)) {

@@ -62,8 +62,13 @@ public interface LogStore {
      *
      * @param transactions null to use the journal's own connections
      * @param warnings is told which events the projection can no longer get
+     * @param pause waits briefly, in a way that lets a simulation run other threads
      */
-    Cursor open(Projector projection, @Nullable ProjectionTransactions transactions, Consumer<String> warnings);
+    Cursor open(
+            Projector projection,
+            @Nullable ProjectionTransactions transactions,
+            Consumer<String> warnings,
+            Runnable pause);
 
     /**
      * The position of a projection's slowest partition.

@@ -15,7 +15,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -26,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * event instead. A handler that throws before it has changed anything therefore takes effect exactly once.
  */
 public final class MemoryLog implements LogStore {
-    private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(8);
 
     private final NavigableMap<Long, LogRecord> records = new TreeMap<>();
     private final Map<String, Positions> projections = new TreeMap<>();
@@ -38,6 +36,9 @@ public final class MemoryLog implements LogStore {
 
     /** Whether a worker is running handlers. They take turns, but hold no lock, because they may wait for an actor that logs an event. */
     private boolean isHandling;
+
+    /** The rebuilds and skips that wait for their turn, which comes before that of any worker. */
+    private int waitingOperations;
 
     private boolean hasTurnedAway;
 
@@ -196,7 +197,10 @@ public final class MemoryLog implements LogStore {
 
     @Override
     public synchronized Cursor open(
-            Projector projection, @Nullable ProjectionTransactions transactions, Consumer<String> warnings) {
+            Projector projection,
+            @Nullable ProjectionTransactions transactions,
+            Consumer<String> warnings,
+            Runnable pause) {
         var known = projections.get(projection.name());
         ProjectionChecks.warnOfMissed(
                 projection, known == null ? null : known.emitters, purgedOf(projection), warnings);
@@ -212,7 +216,7 @@ public final class MemoryLog implements LogStore {
         }
         loggedTypes.addAll(projection.emitters());
         classes.put(projection.name(), projection.projectionClass().getName());
-        return new MemoryCursor(projection);
+        return new MemoryCursor(projection, pause);
     }
 
     private List<String> purgedOf(Projector projection) {
@@ -235,9 +239,9 @@ public final class MemoryLog implements LogStore {
                         + " PostgreSQL");
     }
 
-    private synchronized boolean tryBeginHandling() {
-        if (isHandling) {
-            hasTurnedAway = true;
+    private synchronized boolean tryBeginHandling(boolean isWorker) {
+        if (isHandling || (isWorker && waitingOperations > 0)) {
+            hasTurnedAway |= isWorker;
             return false;
         }
         isHandling = true;
@@ -246,41 +250,48 @@ public final class MemoryLog implements LogStore {
 
     private synchronized void endHandling() {
         isHandling = false;
-        notifyAll();
+        wakeTurnedAway();
+    }
+
+    private synchronized void wakeTurnedAway() {
         if (hasTurnedAway) {
             hasTurnedAway = false;
             listeners.forEach(Runnable::run);
         }
     }
 
-    /** Requires the log's lock. The wait is bounded, because a simulation can't run a handler meanwhile. */
-    private void awaitHandlers() {
-        long deadline = System.nanoTime() + MAX_WAIT_NANOS;
+    /** Polls, because a simulation can't run the handler while another of its threads waits on a monitor. */
+    private void beginOperation(Runnable pause) {
+        synchronized (this) {
+            waitingOperations++;
+        }
         try {
-            while (isHandling) {
-                long left = deadline - System.nanoTime();
-                if (left <= 0) {
-                    throw new IllegalStateException(
-                            "a projection's handler is still running: try again when it has returned");
+            while (!tryBeginHandling(false)) {
+                if (Thread.currentThread().isInterrupted()) {
+                    throw new IllegalStateException("interrupted while waiting for a projection's handler");
                 }
-                TimeUnit.NANOSECONDS.timedWait(this, left);
+                pause.run();
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while waiting for a projection's handler", e);
+        } finally {
+            synchronized (this) {
+                waitingOperations--;
+                wakeTurnedAway();
+            }
         }
     }
 
     private final class MemoryCursor implements Cursor {
         private final Projector projection;
+        private final Runnable pause;
 
-        MemoryCursor(Projector projection) {
+        MemoryCursor(Projector projection, Runnable pause) {
             this.projection = projection;
+            this.pause = pause;
         }
 
         @Override
         public Advance advance(int worker, int limit, Handler handler) throws Exception {
-            if (!tryBeginHandling()) {
+            if (!tryBeginHandling(true)) {
                 return Advance.LOCKED;
             }
             try {
@@ -352,8 +363,16 @@ public final class MemoryLog implements LogStore {
 
         @Override
         public Skip skip(LockedPartitions partitions, long id) {
+            beginOperation(pause);
+            try {
+                return pass(partitions, id);
+            } finally {
+                endHandling();
+            }
+        }
+
+        private Skip pass(LockedPartitions partitions, long id) {
             synchronized (MemoryLog.this) {
-                awaitHandlers();
                 var positions = projections.get(projection.name());
                 if (positions == null
                         || positions.ids.length != partitions.count()
@@ -377,12 +396,11 @@ public final class MemoryLog implements LogStore {
 
         @Override
         public void rebuild(boolean acceptsPurged, Reset reset) throws Exception {
-            synchronized (MemoryLog.this) {
-                awaitHandlers();
-                ProjectionChecks.requireComplete(projection, acceptsPurged ? List.of() : purgedOf(projection));
-                isHandling = true;
-            }
+            beginOperation(pause);
             try {
+                synchronized (MemoryLog.this) {
+                    ProjectionChecks.requireComplete(projection, acceptsPurged ? List.of() : purgedOf(projection));
+                }
                 reset.run(MemoryLog::noConnection);
                 synchronized (MemoryLog.this) {
                     restart(projection);
