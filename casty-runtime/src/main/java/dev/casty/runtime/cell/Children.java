@@ -86,7 +86,7 @@ final class Children {
     /** Adds a child, which starts once its predecessor with the same name has stopped. */
     void start(Cell child, @Nullable Cell predecessor) {
         add(child);
-        Rollbacks.launch(parent, child, predecessor == null ? child::start : () -> child.startAfter(predecessor));
+        Rollbacks.launch(parent, child, predecessor);
     }
 
     void add(Cell child) {

@@ -55,11 +55,7 @@ final class Rollbacks {
     }
 
     private static @Nullable UndoLog logIfAny(Cell cell) {
-        return (UndoLog) effectsOf(cell)
-                .held()
-                .filter(UndoLog.class::isInstance)
-                .findFirst()
-                .orElse(null);
+        return (UndoLog) effectsOf(cell).findHeld(each -> each instanceof UndoLog);
     }
 
     private static UndoLog logOf(Cell cell) {
@@ -136,11 +132,12 @@ final class Rollbacks {
     }
 
     /** Launches a child when the handler's messages are sent. After a rollback, it stops without ever having an instance. */
-    static void launch(Cell parent, Cell child, Runnable launch) {
+    static void launch(Cell parent, Cell child, @Nullable Cell predecessor) {
         if (!apply(parent)) {
-            launch.run();
+            start(child, predecessor);
             return;
         }
+        Runnable launch = () -> start(child, predecessor);
         Runnable discard = () -> {
             child.cold().isDiscarded = true;
             child.requestStop();
@@ -148,5 +145,13 @@ final class Rollbacks {
         };
         undoByRestart(parent);
         parent.hold(new Either(launch, discard, true));
+    }
+
+    private static void start(Cell child, @Nullable Cell predecessor) {
+        if (predecessor == null) {
+            child.start();
+        } else {
+            child.startAfter(predecessor);
+        }
     }
 }

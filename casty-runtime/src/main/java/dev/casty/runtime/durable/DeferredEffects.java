@@ -6,7 +6,6 @@ import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.host.DeferredEffect;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,9 +50,9 @@ public final class DeferredEffects {
         return crossThread.isHandling();
     }
 
-    /** Returns the effects of the running handler. */
-    public Stream<DeferredEffect> held() {
-        return queue.current();
+    /** Returns the first effect of the running handler that matches. */
+    public @Nullable DeferredEffect findHeld(Predicate<DeferredEffect> filter) {
+        return queue.findCurrent(filter);
     }
 
     public void hold(DeferredEffect effect) {
@@ -86,7 +85,7 @@ public final class DeferredEffects {
         crossThread.setBlocked(true);
         crossThread.drainTo(queue);
         queue.release(appender.lastChange());
-        hasReleasedEarly |= held().anyMatch(DeferredEffect::mayReleaseEarly);
+        hasReleasedEarly |= findHeld(DeferredEffect::mayReleaseEarly) != null;
         queue.releaseEarly(DeferredEffect::mayReleaseEarly);
     }
 

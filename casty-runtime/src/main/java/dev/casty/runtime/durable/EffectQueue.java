@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,9 +59,20 @@ final class EffectQueue {
         return effect;
     }
 
-    /** Returns the running handler's effects. */
-    Stream<DeferredEffect> current() {
-        return Stream.concat(Stream.ofNullable(first), further == null ? Stream.empty() : further.stream());
+    /** Returns the first of the running handler's effects that matches. */
+    @Nullable
+    DeferredEffect findCurrent(Predicate<DeferredEffect> filter) {
+        if (first == null || filter.test(first)) {
+            return first;
+        }
+        if (further != null) {
+            for (var effect : further) {
+                if (filter.test(effect)) {
+                    return effect;
+                }
+            }
+        }
+        return null;
     }
 
     private int currentSize() {
