@@ -196,7 +196,7 @@ final class SagaMachine {
             work = work.with(Effect.COMMITTED);
         } else if (leavesItToCalls && isExternal() && mindsExternalWork()) {
             work = work.with(Effect.UNCERTAIN);
-        } else if (leavesItToCalls && !mindsExternalWork() || trustsRefusal()) {
+        } else if (leavesItToCalls && !mindsExternalWork() || refusalOutweighsRestart()) {
             work = work.with(Effect.NONE);
         }
         work = work.withCalls(calls, false).failed(failure);
@@ -240,7 +240,7 @@ final class SagaMachine {
      * Whether a refusal counts although a crash may have hidden an earlier attempt. A program that declares no point of
      * no return must not start to wait for an operator after a restart.
      */
-    boolean trustsRefusal() {
+    boolean refusalOutweighsRestart() {
         return isDoubtedOnlyForRestart() && isAtFinalStep() && !current().isPointOfNoReturn();
     }
 

@@ -35,7 +35,7 @@ record SagaSteps(GeneratedContext<?> context, SagaSession session, SagaDriver<?>
         boolean isRefused = transaction.outcome() == null && returned.refusal() != null;
         if (isRefused && step.trustsRefusal() && !returned.isAbort()) {
             machine.refusedForGood();
-        } else if (isRefused && machine.trustsRefusal()) {
+        } else if (isRefused && machine.refusalOutweighsRestart()) {
             weighRefusal(returned, step);
         }
         if (returned.isThrown()) {
