@@ -18,8 +18,10 @@
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- Most of these tests wait for failure detection or for processes. -->
-    <forks.quick>3</forks.quick>
+    <forks.quick>2</forks.quick>
     <forks.deep>4</forks.deep>
+    <!-- The parent of the packages that the compiler skips. The profiles for slow tests set it to a folder that doesn't exist. -->
+    <skipped>dev/casty/tests</skipped>
     <!-- The versions that the starter's Spring Boot manages. -->
     <spring.version>7.1.0</spring.version>
     <hibernate.version>7.4.15.Final</hibernate.version>
@@ -164,13 +166,46 @@
               <version>${project.version}</version>
             </path>
           </annotationProcessorPaths>
+          <!-- The scenarios, which simulate clusters, generate programs or need a database. Compiling them alone takes a
+               minute, so a quick build leaves them out. The remaining packages must not import them. -->
+          <testExcludes>
+            <testExclude>${skipped}/bookkeeping/**</testExclude>
+            <testExclude>${skipped}/budget/**</testExclude>
+            <testExclude>${skipped}/calls/**</testExclude>
+            <testExclude>${skipped}/classes/**</testExclude>
+            <testExclude>${skipped}/cluster/**</testExclude>
+            <testExclude>${skipped}/deployments/**</testExclude>
+            <testExclude>${skipped}/dispatch/**</testExclude>
+            <testExclude>${skipped}/effects/**</testExclude>
+            <testExclude>${skipped}/erasure/**</testExclude>
+            <testExclude>${skipped}/faults/**</testExclude>
+            <testExclude>${skipped}/guarantees/**</testExclude>
+            <testExclude>${skipped}/hostile/**</testExclude>
+            <testExclude>${skipped}/leaving/**</testExclude>
+            <testExclude>${skipped}/limits/**</testExclude>
+            <testExclude>${skipped}/modes/**</testExclude>
+            <testExclude>${skipped}/offline/**</testExclude>
+            <testExclude>${skipped}/readmodels/**</testExclude>
+            <testExclude>${skipped}/releases/**</testExclude>
+            <testExclude>${skipped}/repair/**</testExclude>
+            <testExclude>${skipped}/replicas/**</testExclude>
+            <testExclude>${skipped}/reports/**</testExclude>
+            <testExclude>${skipped}/rollout/**</testExclude>
+            <testExclude>${skipped}/routing/**</testExclude>
+            <testExclude>${skipped}/sagachanges/**</testExclude>
+            <testExclude>${skipped}/sagas/**</testExclude>
+            <testExclude>${skipped}/scale/**</testExclude>
+            <testExclude>${skipped}/shared/**</testExclude>
+            <testExclude>${skipped}/transactions/**</testExclude>
+            <testExclude>${skipped}/workflows/**</testExclude>
+          </testExcludes>
         </configuration>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
-    <!-- Only @Slow tests need the journal tool and the starter. Without them, a quick build tests this module in parallel
+    <!-- Only scenarios and @Slow tests need the journal tool and the starter. Without them, a quick build tests this module in parallel
          with them instead of after them. Either of two properties enables slow tests, and a profile can check only one. -->
     <profile>
       <id>slow-by-depth</id>
@@ -179,6 +214,9 @@
           <name>casty.depth</name>
         </property>
       </activation>
+      <properties>
+        <skipped>nothing</skipped>
+      </properties>
       <dependencies>
         <dependency>
           <groupId>dev.casty</groupId>
@@ -199,6 +237,9 @@
           <name>test</name>
         </property>
       </activation>
+      <properties>
+        <skipped>nothing</skipped>
+      </properties>
       <dependencies>
         <dependency>
           <groupId>dev.casty</groupId>

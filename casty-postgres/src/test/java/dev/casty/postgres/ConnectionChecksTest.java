@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** The checks of every new connection: a primary, the same database, and the privileges. */
+@Slow
 class ConnectionChecksTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
@@ -132,7 +133,6 @@ class ConnectionChecksTest {
     }
 
     @Test
-    @Slow
     void aRevokedPrivilegeStaysAHealthReasonUntilItIsGrantedAgain() {
         try (var user = new User("TRUNCATE ON $.casty_entry");
                 var open = user.journal().timeout(TIMEOUT).open()) {
@@ -150,7 +150,6 @@ class ConnectionChecksTest {
     }
 
     @Test
-    @Slow
     void aJournalThatCanWriteButNotReadIsUnhealthyAndRecoversWithoutTraffic() {
         var route = new Route(sql.url() + "&ApplicationName=" + sql.schema());
         try (var open =
@@ -171,7 +170,6 @@ class ConnectionChecksTest {
     }
 
     @Test
-    @Slow
     void aNodeRefusesAnotherDatabaseWithIdenticalTablesAndResumesOnItsOwn() {
         var other = new Sql(otherDatabase(), sql.schema());
         other.journal().open().close();
@@ -192,7 +190,6 @@ class ConnectionChecksTest {
     }
 
     @Test
-    @Slow
     void everyTransactionThroughAPoolerChecksTheTablesAgain(@TempDir Path directory) throws IOException, SQLException {
         try (var pooler = new PgBouncer(sql.url(), directory)) {
             var journal = new Sql(pooler.url(), sql.schema()).journal();
@@ -208,7 +205,6 @@ class ConnectionChecksTest {
     }
 
     @Test
-    @Slow
     void aStandbyServesOnlyTheToolAndIsRefusedAsACopyOnceItIsPromoted() throws SQLException {
         try (var primary = PostgresServer.start("fsync=off")) {
             var route = new Route(primary.url());

@@ -11,6 +11,7 @@ import dev.casty.annotation.On;
 import dev.casty.annotation.Prefix;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
+import dev.casty.depth.Slow;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /** The starter holds reminders back until the application context has started. */
+@Slow
 class BackgroundWorkTest {
     @Actor
     @Durable

@@ -10,6 +10,7 @@ import dev.casty.annotation.EventLog;
 import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
 import dev.casty.annotation.Prefix;
+import dev.casty.depth.Slow;
 import dev.casty.postgres.PostgresOutbox;
 import java.nio.file.Path;
 import java.sql.DriverManager;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands find the events of which a state has only the positions. */
+@Slow
 class LoggedEventsTest {
     @Actor
     @Durable

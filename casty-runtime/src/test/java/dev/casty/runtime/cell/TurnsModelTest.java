@@ -3,6 +3,7 @@ package dev.casty.runtime.cell;
 import dev.casty.ActorSystem;
 import dev.casty.codec.Surroundings;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Slow;
 import dev.casty.journal.OpenJournal;
 import dev.casty.runtime.actor.event.EventBus;
 import dev.casty.runtime.actor.mailbox.QueueNode;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
  * instantiates it.
  */
 @Param(name = "message", gen = IntGen.class, conf = "1:9")
+@Slow
 public class TurnsModelTest {
     private final Turns turns = new Turns();
     private final CountingCell cell = new CountingCell(turns);

@@ -1,6 +1,7 @@
 package dev.casty.runtime.dispatch;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Slow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
  * Model-checks two producers of one task each against workers that park when idle. If a wake-up is lost, Lincheck
  * reports the interleaving.
  */
+@Slow
 class IdleWorkersModelTest {
     private static final int INVOCATIONS = Depth.scaled(200);
 

@@ -2,6 +2,7 @@ package casty.samples.billing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.depth.Slow;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.query.Listed;
 import dev.casty.saga.Cancel;
@@ -68,6 +69,7 @@ class BillingTest {
     }
 
     @Test
+    @Slow
     void aYearOfRenewalsOnThreeNodes() {
         ClusterSimulation.runWithSharedJournal(1, 3, cluster -> {
             IntStream.range(0, 3).forEach(node -> cluster.provide(node, PaymentProvider.class, provider));

@@ -40,7 +40,7 @@ class BookingSagaTest {
     @EnumSource
     void aTripIsBookedEverywhereOrNowhere(Storage storage) {
         Seeds.forEach(
-                Depth.scaled(storage == Storage.FILE ? 100 : 20),
+                storage == Storage.FILE ? Depth.of(5, 40, 2_000) : Depth.of(1, 8, 400),
                 seed -> Site.run(storage, seed, site -> check(site, new SplittableRandom(seed))));
     }
 

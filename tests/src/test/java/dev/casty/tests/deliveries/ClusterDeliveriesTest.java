@@ -16,7 +16,7 @@ class ClusterDeliveriesTest {
     private static final int NODES = 4;
     private static final int BUYERS = 3;
     private static final int ORDERS = 12;
-    private static final long SEEDS = Math.max(2, Depth.scaled(20));
+    private static final long SEEDS = Depth.of(2, 8, 400);
     private static final ClusterScope SCOPE = ClusterScope.replicas(3);
     private static final Duration ASK_TIMEOUT = Duration.ofMinutes(1);
 

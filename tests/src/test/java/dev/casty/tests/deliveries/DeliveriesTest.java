@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DeliveriesTest {
     private static final int BUYERS = 3;
     private static final int ORDERS = 6;
-    private static final long SEEDS = Depth.scaled(200);
+    private static final long SEEDS = Depth.of(10, 80, 4_000);
     private static final Duration LONG = Duration.ofMinutes(10);
 
     private static BuyerRef buyer(ActorSystem system, int number) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
  * lost, and every ask must complete.
  */
 class DepotSeedsTest {
-    private static final long SEEDS = Depth.scaled(300);
+    private static final long SEEDS = Depth.of(15, 100, 6_000);
     private static final int STEPS = 200;
     private static final Duration LONG = Duration.ofDays(1);
     private static final Supervision TOLERANT = Supervision.restart().maxRestarts(1_000_000);

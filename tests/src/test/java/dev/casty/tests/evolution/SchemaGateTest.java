@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.codec.Packer;
 import dev.casty.codec.Surroundings;
 import dev.casty.codec.Unpacker;
+import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.depth.Slow;
 import dev.casty.runtime.durable.signature.Signatures;
 import dev.casty.spi.StateType;
@@ -57,9 +59,14 @@ class SchemaGateTest {
                 .mapToObj(SchemaGateTest::name)
                 .filter(each -> !each.equals("currency")) // a codec has to know itself what it can read
                 .toList();
-        var refused = refused(all, all);
+        // The work is quadratic, so only a night build tries every type as the written one.
+        int parts = Depth.isNight() ? 1 : 4;
+        var written = all.stream()
+                .filter(each -> Math.floorMod(all.indexOf(each) + Seeds.first(), parts) == 0)
+                .toList();
+        var refused = refused(written, all);
         var wrong = new ArrayList<String>();
-        for (var from : all) {
+        for (var from : written) {
             for (var to : all) {
                 if (OF_PROGRAM.stream().noneMatch(each -> each.contains(from) && each.contains(to))) {
                     wrong.addAll(difference(from, to, refused.contains(from + " " + to)));

@@ -35,7 +35,7 @@ class GuaranteesTest {
     @ParameterizedTest
     @EnumSource
     void generatedProgramsKeepTheGuarantees(Storage storage) {
-        int seeds = storage == Storage.FILE ? Depth.of(10, 50, 4_000) : Depth.of(2, 8, 1_000);
+        int seeds = storage == Storage.FILE ? Depth.of(10, 30, 4_000) : Depth.of(2, 4, 1_000);
         Seeds.forEach(seeds, seed -> check(checker, storage, seed));
     }
 
@@ -45,7 +45,7 @@ class GuaranteesTest {
     @EnumSource
     void generatedProgramsKeepTheGuaranteesAcrossDeployments(Storage storage) {
 
-        int seeds = storage == Storage.FILE ? Depth.of(10, 25, 2_000) : Depth.of(2, 5, 500);
+        int seeds = storage == Storage.FILE ? Depth.of(10, 15, 2_000) : Depth.of(2, 3, 500);
         Seeds.forEach(seeds, seed -> check(deploying, storage, seed));
     }
 

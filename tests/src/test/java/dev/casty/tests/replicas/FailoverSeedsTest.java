@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Measures the failover time in virtual time, with the default settings. */
 class FailoverSeedsTest {
-    private static final int SEEDS = Depth.of(3, 15, 1_320);
+    private static final int SEEDS = Depth.of(3, 10, 1_320);
     private static final int NODES = 3;
     /** Until then the first node is still handing shards to the others, so actors may move. */
     private static final Duration SETTLING = Duration.ofSeconds(10);

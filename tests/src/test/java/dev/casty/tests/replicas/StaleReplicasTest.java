@@ -54,7 +54,7 @@ class StaleReplicasTest {
     @Test
     void deletionsAndWritesSurviveRandomFaults() {
         Seeds.forEach(
-                Depth.scaled(20),
+                Depth.of(1, 8, 400),
                 seed -> ClusterSimulation.run(seed, 3 + (int) (seed % 2), cluster -> new Scenario(cluster).run()));
     }
 

@@ -1,6 +1,7 @@
 package dev.casty.runtime.actor.mailbox;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Slow;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
 import org.jetbrains.lincheck.datastructures.Operation;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
  * Model-checks producers racing with a consumer that becomes idle: exactly one of them must wake the queue and take
  * over as its consumer. Public because Lincheck instantiates it.
  */
+@Slow
 public class LinkedQueueIdleModelTest {
     private final PlainQueue queue = new PlainQueue();
     /** The number of pending wake-ups: 0 while the consumer is idle or running, and 1 otherwise. */
