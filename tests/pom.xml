@@ -166,8 +166,8 @@
               <version>${project.version}</version>
             </path>
           </annotationProcessorPaths>
-          <!-- The scenarios, which simulate clusters, generate programs or need a database. Compiling them alone takes a
-               minute, so a quick build leaves them out. The remaining packages must not import them. -->
+          <!-- The scenarios: packages whose tests mostly need a cluster, a database or many seeds. Compiling them takes
+               a minute, so a quick build leaves them out. The remaining packages must not import them. -->
           <testExcludes>
             <testExclude>${skipped}/bookkeeping/**</testExclude>
             <testExclude>${skipped}/budget/**</testExclude>

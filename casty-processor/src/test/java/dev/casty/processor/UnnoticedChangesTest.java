@@ -76,7 +76,7 @@ class UnnoticedChangesTest {
     @Test
     void deletingTheLineAcceptsARefactoring() {
         var refactored = BILL.replace("Line::gross", "line -> line.gross()");
-        module.deleteLines("view:");
+        module.deleteLines(":view");
         module.release(refactored);
 
         assertThat(module.remarks(refactored)).isEmpty();
@@ -85,7 +85,7 @@ class UnnoticedChangesTest {
 
     @Test
     void omittingTheOptionForTheDefaultsIsAWarningOnceTheFileHasIt() {
-        assertThat(module.text()).doesNotContain("defaults:");
+        assertThat(module.text()).doesNotContain(":defaults");
         assertThat(warnings(BILL, DEFAULTS, SchemaModule.UPDATE)).isEmpty();
 
         assertThat(warnings(BILL, DEFAULTS)).isEmpty();

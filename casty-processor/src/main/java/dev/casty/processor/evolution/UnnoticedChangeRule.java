@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  * records the code of a view and the version of the defaults:
  *
  * <pre>
- * view:shop.Account runs v1-0c5e7a31: 5f0c21aa
- * defaults:shop.Account version 2
+ * shop.Account:view runs v1-0c5e7a31: 5f0c21aa
+ * shop.Account:defaults version 2
  * </pre>
  *
  * <p>The lines reuse verbs, so that processors that predate them can still read the file. An update never replaces one:
@@ -47,7 +47,7 @@ public record UnnoticedChangeRule(Evolution evolution, int defaults) {
         return evolution.actor().views().stream()
                 .filter(each -> !each.checksum().isEmpty())
                 .findFirst()
-                .map(each -> new Fact("view:" + evolution.subject(), Verb.RUNS, revision(each), each.checksum()));
+                .map(each -> new Fact(evolution.subject() + ":view", Verb.RUNS, revision(each), each.checksum()));
     }
 
     /** Names everything that makes Casty compute the rows again when it changes. */
@@ -107,6 +107,6 @@ public record UnnoticedChangeRule(Evolution evolution, int defaults) {
     }
 
     private String defaultsSubject() {
-        return "defaults:" + evolution.subject();
+        return evolution.subject() + ":defaults";
     }
 }
