@@ -6,9 +6,11 @@ import dev.casty.processor.read.element.TypeHierarchy;
 import dev.casty.processor.read.source.ClassSource;
 import dev.casty.processor.read.source.SourceMember;
 import dev.casty.processor.read.source.Tokens;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import javax.lang.model.element.TypeElement;
@@ -32,26 +34,29 @@ final class ViewChecksum {
         return code.isEmpty() ? "" : HexFormat.of().toHexDigits(code.hashCode());
     }
 
-    private static List<Tokens> reached(ClassSource source) {
+    private static Set<Tokens> reached(ClassSource source) {
         var methods = source.methods(List.of());
-        var reached = new ArrayList<Tokens>();
-        methods.stream().filter(each -> each.hasAnnotation("View")).forEach(each -> reached.add(each.body()));
         // Calls are matched by name, so this leaves out the handlers, which often overload a helper.
-        var helpers = new ArrayList<>(
-                Stream.concat(methods.stream(), source.nestedTypes().stream().flatMap(each -> each.members().stream()))
-                        .filter(each -> each.kind() == SourceMember.Kind.METHOD)
-                        .filter(each -> !each.hasAnnotation("On") && !each.hasAnnotation("View"))
-                        .distinct()
-                        .toList());
-        var constants = new ArrayList<>(source.statics().stream()
+        var helpers = Stream.concat(
+                        methods.stream(), source.nestedTypes().stream().flatMap(each -> each.members().stream()))
+                .filter(each -> each.kind() == SourceMember.Kind.METHOD && !each.hasAnnotation("On"))
+                .toList();
+        var constants = source.statics().stream()
                 .map(each -> each.tokens().simplified())
+                .filter(each -> each.find("=") < each.size())
                 .map(each -> each.from(each.find("=") - 1))
-                .filter(each -> each.is(1, "="))
-                .toList());
-        for (int i = 0; i < reached.size(); i++) {
-            var user = reached.get(i);
-            helpers.removeIf(each -> calls(user, each.name()) && reached.add(each.body()));
-            constants.removeIf(each -> user.list().contains(each.at(0)) && reached.add(each));
+                .toList();
+        var reached = new HashSet<Tokens>();
+        var waiting = new ArrayDeque<Tokens>();
+        methods.stream().filter(each -> each.hasAnnotation("View")).forEach(each -> waiting.add(each.body()));
+        while (!waiting.isEmpty()) {
+            var code = waiting.remove();
+            if (reached.add(code)) {
+                helpers.stream().filter(each -> calls(code, each.name())).forEach(each -> waiting.add(each.body()));
+                constants.stream()
+                        .filter(each -> code.list().contains(each.at(0)))
+                        .forEach(waiting::add);
+            }
         }
         return reached;
     }
