@@ -3,6 +3,7 @@ package dev.casty.runtime.cell;
 import dev.casty.Cancellable;
 import dev.casty.runtime.actor.ask.FutureAsk;
 import dev.casty.runtime.actor.host.DeferredEffect;
+import dev.casty.runtime.actor.timer.Timer;
 import dev.casty.runtime.durable.DeferredEffects;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -81,24 +82,25 @@ final class Rollbacks {
     }
 
     /** Returns the handle of a timer that has just been started. */
-    static Cancellable follow(Cell cell, Cancellable timer, Class<?> message) {
+    static Cancellable follow(Cell cell, Timer timer, Class<?> message) {
         if (!apply(cell)) {
             return timer;
         }
-        timerChanged(cell, message);
+        if (!repeatsCurrent(cell, message)) {
+            undoByRestart(cell);
+        }
         return () -> {
-            if (cell.isOnOwnThread()) {
-                timerChanged(cell, message);
+            if (cell.isOnOwnThread() && timer.isPending() && !repeatsCurrent(cell, message)) {
+                undoByRestart(cell);
+                undo(cell, timer::undoCancellation);
             }
             timer.cancel();
         };
     }
 
     /** A timer that repeats the current message stays, so that a refusal doesn't end or restart a periodic job. */
-    private static void timerChanged(Cell cell, Class<?> message) {
-        if (!message.isInstance(cell.current())) {
-            undoByRestart(cell);
-        }
+    private static boolean repeatsCurrent(Cell cell, Class<?> message) {
+        return message.isInstance(cell.current());
     }
 
     /** Whether a rollback of the running handler must replace the instance. */

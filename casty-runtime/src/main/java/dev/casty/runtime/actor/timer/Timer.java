@@ -83,6 +83,16 @@ public final class Timer extends ScheduledMessage {
                 intervalNanos > 0 ? Duration.ofNanos(intervalNanos) : null);
     }
 
+    /** Whether the timer has neither ended nor been canceled. */
+    public boolean isPending() {
+        return owner.isPending(this);
+    }
+
+    /** Makes the next restart treat this canceled timer like a pending one, whose due time the start hook's new timer takes. */
+    public void undoCancellation() {
+        owner.undoCancellation(this);
+    }
+
     @Override
     public void cancel() {
         super.cancel();

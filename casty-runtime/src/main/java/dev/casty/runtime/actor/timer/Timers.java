@@ -1,6 +1,5 @@
 package dev.casty.runtime.actor.timer;
 
-import dev.casty.Cancellable;
 import dev.casty.inspect.ActorReport;
 import dev.casty.runtime.actor.send.ReceivingCell;
 import java.time.Duration;
@@ -19,6 +18,9 @@ public final class Timers {
     /** The timers of the start hook that a restart has canceled. Confined to the actor's thread. */
     private Map<Timer.Origin, Timer> interrupted = Map.of();
 
+    /** The timers that a handler has canceled before it was rolled back. Confined to the actor's thread. */
+    private List<Timer> wronglyCancelled = List.of();
+
     /** Converts a duration, capped at half the range of a long so that adding it to a clock reading can't overflow. */
     public static long nanos(Duration duration) {
         try {
@@ -33,7 +35,7 @@ public final class Timers {
      *
      * @param isOfStartHook whether it takes the due time of an equal one that {@link #interruptAll} has canceled
      */
-    public Cancellable start(
+    public Timer start(
             ReceivingCell receiver, Object message, long delayNanos, long intervalNanos, boolean isOfStartHook) {
         var origin = isOfStartHook ? new Timer.Origin(message, delayNanos, intervalNanos) : null;
         var timer = new Timer(this, receiver, message, intervalNanos, origin);
@@ -45,6 +47,15 @@ public final class Timers {
 
     void remove(Timer timer) {
         pending.remove(timer);
+    }
+
+    boolean isPending(Timer timer) {
+        return pending.contains(timer);
+    }
+
+    void undoCancellation(Timer timer) {
+        wronglyCancelled =
+                Stream.concat(wronglyCancelled.stream(), Stream.of(timer)).toList();
     }
 
     public int size() {
@@ -75,11 +86,10 @@ public final class Timers {
     /** Cancels all timers, and remembers those of the start hook, so that frequent restarts don't keep postponing them. */
     public void interruptAll() {
         interrupted = new HashMap<>();
-        for (var each : pending) {
-            if (each.origin != null) {
-                interrupted.put(each.origin, each);
-            }
-        }
+        Stream.concat(wronglyCancelled.stream(), pending.stream())
+                .filter(each -> each.origin != null)
+                .forEach(each -> interrupted.put(each.origin, each));
+        wronglyCancelled = List.of();
         cancelAll();
     }
 }
