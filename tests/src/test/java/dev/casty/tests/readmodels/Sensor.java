@@ -31,6 +31,7 @@ final class Sensor {
     static final class Readings {
         final List<Integer> values = new CopyOnWriteArrayList<>();
         Runnable beforeEach = () -> {};
+        Runnable beforeRebuild = () -> {};
 
         @On
         void add(Reading reading) {
@@ -40,6 +41,7 @@ final class Sensor {
 
         @OnRebuild
         void clear() {
+            beforeRebuild.run();
             values.clear();
         }
     }

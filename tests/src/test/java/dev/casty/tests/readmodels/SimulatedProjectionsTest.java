@@ -69,6 +69,23 @@ class SimulatedProjectionsTest {
     }
 
     @Test
+    void aRebuildMethodCanAskAnActorThatLogsAnEvent() {
+        Simulation.run(1, new MemoryJournal(), sim -> {
+            var readings = new Sensor.Readings();
+            var projections = sim.system().projections();
+            var sensor = SensorRef.of(sim.system(), "roof");
+            projections.start(new Sensor_ReadingsProjector(readings));
+            sensor.ask(new Sensor.Reading(1));
+            readings.beforeRebuild = () -> sensor.ask(new Sensor.Reading(2));
+
+            projections.rebuild("readings");
+
+            assertThat(projections.await("readings", Duration.ofSeconds(1))).isTrue();
+            assertThat(readings.values).containsExactly(1, 2);
+        });
+    }
+
+    @Test
     void aHandlerThatDoesNotReturnIsAStuckEffect() {
         Simulation.run(1, new MemoryJournal(), sim -> {
             var readings = new Sensor.Readings();
