@@ -13,6 +13,7 @@ import dev.casty.saga.GetStatus;
 import dev.casty.stream.Emitted;
 import dev.casty.stream.EventPosition;
 import java.io.IOException;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -337,6 +338,67 @@ class HandoverTest {
             assertThat(balance(old, 1)).isEqualTo(111);
             next.close();
         }
+    }
+
+    /** The second entry has the right number by chance, but would overwrite the other instance's change. */
+    @Test
+    void anEntryIsRefusedIfAnotherInstanceHasWrittenInPlaceOfItsPredecessor() throws SQLException {
+        try (var system = start()) {
+            var purse = PurseRef.of(system, 1);
+            credit(system, 1, 1);
+            long stored = Long.parseLong(sql.value("SELECT sequence FROM $.casty_actor"));
+
+            CompletableFuture<Long> first;
+            CompletableFuture<Long> second;
+            try (var otherInstance = sql.hold("UPDATE $.casty_actor SET sequence = sequence + 1")) {
+                first = purse.askAsync(new Purse.Run(() -> {}));
+                Eventually.holds(() -> assertThat(sql.run("SELECT pid FROM pg_locks"
+                                + " WHERE locktype = 'tuple' AND relation = '$.casty_actor'::regclass"))
+                        .isNotEmpty());
+                second = purse.askAsync(new Purse.Run(() -> {}));
+                var isAppended = new CompletableFuture<Boolean>();
+                purse.send(new Purse.Run(() -> isAppended.complete(true)));
+                isAppended.join();
+                otherInstance.commit();
+            }
+
+            assertThat(first).failsWithin(Eventually.LIMIT);
+            assertThat(second).failsWithin(Eventually.LIMIT);
+            assertThat(sql.value("SELECT sequence FROM $.casty_actor")).isEqualTo(String.valueOf(stored + 1));
+        }
+    }
+
+    /** The entry would take the number that the other instance's running handler is about to write. */
+    @Test
+    void aConfirmationIsNotWrittenWhileItsActorIsBusyInAnotherInstance() {
+        try (var system = start()) {
+            var mayReceive = new CompletableFuture<Boolean>();
+            var isReplaced = new CompletableFuture<Long>();
+            PurseRef.of(system, 2).send(new Purse.Run(mayReceive::join));
+            PurseRef.of(system, 1).ask(new Purse.ObserveStop(isReplaced::complete));
+            PurseRef.of(system, 1).ask(new Purse.Pay(2, 5));
+            var sequence = "SELECT sequence FROM $.casty_actor WHERE key = '/purse-1'";
+            var before = sql.value(sequence);
+
+            sql.run("INSERT INTO $.casty_writer (id, holder, name, seen_at) VALUES (1 << 30, gen_random_uuid(),"
+                    + " E'other\\n"
+                    + "/purse-1".hashCode() + "', now() + interval '1 hour')");
+            awaitHeartbeats(3);
+            mayReceive.complete(true);
+
+            assertThat(isReplaced).succeedsWithin(Eventually.LIMIT);
+            assertThat(sql.value(sequence)).isEqualTo(before);
+            sql.run("DELETE FROM $.casty_writer WHERE id = 1 << 30");
+            assertThat(List.of(balance(system, 1), balance(system, 2))).containsExactly(-5L, 6L);
+        }
+    }
+
+    /** The holder of the lease reads the rows of the other instances after each heartbeat. */
+    private void awaitHeartbeats(int count) {
+        var heartbeats = "SELECT batch FROM $.casty_writer WHERE id > 1 << 30";
+        long before = Long.parseLong(sql.value(heartbeats));
+        Eventually.holds(
+                () -> assertThat(Long.parseLong(sql.value(heartbeats))).isGreaterThanOrEqualTo(before + count));
     }
 
     @Test

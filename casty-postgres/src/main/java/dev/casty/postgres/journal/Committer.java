@@ -12,6 +12,7 @@ import dev.casty.postgres.database.ViewTable;
 import dev.casty.postgres.journal.batch.BatchWrite;
 import dev.casty.postgres.journal.batch.EntryRun;
 import dev.casty.postgres.journal.batch.NullStateLog;
+import dev.casty.postgres.journal.lease.EntryCounts;
 import dev.casty.postgres.journal.lease.Handover;
 import dev.casty.postgres.journal.lease.LeaseLostException;
 import dev.casty.postgres.journal.lease.WriterLease;
@@ -24,7 +25,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -151,15 +151,11 @@ final class Committer implements AutoCloseable {
         return handover == null || terminalFailure != null ? usualNanos : handover.pauseNanos();
     }
 
-    /**
-     * Renews the lease, and reconnects if necessary. Failures are reported through the health check.
-     *
-     * @param isWritten whether every entry so far has its outcome
-     */
-    void heartbeat(BooleanSupplier isWritten) {
+    /** Renews the lease, and reconnects if necessary. Failures are reported through the health check. */
+    void heartbeat(EntryCounts entries) {
         try {
             if (!onConnection(connection ->
-                    handover == null ? lease.heartbeat(connection) : handover.tick(connection, false, isWritten))) {
+                    handover == null ? lease.heartbeat(connection) : handover.tick(connection, false, entries))) {
                 beginOutage(leaseChanged(), System.nanoTime());
                 return;
             }
@@ -224,7 +220,12 @@ final class Committer implements AutoCloseable {
             return List.of();
         }
         requireLease(session.connection(), deadline);
-        all.forEach(each -> each.requireGeneration(session.generation()));
+        for (var each : all) {
+            if (each.isAccepted() && each.isOutdated()) {
+                each.refuseAsOutOfSequence(handover != null);
+            }
+            each.requireGeneration(session.generation());
+        }
         var runs = all.stream().filter(EntryRun::isAccepted).toList();
         if (runs.isEmpty()) {
             return runs;

@@ -199,7 +199,7 @@ final class GroupCommitWriter implements AutoCloseable {
         batch.finish(riding);
         queries.forEach(this::dispatch);
         if (nanosUntilHeartbeat() <= 0) {
-            committer.heartbeat(pending::isEmpty);
+            committer.heartbeat(pending);
             lastHeartbeat = System.nanoTime();
         }
         linger(inFlight);

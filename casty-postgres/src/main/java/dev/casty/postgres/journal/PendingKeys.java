@@ -1,19 +1,21 @@
 package dev.casty.postgres.journal;
 
+import dev.casty.postgres.journal.lease.EntryCounts;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Counts the entries that have no outcome yet, by the hash of their key. Thread-safe. */
-final class PendingKeys {
+final class PendingKeys implements EntryCounts {
     private static final int BUCKETS = 4096;
 
     private final AtomicIntegerArray counts = new AtomicIntegerArray(BUCKETS);
-    private final AtomicLong total = new AtomicLong();
+    private final AtomicLong submitted = new AtomicLong();
+    private final AtomicLong completed = new AtomicLong();
     private final AtomicInteger usedBuckets = new AtomicInteger();
 
     void add(String key) {
-        total.incrementAndGet();
+        submitted.incrementAndGet();
         if (counts.incrementAndGet(bucket(key)) == 1) {
             usedBuckets.incrementAndGet();
         }
@@ -23,7 +25,7 @@ final class PendingKeys {
         if (counts.decrementAndGet(bucket(key)) == 0) {
             usedBuckets.decrementAndGet();
         }
-        total.decrementAndGet();
+        completed.incrementAndGet();
     }
 
     /** Estimates the number of distinct keys. */
@@ -31,8 +33,14 @@ final class PendingKeys {
         return usedBuckets.get();
     }
 
-    boolean isEmpty() {
-        return total.get() == 0;
+    @Override
+    public long submitted() {
+        return submitted.get();
+    }
+
+    @Override
+    public long completed() {
+        return completed.get();
     }
 
     /** Returns true if the key has a pending entry, or shares its bucket with a key that has one. */

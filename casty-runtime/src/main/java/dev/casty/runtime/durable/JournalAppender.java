@@ -48,6 +48,8 @@ final class JournalAppender {
     /** Called after a failure, and after each receipt while notifications are enabled. */
     private final SettleRequest onReceipt;
 
+    private final BooleanSupplier isOutdated;
+
     /** The number of the last appended entry. */
     private long lastAppended;
     /** The number of the last appended change. A snapshot may follow it. */
@@ -70,10 +72,11 @@ final class JournalAppender {
 
     private @Nullable Consumer<Commit> stage;
 
-    JournalAppender(OpenJournal journal, Dispatcher dispatcher, SettleRequest onReceipt) {
+    JournalAppender(OpenJournal journal, Dispatcher dispatcher, SettleRequest onReceipt, @Nullable TenureGuard tenure) {
         this.journal = journal;
         this.dispatcher = dispatcher;
         this.onReceipt = onReceipt;
+        isOutdated = tenure == null ? CommitEntry.NEVER_OUTDATED : () -> failure != null || tenure.isBusyElsewhere();
     }
 
     void append(String path, Entry.Kind kind, byte[] payload, Attachments attached) {
@@ -128,7 +131,7 @@ final class JournalAppender {
     }
 
     private void commit(String path, Entry.Kind kind, EntryContent content, CoalescedEntry receipt) {
-        var commit = Commit.of(new CommitEntry(null, path, lastAppended, kind, content), receipt);
+        var commit = Commit.of(new CommitEntry(null, path, lastAppended, kind, content, isOutdated), receipt);
         if (stage == null) {
             commit.submitTo(journal);
         } else {

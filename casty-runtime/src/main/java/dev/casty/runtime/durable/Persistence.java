@@ -98,14 +98,15 @@ public final class Persistence {
         key = actor.path();
         this.journal = journal;
         var request = new SettleRequest(actor);
-        appender = new JournalAppender(journal, dispatcher, request);
+        var turns = ReadModels.tenureOf(journal);
+        tenure = turns == null ? null : new TenureGuard(turns, key, journal, dispatcher);
+        appender = new JournalAppender(journal, dispatcher, request, tenure);
         snapshots = new SnapshotWriter(key, journal, appender, dispatcher, request);
         state = new LoadedState(actor, type);
         writer = new StateWriter(actor, key, journal, appender, snapshots);
         effects = new DeferredEffects(key, journal, appender, request);
         lookups = requests == null ? null : new RequestLookups(requests, actor.storedPath(), appender);
-        var turns = ReadModels.tenureOf(journal);
-        tenure = turns == null ? null : new TenureGuard(turns, key, journal, dispatcher);
+
         EffectHolder.enable();
     }
 
@@ -202,9 +203,11 @@ public final class Persistence {
         return tenure != null && tenure.isInDoubt();
     }
 
-    /** Whether a refused write has lost only what this actor did outside of its handlers, with a state that was in doubt. */
+    /** Whether a refused write has lost only what this actor did outside of its handlers. */
     public boolean hasLostOnlyBookkeeping() {
-        return tenure != null && tenure.isInDoubt() && tenure.areUnguardedAfter(appender.lastDurable());
+        return tenure != null
+                && (tenure.isInDoubt() || !tenure.isInTurn())
+                && tenure.areUnguardedAfter(appender.lastDurable());
     }
 
     /** Restores the state into a new instance, and returns its behavior stack, bottom first. */

@@ -101,6 +101,15 @@ final class TenureGuard {
         }
     }
 
+    /** See {@link Tenure#isBusyElsewhere}. Thread-safe. */
+    boolean isBusyElsewhere() {
+        return tenure.isBusyElsewhere(this, path);
+    }
+
+    boolean isInTurn() {
+        return entered != Tenure.NONE;
+    }
+
     /** Whether the entries after this number were all written without entering, as bookkeeping is. */
     boolean areUnguardedAfter(long entry) {
         return lastGuardedChange <= entry;

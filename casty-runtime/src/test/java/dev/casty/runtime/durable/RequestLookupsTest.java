@@ -26,7 +26,7 @@ class RequestLookupsTest {
     private final Map<String, RequestRow> table = new HashMap<>();
     private final SlowJournal journal = new SlowJournal();
     private final JournalAppender appender =
-            new JournalAppender(journal, new ManualDispatcher(), new SettleRequest(new StubActor()));
+            new JournalAppender(journal, new ManualDispatcher(), new SettleRequest(new StubActor()), null);
     private final RequestLookups lookups = new RequestLookups(new Store(), "/account", appender);
 
     @BeforeEach

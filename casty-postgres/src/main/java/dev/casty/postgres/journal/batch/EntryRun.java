@@ -29,6 +29,7 @@ public final class EntryRun {
     private final String key;
     private final @Nullable Claim claim;
     private final long expected;
+    private final PendingEntry first;
     private long sequence;
     private boolean clears;
     private boolean snapshot;
@@ -47,6 +48,7 @@ public final class EntryRun {
         claim = first.claim();
         expected = first.sequence() - 1;
         sequence = expected;
+        this.first = first;
     }
 
     /** Groups entries into runs. Each entry either joins a run or is refused. */
@@ -209,6 +211,11 @@ public final class EntryRun {
     /** Returns the sequence number of the last entry of this run. */
     public long sequence() {
         return sequence;
+    }
+
+    /** See {@link dev.casty.runtime.storage.commit.CommitEntry#isOutdated}. */
+    public boolean isOutdated() {
+        return first.isOutdated();
     }
 
     /** Returns whether this run replaces all stored entries. */

@@ -57,6 +57,10 @@ public final class PendingEntry implements QueuedTask {
         return entry.sequence();
     }
 
+    boolean isOutdated() {
+        return entry.isOutdated().getAsBoolean();
+    }
+
     Entry.Kind kind() {
         return entry.kind();
     }

@@ -15,9 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,8 +42,6 @@ public final class Handover {
     /** A turn that takes longer is announced to the next holder, which then leaves that actor alone. */
     private static final long MAX_TURN_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private static final long MAX_WRITE_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
-
     private static final Duration MAX_QUIET_OVERLAP = Duration.ofMinutes(10);
 
     private final WriterLease lease;
@@ -70,9 +66,13 @@ public final class Handover {
     /** The overrunning actors begin no turn while another instance asks, so that it gets its share. */
     private Set<Integer> resting = Set.of();
 
+    private @Nullable Drain drain;
     private long heir;
     private long batchesAtEviction;
     private volatile @Nullable Instant overlapSince;
+
+    /** What was going on when a yielding process stopped waiting for turns. Only the busy actors may have later entries. */
+    private record Drain(Set<Integer> turns, Set<Integer> busy, long entries) {}
 
     private enum Phase {
         WAITING,
@@ -106,9 +106,9 @@ public final class Handover {
         new CompetingWriters(connection, Instances.OTHER_HOLDER).awaitAbsence(lease.duration());
         instances.join(connection, classes);
         try {
-            for (tick(connection, false, () -> true);
+            for (tick(connection, false, EntryCounts.NONE);
                     phase == Phase.WAITING && !holderWatch.hasSeenLife();
-                    tick(connection, false, () -> true)) {
+                    tick(connection, false, EntryCounts.NONE)) {
                 RetryDelays.sleep(POLL_MILLIS);
             }
         } catch (JournalException e) {
@@ -162,7 +162,7 @@ public final class Handover {
      * @param deadline in {@link System#nanoTime}
      */
     public void require(DatabaseConnection connection, long deadline) throws SQLException {
-        while (phase == Phase.WAITING && tick(connection, true, () -> false) && phase == Phase.WAITING) {
+        while (phase == Phase.WAITING && tick(connection, true, EntryCounts.NONE) && phase == Phase.WAITING) {
             if (System.nanoTime() - deadline > 0) {
                 throw new SQLException("another instance has the journal, and doesn't hand it over", "08001");
             }
@@ -174,12 +174,11 @@ public final class Handover {
      * Sends the heartbeats that are due, and moves the lease if necessary. No batch may be in doubt.
      *
      * @param hasWork whether the writer needs the lease
-     * @param isWritten whether every entry so far has its outcome
      * @return false if the lease has changed unexpectedly
      */
-    public boolean tick(DatabaseConnection connection, boolean hasWork, BooleanSupplier isWritten) throws SQLException {
-        if (phase == Phase.WAITING && !busy.isEmpty()) {
-            releaseFinished(connection, isWritten);
+    public boolean tick(DatabaseConnection connection, boolean hasWork, EntryCounts entries) throws SQLException {
+        if (phase == Phase.WAITING && !busy.isEmpty() && !hasWork) {
+            releaseFinished(connection, entries);
         }
         if (!heartbeatIfDue(connection, phase == Phase.WAITING && (hasWork || tenure.isWanted()))) {
             return false;
@@ -187,15 +186,15 @@ public final class Handover {
         switch (phase) {
             case WAITING -> takeIfOffered(connection);
             case HOLDING -> beginYieldIfAsked(connection);
-            case YIELDING -> yieldIfDrained(connection, isWritten);
+            case YIELDING -> yieldIfDrained(connection, entries);
         }
         return true;
     }
 
-    private void releaseFinished(DatabaseConnection connection, BooleanSupplier isWritten) throws SQLException {
+    private void releaseFinished(DatabaseConnection connection, EntryCounts entries) throws SQLException {
         var remaining = tenure.busy(System.nanoTime()); // first, because a turn that ends leaves entries to write
         remaining.retainAll(busy);
-        if (remaining.size() < busy.size() && isWritten.getAsBoolean()) {
+        if (remaining.size() < busy.size() && entries.isEmpty()) {
             instances.heartbeat(connection, isAsking, remaining);
             busy = remaining;
         }
@@ -261,8 +260,12 @@ public final class Handover {
         if (others.stream().noneMatch(Instance::isAsking) && System.nanoTime() - phaseSince >= MIN_TENURE_NANOS) {
             resting = Set.of();
         }
-        var busyElsewhere = others.stream().filter(Instance::mayBeConnected).flatMap(each -> each.busy().stream());
-        tenure.exclude(Stream.concat(resting.stream(), busyElsewhere).collect(Collectors.toSet()));
+        tenure.exclude(
+                others.stream()
+                        .filter(Instance::mayBeConnected)
+                        .flatMap(each -> each.busy().stream())
+                        .collect(Collectors.toSet()),
+                resting);
         if (others.isEmpty() && overlapSince != null) {
             LOG.info(
                     "This process is the only instance on the journal {} again",
@@ -279,15 +282,19 @@ public final class Handover {
     }
 
     /** The tenure ends first, because the lease may move although the statement seems to fail. */
-    private void yieldIfDrained(DatabaseConnection connection, BooleanSupplier isWritten) throws SQLException {
-        long waitedNanos = System.nanoTime() - phaseSince;
-        var turns = tenure.turns();
-        var running = tenure.busy(System.nanoTime()); // first, because a turn that ends leaves entries to write
-        if ((turns.isEmpty() || waitedNanos > MAX_TURN_WAIT_NANOS)
-                && (isWritten.getAsBoolean() || waitedNanos > MAX_WRITE_WAIT_NANOS)) {
-            overrunning = turns;
-            if (!running.isEmpty()) {
-                busy = running;
+    private void yieldIfDrained(DatabaseConnection connection, EntryCounts entries) throws SQLException {
+        if (drain == null) {
+            var turns = tenure.turns();
+            if (!turns.isEmpty() && System.nanoTime() - phaseSince <= MAX_TURN_WAIT_NANOS) {
+                return;
+            }
+            // In this order, because a turn that ends leaves entries to write.
+            drain = new Drain(turns, tenure.busy(System.nanoTime()), entries.submitted());
+        }
+        if (entries.completed() >= drain.entries()) {
+            overrunning = drain.turns();
+            if (!drain.busy().isEmpty()) {
+                busy = drain.busy();
                 instances.heartbeat(connection, false, busy);
             }
             tenure.end();
@@ -298,6 +305,7 @@ public final class Handover {
 
     private void enter(Phase next) {
         phase = next;
+        drain = null;
         phaseSince = System.nanoTime();
     }
 

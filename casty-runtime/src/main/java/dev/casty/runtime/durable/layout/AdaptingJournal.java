@@ -123,7 +123,8 @@ public class AdaptingJournal extends ForwardingJournal implements CommitJournal,
                 layout.keyOf(path, stored),
                 entry.sequence() - (isAway ? AWAY : 0),
                 entry.kind(),
-                content);
+                content,
+                entry.isOutdated());
     }
 
     @Override

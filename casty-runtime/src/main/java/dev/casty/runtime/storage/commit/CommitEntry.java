@@ -2,6 +2,7 @@ package dev.casty.runtime.storage.commit;
 
 import dev.casty.journal.Claim;
 import dev.casty.journal.Entry;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,9 +10,24 @@ import org.jspecify.annotations.Nullable;
  *
  * @param claim the fencing token of the key's range, or null if the key belongs to none
  * @param sequence the number of the key's last entry plus one
+ * @param isOutdated whether the entry must be refused even if its number fits, which a journal asks just before it writes
+ *     if processes take turns at it. Another process may have filled the gap that a refused entry has left, or may be about
+ *     to write the same number
  */
-public record CommitEntry(@Nullable Claim claim, String key, long sequence, Entry.Kind kind, EntryContent content) {
+public record CommitEntry(
+        @Nullable Claim claim,
+        String key,
+        long sequence,
+        Entry.Kind kind,
+        EntryContent content,
+        BooleanSupplier isOutdated) {
+    public static final BooleanSupplier NEVER_OUTDATED = () -> false;
+
+    public CommitEntry(@Nullable Claim claim, String key, long sequence, Entry.Kind kind, EntryContent content) {
+        this(claim, key, sequence, kind, content, NEVER_OUTDATED);
+    }
+
     public CommitEntry withContent(EntryContent other) {
-        return other == content ? this : new CommitEntry(claim, key, sequence, kind, other);
+        return other == content ? this : new CommitEntry(claim, key, sequence, kind, other, isOutdated);
     }
 }

@@ -29,6 +29,7 @@ public final class Tenure {
     private final Map<Object, Pinned> pinned = new ConcurrentHashMap<>();
     private final Set<Runnable> waiters = ConcurrentHashMap.newKeySet();
     private volatile Set<Integer> excluded = Set.of();
+    private volatile Set<Integer> busyElsewhere = Set.of();
     private volatile long current = NONE;
     private volatile boolean isYielding;
     private volatile Runnable onChange = () -> {};
@@ -88,6 +89,11 @@ public final class Tenure {
         return pin == null || !pin.isFinishing;
     }
 
+    /** Whether an entry of this actor would make the journal refuse the change of a turn that another process is running. */
+    public boolean isBusyElsewhere(Object key, String path) {
+        return busyElsewhere.contains(path.hashCode()) && isExcluded(key, path);
+    }
+
     /** Returns the current number, in which case {@link #leave} must follow with the same key, or {@link #NONE}. */
     public long tryEnter(Object key, String path) {
         turns.put(key, path.hashCode()); // first, so that either the journal sees this turn or the turn sees the flag
@@ -134,8 +140,16 @@ public final class Tenure {
         return !waiters.isEmpty();
     }
 
-    /** Sets the actors that must not begin a message, such as those whose turn in another process has yet to end. */
-    public void exclude(Set<Integer> actors) {
+    /**
+     * Sets the actors that must not begin a message.
+     *
+     * @param inOtherProcesses those that are busy in another process
+     * @param resting those that only leave time to the other processes
+     */
+    public void exclude(Set<Integer> inOtherProcesses, Set<Integer> resting) {
+        busyElsewhere = inOtherProcesses;
+        var actors = new HashSet<>(inOtherProcesses);
+        actors.addAll(resting);
         if (!actors.equals(excluded)) {
             excluded = actors;
             waiters.forEach(Runnable::run);
