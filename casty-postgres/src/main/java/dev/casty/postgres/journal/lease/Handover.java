@@ -71,7 +71,7 @@ public final class Handover {
     private long batchesAtEviction;
     private volatile @Nullable Instant overlapSince;
 
-    /** What was going on when a yielding process stopped waiting for turns. Only the busy actors may have later entries. */
+    /** The state when a yielding process stopped waiting for turns. Only its busy actors can append changes later. */
     private record Drain(Set<Integer> turns, Set<Integer> busy, long entries) {}
 
     private enum Phase {

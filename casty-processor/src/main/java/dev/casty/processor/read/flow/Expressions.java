@@ -181,7 +181,7 @@ final class Expressions {
     private static boolean collectsElements(Tokens collector) {
         return collector.list().stream().noneMatch(each -> each.matches("mapping|flatMapping|reducing"))
                 && IntStream.range(0, collector.size())
-                        .filter(at -> collector.at(at).matches("to\\w*Map"))
+                        .filter(at -> collector.at(at).matches("to\\w*Map") && collector.is(at + 1, "("))
                         .mapToObj(at -> collector.inside(at + 1).splitAtCommas())
                         .allMatch(functions -> functions.size() > 1 && isIdentity(functions.get(1)));
     }
@@ -202,7 +202,7 @@ final class Expressions {
         int colons = function.size() - 2;
         var owner = function.at(colons - 1);
         var method = function.at(colons + 1);
-        if (!function.is(colons, "::") || method.equals("new")) {
+        if (owner.isEmpty() || !function.is(colons, "::") || method.equals("new")) {
             return evaluate(function);
         }
         boolean isUnbound = Character.isUpperCase(owner.charAt(0))
