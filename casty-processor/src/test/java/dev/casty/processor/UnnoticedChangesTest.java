@@ -61,6 +61,17 @@ class UnnoticedChangesTest {
     }
 
     @Test
+    void renamedFieldsThatKeepTheirStableNamesAreNoChange() {
+        var renamed = BILL.replace("lines", "items")
+                .replace("List<Line>", "@StableName(\"lines\") List<Line>")
+                .replace("cents", "net")
+                .replace("Line(long", "Line(@StableName(\"cents\") long");
+
+        assertThat(module.remarks(renamed)).isEmpty();
+        assertThat(module.check(renamed)).isEmpty();
+    }
+
+    @Test
     void theWarningOutlastsAnUpdateUntilTheVersionIsRaised() {
         var changed = BILL.replace("FEE = 30", "FEE = 40");
         assertThat(warnings(changed, SchemaModule.UPDATE)).hasSize(1);

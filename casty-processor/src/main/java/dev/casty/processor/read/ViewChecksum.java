@@ -2,22 +2,28 @@ package dev.casty.processor.read;
 
 import dev.casty.processor.read.element.Compilation;
 import dev.casty.processor.read.element.KotlinClass;
+import dev.casty.processor.read.element.StableNames;
 import dev.casty.processor.read.element.TypeHierarchy;
 import dev.casty.processor.read.source.ClassSource;
 import dev.casty.processor.read.source.SourceMember;
 import dev.casty.processor.read.source.Tokens;
 import java.util.ArrayDeque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.util.ElementFilter;
 
 /**
  * Computes a checksum of a {@code @View} method, and of the methods and constants that it uses in the actor and its nested
- * classes. Comments, string literals, layout and the order of the members don't affect it.
+ * classes. Comments, string literals, layout, the order of the members and renamed fields that keep their
+ * stable names don't affect it.
  */
 final class ViewChecksum {
     private ViewChecksum() {}
@@ -27,11 +33,24 @@ final class ViewChecksum {
         var classes = StreamSupport.stream(TypeHierarchy.of(actor).classes().spliterator(), false)
                 .filter(each -> !KotlinClass.isKotlin(each))
                 .toList();
+        var stableNames = new HashMap<String, String>();
+        classes.forEach(each -> addRenamedFields(each, stableNames));
         var code = reached(new ClassSource(compilation.names().sourceFiles(), classes, List.of())).stream()
-                .map(each -> String.join(" ", each.list()))
+                .map(each -> each.list().stream()
+                        .map(token -> stableNames.getOrDefault(token, token))
+                        .collect(Collectors.joining(" ")))
                 .sorted()
                 .toList();
         return code.isEmpty() ? "" : HexFormat.of().toHexDigits(code.hashCode());
+    }
+
+    private static void addRenamedFields(TypeElement type, Map<String, String> stableNames) {
+        for (var field : ElementFilter.fieldsIn(type.getEnclosedElements())) {
+            if (!field.getSimpleName().contentEquals(StableNames.of(field))) {
+                stableNames.put(field.getSimpleName().toString(), StableNames.of(field));
+            }
+        }
+        ElementFilter.typesIn(type.getEnclosedElements()).forEach(each -> addRenamedFields(each, stableNames));
     }
 
     private static Set<Tokens> reached(ClassSource source) {
