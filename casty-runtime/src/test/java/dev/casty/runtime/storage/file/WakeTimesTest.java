@@ -33,7 +33,8 @@ class WakeTimesTest {
         var sequences = new HashMap<String, Long>();
         var outcomes = new ArrayList<Outcome>();
         for (int i = 0; i < entries; i++) {
-            var key = "/" + random.nextInt(KEYS);
+            // A key without a new entry would keep the time to which the last check has postponed it.
+            var key = "/" + (i < KEYS ? i : random.nextInt(KEYS));
             long sequence = sequences.getOrDefault(key, journal.read(key).sequence()) + 1;
             sequences.put(key, sequence);
             int length = random.nextInt(5) == 0 ? 3 * SEGMENT : 200;
