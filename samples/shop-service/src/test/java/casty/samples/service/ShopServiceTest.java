@@ -2,7 +2,6 @@ package casty.samples.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.casty.depth.Slow;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,7 +14,6 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 
 @SpringBootTest(properties = "casty.cluster.port=0")
 @AutoConfigureMockMvc
-@Slow
 class ShopServiceTest {
     @TempDir
     static Path folder;
