@@ -69,6 +69,28 @@ class SimulatedProjectionsTest {
     }
 
     @Test
+    void aHandlerCanRebuildAnotherProjection() {
+        Simulation.run(1, new MemoryJournal(), sim -> {
+            var projections = sim.system().projections();
+            var readings = new Sensor.Readings();
+
+            projections.start(new Sensor_ReadingsProjector(readings));
+            var sales = new SalesInMemory();
+            projections.start(new SalesInMemoryProjector(sales));
+            TillRef.of(sim.system(), 1).ask(new Till.Sell(2));
+            projections.await("sales", Duration.ofSeconds(1));
+            sales.serials.put("stale", List.of());
+            readings.beforeEach = () -> projections.rebuild("sales");
+
+            SensorRef.of(sim.system(), "roof").ask(new Sensor.Reading(1));
+            sim.advance(Duration.ofSeconds(1));
+
+            assertThat(readings.values).containsExactly(1);
+            assertThat(sales.serials).isEqualTo(Map.of("1", List.of(1L, 2L)));
+        });
+    }
+
+    @Test
     void aRebuildMethodCanAskAnActorThatLogsAnEvent() {
         Simulation.run(1, new MemoryJournal(), sim -> {
             var readings = new Sensor.Readings();

@@ -32,15 +32,8 @@ public final class MemoryLog implements LogStore {
     private final Set<String> purged = new TreeSet<>();
     private final Set<String> loggedTypes = ConcurrentHashMap.newKeySet();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private final HandlerTurns turns = new HandlerTurns(this::notifyListeners);
     private long lastId;
-
-    /** Whether a worker is running handlers. They take turns, but hold no lock, because they may wait for an actor that logs an event. */
-    private boolean isHandling;
-
-    /** The rebuilds and skips that wait for their turn, which comes before that of any worker. */
-    private int waitingOperations;
-
-    private boolean hasTurnedAway;
 
     private static final class Positions {
         private final Set<String> emitters;
@@ -100,7 +93,7 @@ public final class MemoryLog implements LogStore {
             lastId++;
             loggedTypes.add(each.emitterType());
             records.put(lastId, each.withId(lastId));
-            listeners.forEach(Runnable::run);
+            notifyListeners();
         }
     }
 
@@ -128,7 +121,7 @@ public final class MemoryLog implements LogStore {
         projections.clear();
         source.projections.forEach((name, each) -> projections.put(name, each.copy()));
         lastId = source.lastId;
-        listeners.forEach(Runnable::run);
+        notifyListeners();
     }
 
     @Override
@@ -239,45 +232,8 @@ public final class MemoryLog implements LogStore {
                         + " PostgreSQL");
     }
 
-    private synchronized boolean tryBeginHandling(boolean isWorker) {
-        if (isHandling || (isWorker && waitingOperations > 0)) {
-            hasTurnedAway |= isWorker;
-            return false;
-        }
-        isHandling = true;
-        return true;
-    }
-
-    private synchronized void endHandling() {
-        isHandling = false;
-        wakeTurnedAway();
-    }
-
-    private synchronized void wakeTurnedAway() {
-        if (hasTurnedAway) {
-            hasTurnedAway = false;
-            listeners.forEach(Runnable::run);
-        }
-    }
-
-    /** Polls, because a simulation can't run the handler while another of its threads waits on a monitor. */
-    private void beginOperation(Runnable pause) {
-        synchronized (this) {
-            waitingOperations++;
-        }
-        try {
-            while (!tryBeginHandling(false)) {
-                if (Thread.currentThread().isInterrupted()) {
-                    throw new IllegalStateException("interrupted while waiting for a projection's handler");
-                }
-                pause.run();
-            }
-        } finally {
-            synchronized (this) {
-                waitingOperations--;
-                wakeTurnedAway();
-            }
-        }
+    private void notifyListeners() {
+        listeners.forEach(Runnable::run);
     }
 
     private final class MemoryCursor implements Cursor {
@@ -291,7 +247,7 @@ public final class MemoryLog implements LogStore {
 
         @Override
         public Advance advance(int worker, int limit, Handler handler) throws Exception {
-            if (!tryBeginHandling(true)) {
+            if (!turns.tryBeginWork()) {
                 return Advance.LOCKED;
             }
             try {
@@ -309,7 +265,7 @@ public final class MemoryLog implements LogStore {
                 }
                 return outcome;
             } finally {
-                endHandling();
+                turns.end();
             }
         }
 
@@ -336,7 +292,7 @@ public final class MemoryLog implements LogStore {
                 boolean isDue;
                 synchronized (MemoryLog.this) {
                     if (projections.get(projection.name()) != positions) {
-                        return Advance.MOVED; // by a restore or a removal
+                        return Advance.MOVED; // by a restore, a removal or a rebuild
                     }
                     var entry = records.higherEntry(id);
                     if (entry == null) {
@@ -363,11 +319,11 @@ public final class MemoryLog implements LogStore {
 
         @Override
         public Skip skip(LockedPartitions partitions, long id) {
-            beginOperation(pause);
+            turns.beginOperation(pause);
             try {
                 return pass(partitions, id);
             } finally {
-                endHandling();
+                turns.end();
             }
         }
 
@@ -396,7 +352,7 @@ public final class MemoryLog implements LogStore {
 
         @Override
         public void rebuild(boolean acceptsPurged, Reset reset) throws Exception {
-            beginOperation(pause);
+            turns.beginOperation(pause);
             try {
                 synchronized (MemoryLog.this) {
                     ProjectionChecks.requireComplete(projection, acceptsPurged ? List.of() : purgedOf(projection));
@@ -404,10 +360,10 @@ public final class MemoryLog implements LogStore {
                 reset.run(MemoryLog::noConnection);
                 synchronized (MemoryLog.this) {
                     restart(projection);
-                    hasTurnedAway = true; // wakes the workers
+                    notifyListeners();
                 }
             } finally {
-                endHandling();
+                turns.end();
             }
         }
 
