@@ -92,6 +92,21 @@ final class Recovery {
         }
     }
 
+    record Box<T>(String label, T content) {}
+
+    @Actor
+    @Durable
+    static final class Unboxed {
+        Box<List<Long>> box = new Box<>("", new ArrayList<>()); // CASTY-0213 box and lines
+        List<Long> lines = new ArrayList<>();
+
+        @On
+        void go(Go go) {
+            lines = box.content();
+            lines.add(1L);
+        }
+    }
+
     @Actor
     @Durable
     static final class Found {

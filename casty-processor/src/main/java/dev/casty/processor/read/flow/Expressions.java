@@ -5,7 +5,6 @@ import dev.casty.processor.read.flow.Variables.Variable;
 import dev.casty.processor.read.source.Tokens;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /** Evaluates the expressions of one invocation of a method, with their effects on its variables. */
 final class Expressions {
@@ -172,24 +171,9 @@ final class Expressions {
         boolean addsToPart = call == Call.ADD && !isDirect;
         variables.add(variable, addsToPart ? call.gain(passed.created()).or(passed.asKept()) : call.gain(passed));
         var result = call.result(receiver, passed);
-        return method.equals("collect") && collectsElements(code.inside(dot + 2))
+        return method.equals("collect") && StreamCollectors.keepsElements(code.inside(dot + 2))
                 ? result.or(receiver.onlyElements())
                 : result;
-    }
-
-    /** Returns whether a collector keeps the elements themselves, rather than values that it computes from them. */
-    private static boolean collectsElements(Tokens collector) {
-        return collector.list().stream().noneMatch(each -> each.matches("mapping|flatMapping|reducing"))
-                && IntStream.range(0, collector.size())
-                        .filter(at -> collector.at(at).matches("to\\w*Map") && collector.is(at + 1, "("))
-                        .mapToObj(at -> collector.inside(at + 1).splitAtCommas())
-                        .allMatch(functions -> functions.size() > 1 && isIdentity(functions.get(1)));
-    }
-
-    private static boolean isIdentity(Tokens function) {
-        return function.is(1, "->")
-                ? function.size() == 3 && function.is(2, function.at(0))
-                : function.list().contains("identity");
     }
 
     /** Calls a lambda or a method reference. The argument goes to the last parameter, which is a map's value. */

@@ -6,6 +6,7 @@ import dev.casty.processor.read.source.Tokens;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -59,10 +60,20 @@ final class RecordCalls {
     private Reach component(SourceMember record, String name, Reach receiver) {
         var type = typeOf(record, name).list();
         long containers = type.stream().filter(each -> each.matches(CONTAINER)).count();
-        if (containers > 1 || type.stream().anyMatch(routines::isKnown)) {
+        boolean mayBeAnything =
+                type.contains("Object") || typeParameters(record).stream().anyMatch(type::contains);
+        if (containers > 1 || mayBeAnything || type.stream().anyMatch(routines::isKnown)) {
             return receiver.exposed();
         }
         return containers == 0 ? Reach.NOTHING : receiver.exposed().withoutContents();
+    }
+
+    private static List<String> typeParameters(SourceMember record) {
+        var code = record.tokens().from(record.tokens().find("record"));
+        return IntStream.range(2, code.find("("))
+                .filter(at -> code.isWord(at) && code.is(at - 1, "<", ","))
+                .mapToObj(code::at)
+                .toList();
     }
 
     private static Tokens typeOf(SourceMember record, String component) {
