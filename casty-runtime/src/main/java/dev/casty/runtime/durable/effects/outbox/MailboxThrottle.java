@@ -1,5 +1,6 @@
 package dev.casty.runtime.durable.effects.outbox;
 
+import dev.casty.MailboxFullException;
 import dev.casty.runtime.actor.delivery.DeliveryBacklog;
 import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.runtime.durable.effects.context.ActivationTimer;
@@ -7,9 +8,13 @@ import dev.casty.runtime.durable.effects.context.EffectContext;
 import java.util.function.BooleanSupplier;
 
 /**
- * Pauses and resumes a sender's mailbox as its {@link DeliveryBackpressure} decides. Confined to the actor's thread.
+ * Bounds a sender's backlog: pauses and resumes its mailbox as its {@link DeliveryBackpressure} decides, and rejects deliveries
+ * behind one that is stuck. Confined to the actor's thread.
  */
 final class MailboxThrottle {
+    /** A backlog takes several times its size while it is read or written as a snapshot. */
+    private static final long MAX_STUCK_BYTES = Runtime.getRuntime().maxMemory() / 16;
+
     private final EffectContext activation;
     private final BooleanSupplier hasQueuedReplies;
     private final DeliveryBackpressure backpressure = new DeliveryBackpressure();
@@ -38,6 +43,18 @@ final class MailboxThrottle {
         activation.host.setThrottled(backpressure.isHolding() && !hasQueuedReplies.getAsBoolean());
         if (backpressure.isHolding() && !stall.isSet()) {
             stall.setWithin(DeliveryBackpressure.STALL_NANOS);
+        }
+    }
+
+    /** Backpressure only slows a sender down, which is not enough behind a delivery that fails forever. */
+    void requireRoom(Destination destination) {
+        var head = activation.parts.outbox().pendingBytes() > MAX_STUCK_BYTES ? destination.channel.head() : null;
+        if (head != null
+                && (activation.type().hasLosslessDefaults() || destination.type.hasLosslessDefaults())
+                && activation.failures.isFailing(head.entry.id())) {
+            throw new MailboxFullException(activation.path + " can't deliver more to " + destination.receiver.path()
+                    + ": a delivery keeps failing, and the backlog has reached " + (MAX_STUCK_BYTES >> 20)
+                    + " MiB, a sixteenth of the heap");
         }
     }
 

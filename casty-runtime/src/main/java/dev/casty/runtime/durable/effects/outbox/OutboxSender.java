@@ -1,6 +1,5 @@
 package dev.casty.runtime.durable.effects.outbox;
 
-import dev.casty.MailboxFullException;
 import dev.casty.NoReplyException;
 import dev.casty.codec.CodecException;
 import dev.casty.runtime.actor.delivery.DeliveryBacklog;
@@ -33,9 +32,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OutboxSender {
     private static final long MAX_DECODED_BYTES = 1 << 20;
-
-    /** A backlog takes several times its size while it is read or written as a snapshot. */
-    private static final long MAX_STUCK_BYTES = Runtime.getRuntime().maxMemory() / 16;
 
     private final EffectContext activation;
     private final StashedEffects stashed;
@@ -156,7 +152,7 @@ public final class OutboxSender {
     public void deliver(
             GeneratedRef to, Object message, StoredMessage stored, DeliveryTerms.Kind kind, long timeoutMillis) {
         var destination = destinations.use(to);
-        requireRoom(destination);
+        throttle.requireRoom(destination);
         var promised = timeoutMillis == 0
                 ? stored.withTerms(terms.ofDelivery(destination, message, kind))
                 : stored.withTerms(terms.decide(destination, message, kind)).asCall();
@@ -176,18 +172,6 @@ public final class OutboxSender {
             activation.hold(sendInTurn(destination, delivery));
         }
         throttle.update();
-    }
-
-    /** Backpressure only slows a sender down, which is not enough behind a delivery that fails forever. */
-    private void requireRoom(Destination destination) {
-        var head = outbox.pendingBytes() > MAX_STUCK_BYTES ? destination.channel.head() : null;
-        if (head != null
-                && (activation.type().hasLosslessDefaults() || destination.type.hasLosslessDefaults())
-                && activation.failures.isFailing(head.entry.id())) {
-            throw new MailboxFullException(activation.path + " can't deliver more to " + destination.receiver.path()
-                    + ": a delivery keeps failing, and the backlog has reached " + (MAX_STUCK_BYTES >> 20)
-                    + " MiB, a sixteenth of the heap");
-        }
     }
 
     private PendingDelivery add(Destination destination, GeneratedRef to, StoredMessage promised) {
