@@ -113,7 +113,8 @@ final class ColdFields {
         retained.bounded = bounded;
         retained.passivation = passivation;
         retained.reactivation = reactivation;
-        retained.isStartDelayed = isKeyedStop && persistence != null && persistence.hasFailedWrite();
+        retained.isStartDelayed =
+                isKeyedStop && persistence != null && persistence.recovery().hasFailedWrite();
         return retained;
     }
 

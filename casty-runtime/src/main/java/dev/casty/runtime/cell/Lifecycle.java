@@ -69,7 +69,7 @@ final class Lifecycle {
         cell.enter(CellState.STARTING);
         try {
             var persistence = cell.persistence();
-            if (persistence != null && !persistence.revalidate()) {
+            if (persistence != null && !persistence.recovery().revalidate()) {
                 CellEffects.close(cell, true);
             }
             var reactivation = cell.hasCold() ? cell.cold().reactivation : null;

@@ -41,7 +41,7 @@ public final class Revalidation {
         var persistence = cell.persistence();
         JournalException failure = null;
         try {
-            if (persistence == null || persistence.revalidate()) {
+            if (persistence == null || persistence.recovery().revalidate()) {
                 return true;
             }
         } catch (JournalException e) {
@@ -83,13 +83,13 @@ public final class Revalidation {
         var persistence = cell.persistence();
         var instance = cell.instanceIfAny();
         if (persistence == null
-                || !persistence.takesTurns()
+                || !persistence.recovery().takesTurns()
                 || instance == null
                 || !cell.type().hasStopHook()) {
             return true;
         }
         try {
-            if (persistence.revalidate()) {
+            if (persistence.recovery().revalidate()) {
                 return true;
             }
         } catch (JournalException e) {
@@ -107,7 +107,7 @@ public final class Revalidation {
     /** Keeps the actor pinned until it has handled what a callback has sent to it, which is usually the result. */
     static void afterContinuation(Cell cell) {
         var persistence = cell.persistence();
-        if (persistence == null || !persistence.takesTurns()) {
+        if (persistence == null || !persistence.recovery().takesTurns()) {
             return;
         }
         var cold = cell.cold();
@@ -128,7 +128,7 @@ public final class Revalidation {
 
     static void requestIfInDoubt(Cell cell) {
         var persistence = cell.persistence();
-        if (persistence != null && persistence.isInDoubt() && cell.isRunning() && !cell.hasMessages()) {
+        if (persistence != null && persistence.recovery().isInDoubt() && cell.isRunning() && !cell.hasMessages()) {
             request(cell);
         }
     }
@@ -141,7 +141,7 @@ public final class Revalidation {
     void afterTurn(Cell cell) {
         var cold = cell.cold();
         var persistence = Objects.requireNonNull(cold.persistence, "persistence");
-        persistence.endTurn(cell.isRunning() ? pinOf(cold) : Tenure.Pin.NONE);
+        persistence.recovery().endTurn(cell.isRunning() ? pinOf(cold) : Tenure.Pin.NONE);
         boolean isAwaited = cell.isRunning()
                 && (cold.hasOutstandingCalls()
                         || cold.stash != null && !cold.stash.isEmpty()
@@ -151,7 +151,7 @@ public final class Revalidation {
             return;
         }
         awaited.add(cell);
-        if (persistence.isInDoubt()) {
+        if (persistence.recovery().isInDoubt()) {
             sweepSoon(); // the turn has outlasted its tenure, and may have missed that sweep
         }
     }

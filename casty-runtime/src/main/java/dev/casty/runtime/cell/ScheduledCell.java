@@ -278,9 +278,11 @@ abstract class ScheduledCell extends NamedCell implements Task {
 
     /** Workers must not wait for the journal: at startup, more actors recover than there are workers. */
     final void prefetch(Persistence persistence) {
-        persistence.prefetch(
-                environment().effects().stateLocks(),
-                () -> environment().dispatcher().execute(this));
+        persistence
+                .recovery()
+                .prefetch(
+                        environment().effects().stateLocks(),
+                        () -> environment().dispatcher().execute(this));
     }
 
     // ---- turns: one thread at a time
@@ -375,7 +377,7 @@ abstract class ScheduledCell extends NamedCell implements Task {
 
     private void endTurn(boolean awaitsLookup) {
         var persistence = persistence();
-        if (persistence != null && persistence.takesTurns()) {
+        if (persistence != null && persistence.recovery().takesTurns()) {
 
             afterSharedTurn();
         }

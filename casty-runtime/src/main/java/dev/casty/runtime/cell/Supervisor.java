@@ -176,7 +176,7 @@ final class Supervisor {
         var persistence = cell.persistence();
         return cause instanceof SequenceConflictException
                 && persistence != null
-                && persistence.hasLostOnlyBookkeeping();
+                && persistence.recovery().hasLostOnlyBookkeeping();
     }
 
     // ---- the actor's own decision
@@ -214,7 +214,9 @@ final class Supervisor {
 
     private SupervisionDecision stopIfUnreadable(SupervisionDecision decision) {
         var persistence = cell.persistence();
-        return decision instanceof SupervisionDecision.Restart && persistence != null && persistence.isUnreadable()
+        return decision instanceof SupervisionDecision.Restart
+                        && persistence != null
+                        && persistence.recovery().isUnreadable()
                 ? new SupervisionDecision.Stop("its state can't be read, and a restart would not change that")
                 : decision;
     }

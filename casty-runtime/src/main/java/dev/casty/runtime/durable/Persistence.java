@@ -7,14 +7,12 @@ import dev.casty.runtime.actor.host.DeferredEffect;
 import dev.casty.runtime.actor.host.EffectHolder;
 import dev.casty.runtime.dispatch.Dispatcher;
 import dev.casty.runtime.durable.fields.StateTracker;
-import dev.casty.runtime.durable.layout.AmbiguousStateException;
 import dev.casty.runtime.durable.parts.StateParts;
 import dev.casty.runtime.storage.commit.Commit;
 import dev.casty.runtime.storage.readmodel.Attachments;
 import dev.casty.runtime.storage.readmodel.ReadModels;
 import dev.casty.runtime.storage.readmodel.StoredCopies;
 import dev.casty.runtime.storage.request.RequestStore;
-import dev.casty.runtime.storage.tenure.Tenure;
 import dev.casty.spi.Restored;
 import dev.casty.spi.StateType;
 import java.util.List;
@@ -22,14 +20,13 @@ import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Makes one actor durable: it recovers the state, appends each handler's changes to the journal, and defers the
  * handler's effects until those changes are durable. The actor keeps processing messages in the meantime.
  *
- * <p>This class coordinates the steps. {@link StateRead} reads the journal, {@link StateWriter} writes it,
+ * <p>This class coordinates the steps. {@link StateRecovery} reads the journal, {@link StateWriter} writes it,
  * {@link LoadedState} holds the state in memory, and {@link DeferredEffects} holds the effects.
  *
  * <p>Confined to the actor's thread.
@@ -45,20 +42,14 @@ public final class Persistence {
     private final LoadedState state;
     private final StateWriter writer;
     private final DeferredEffects effects;
+    private final StateRecovery recovery;
 
     /** Null if the journal has no table of requests. */
     private final @Nullable RequestLookups lookups;
-    /** Null unless processes take turns at the journal. */
-    private final @Nullable TenureGuard tenure;
 
     /** Created on first use, because most actors register no callbacks. */
     private @Nullable StaleInstanceGuard staleInstanceGuard;
 
-    /** The read that was started before the first turn; null once its result has been used. */
-    private @Nullable StateRead pendingRead;
-
-    private boolean unreadable;
-    private boolean hasFailedWrite;
     /** Whether the instance may hold rolled-back changes, as it does after a failed handler. */
     private boolean rolledBack;
 
@@ -68,8 +59,6 @@ public final class Persistence {
     private boolean deleting;
     /** Whether the state was deleted without leaving a tombstone. */
     private boolean deleted;
-    /** Whether the state has been loaded but not yet restored into an instance. */
-    private boolean isUnused;
     /** Whether the running hook is the last one before passivation. */
     private boolean passivating;
 
@@ -99,13 +88,14 @@ public final class Persistence {
         this.journal = journal;
         var request = new SettleRequest(actor);
         var turns = ReadModels.tenureOf(journal);
-        tenure = turns == null ? null : new TenureGuard(turns, key, journal, dispatcher);
+        var tenure = turns == null ? null : new TenureGuard(turns, key, journal, dispatcher);
         appender = new JournalAppender(journal, dispatcher, request, tenure);
         snapshots = new SnapshotWriter(key, journal, appender, dispatcher, request);
         state = new LoadedState(actor, type);
         writer = new StateWriter(actor, key, journal, appender, snapshots);
         effects = new DeferredEffects(key, journal, appender, request);
         lookups = requests == null ? null : new RequestLookups(requests, actor.storedPath(), appender);
+        recovery = new StateRecovery(actor, key, journal, appender, snapshots, state, writer, effects, lookups, tenure);
 
         EffectHolder.enable();
     }
@@ -116,6 +106,10 @@ public final class Persistence {
 
     public DeferredEffects effects() {
         return effects;
+    }
+
+    public StateRecovery recovery() {
+        return recovery;
     }
 
     /** Returns null if the journal has no table of requests. Thread-safe. */
@@ -134,89 +128,12 @@ public final class Persistence {
 
     // ---- recovery
 
-    /** Starts reading the state before the actor's first turn, and runs the callback when the read has completed. */
-    public void prefetch(StateLocks locks, Runnable whenRead) {
-        if (lookups != null) {
-            lookups.reset();
-        }
-        locks.whenUnlocked(key, () -> {
-            var started = startRead();
-            pendingRead = started;
-            started.whenDone(whenRead);
-        });
-    }
-
-    private StateRead startRead() {
-        if (tenure != null) {
-            tenure.beforeRead();
-        }
-        return new StateRead(journal, key);
-    }
-
-    /**
-     * Blocks until this process may use the journal, which then waits for {@link #endTurn} before it yields. Unloads the
-     * state if another process has changed it.
-     *
-     * @return false if the state was unloaded, so that the instance must be replaced
-     * @throws JournalException if that can't be found out
-     */
-    public boolean revalidate() {
-        if (tenure == null || tenure.enter()) {
-            return true;
-        } else if (!isLoaded()) {
-            pendingRead = null;
-            return true;
-        }
-        appender.await();
-        // Effects whose changes are durable belong to the state that is about to be checked.
-        var failure = settle();
-        if (failure != null) {
-            throw failure;
-        }
-        if (isAsStored()) {
-            tenure.validated();
-            return true;
-        }
-        state.unload();
-        return false;
-    }
-
-    /** Whether the journal has no entry that another process has written. Blocks, and requires that no entry is in flight. */
-    public boolean isAsStored() {
-        return new StateRead(journal, key).await(appender).sequence() == appender.lastAppended();
-    }
-
-    /** Whether processes take turns at the journal. */
-    public boolean takesTurns() {
-        return tenure != null;
-    }
-
-    /** Called at the end of each turn. */
-    public void endTurn(Tenure.Pin pin) {
-        if (tenure != null) {
-            tenure.endTurn(appender.lastChange(), pin);
-        }
-    }
-
-    /** Whether another process may have changed the state since it was last compared with the journal. */
-    public boolean isInDoubt() {
-        return tenure != null && tenure.isInDoubt();
-    }
-
-    /** Whether a refused write has lost only what this actor did outside of its handlers. */
-    public boolean hasLostOnlyBookkeeping() {
-        return tenure != null
-                && (tenure.isInDoubt() || !tenure.isInTurn())
-                && tenure.areUnguardedAfter(appender.lastDurable());
-    }
-
     /** Restores the state into a new instance, and returns its behavior stack, bottom first. */
     public List<Restored<?>> recover(Object instance) {
-        var current = loaded();
+        var current = recovery.load();
         rolledBack = false;
         isAborted = false;
-        isUnused = false;
-        var behaviors = recoveryStep(() -> current.restore(instance));
+        var behaviors = recovery.restore(current, instance);
         if (actor.rollsBackInPlace(instance)) {
             current.keepBaselines(instance);
         }
@@ -226,35 +143,9 @@ public final class Persistence {
         return behaviors;
     }
 
-    /** Reads the state, unless a new instance can be restored from memory. */
-    public void load() {
-        loaded();
-    }
-
     /** Whether the state has been read, and has been neither deleted nor invalidated by a failed write since. */
     public boolean isLoaded() {
         return state.tracker() != null;
-    }
-
-    private StateTracker<Object> loaded() {
-        var current = state.tracker();
-        if (current == null || !current.isSelfContained() && !isUnused) {
-            current = recoveryStep(this::read);
-            state.set(current);
-            isUnused = true;
-        }
-        return current;
-    }
-
-    private <T> T recoveryStep(Supplier<T> step) {
-        try {
-            var result = step.get();
-            unreadable = false;
-            return result;
-        } catch (StateException | AmbiguousStateException e) {
-            unreadable = true;
-            throw e;
-        }
     }
 
     /** Whether the loaded state is a tombstone. */
@@ -272,36 +163,6 @@ public final class Persistence {
     public boolean exists() {
         var current = state.tracker();
         return current != null && current.namesClass() && !current.isDeleted();
-    }
-
-    /** Whether the last recovery failed because of the state's content, so that a retry would fail too. */
-    public boolean isUnreadable() {
-        return unreadable;
-    }
-
-    private StateTracker<Object> read() {
-        // Cancel before waiting. Otherwise a snapshot that finishes encoding now could be appended during the read.
-        snapshots.reset();
-        // Entries appended before a failure must get their receipts before the journal is read.
-        appender.await();
-        actor.writeRejected(settle());
-        boolean isFirst = pendingRead != null;
-        var started = pendingRead == null ? startRead() : pendingRead;
-        pendingRead = null;
-        var stored = started.await(appender);
-        var read = state.decode(stored.entries());
-        var previous = state.tracker();
-        if (previous != null) {
-            read.keepPartsOf(previous); // no entry was rejected, so they are at least as new as the journal's
-        }
-        writer.resumeAfter(stored.entries());
-        effects.invalidateRejected();
-        appender.resumeAfter(stored.sequence());
-        if (lookups != null && !isFirst) {
-            lookups.reset();
-        }
-        hasFailedWrite = false;
-        return read;
     }
 
     // ---- handling
@@ -378,7 +239,7 @@ public final class Persistence {
         // The stop hook after a failed handler sees that handler's changes, which must not be written.
         if (current != null && !rolledBack && state.hasDurableState()) {
             writer.write(current, instance, effects, avoidsCreation());
-            if (passivating && !isInDoubt()) {
+            if (passivating && !recovery.isInDoubt()) {
                 writer.compact(current, instance);
             }
             if (stopping) {
@@ -637,11 +498,6 @@ public final class Persistence {
         return new Ownership(journal, key);
     }
 
-    /** Returns the tenure in which the state was last current, or {@code otherwise} if the journal has none. */
-    public long tenureOr(long otherwise) {
-        return tenure == null ? otherwise : tenure.validIn();
-    }
-
     /** Lets a thread that awaits this actor's reply do the pending write. Returns whether to spin a bit longer. */
     public boolean helpWrite(BooleanSupplier done) {
         return journal.help(done);
@@ -651,18 +507,7 @@ public final class Persistence {
 
     /** Releases or rejects the waiting effects. Returns a write failure the first time it is seen, else null. */
     public @Nullable JournalException settle() {
-        var cause = effects.settle();
-        if (cause == null) {
-            snapshots.writeIfEncoded();
-            return null;
-        }
-        hasFailedWrite = true;
-        return state.unload() ? cause : null;
-    }
-
-    /** Whether the journal has rejected an entry since the state was last read. */
-    public boolean hasFailedWrite() {
-        return hasFailedWrite;
+        return recovery.settle();
     }
 
     /**

@@ -89,7 +89,7 @@ public final class Reactivation {
         }
         boolean starts = !isPlaceholder && before == Stage.UNDECIDED;
         if (persistence != null && spec.durable()) {
-            persistence.load();
+            persistence.recovery().load();
 
             starts &= persistence.isStored() ? !persistence.isTombstone() : startsWithoutState(persistence);
         }

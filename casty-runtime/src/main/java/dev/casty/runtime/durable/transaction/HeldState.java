@@ -121,7 +121,7 @@ final class HeldState {
 
     private Confirmed confirm() {
         var earlier = asks.earlierRun();
-        if (persistence.isInDoubt() && !persistence.isAsStored()) {
+        if (persistence.recovery().isInDoubt() && !persistence.recovery().isAsStored()) {
             throw new JournalUnavailableException("another instance of the application has changed it", null);
         }
         long generation = persistence.ownership().generation();

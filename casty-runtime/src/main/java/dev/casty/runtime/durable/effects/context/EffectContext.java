@@ -85,7 +85,7 @@ public final class EffectContext {
      * process may have completed a delivery whose attempt is still on its way here.
      */
     public long generation() {
-        return host.persistence().tenureOr(generation);
+        return host.persistence().recovery().tenureOr(generation);
     }
 
     /** Returns when an evicted actor must be reactivated for a retry that is due after the given time. */

@@ -1,0 +1,224 @@
+package dev.casty.runtime.durable;
+
+import dev.casty.StateException;
+import dev.casty.journal.JournalException;
+import dev.casty.journal.OpenJournal;
+import dev.casty.runtime.durable.fields.StateTracker;
+import dev.casty.runtime.durable.layout.AmbiguousStateException;
+import dev.casty.runtime.storage.tenure.Tenure;
+import dev.casty.spi.Restored;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps one actor's {@link LoadedState} equal to the journal's. It reads the state at the activation, and again after the journal has
+ * rejected an entry or another process has written one. Confined to the actor's thread.
+ */
+public final class StateRecovery {
+    private final PersistentActor actor;
+    private final String key;
+    private final OpenJournal journal;
+    private final JournalAppender appender;
+    private final SnapshotWriter snapshots;
+    private final LoadedState state;
+    private final StateWriter writer;
+    private final DeferredEffects effects;
+    private final @Nullable RequestLookups lookups;
+
+    /** Null unless processes take turns at the journal. */
+    private final @Nullable TenureGuard tenure;
+
+    /** The read that was started before the first turn; null once its result has been used. */
+    private @Nullable StateRead pendingRead;
+
+    private boolean unreadable;
+    private boolean hasFailedWrite;
+    /** Whether the state has been loaded but not yet restored into an instance. */
+    private boolean isUnused;
+
+    StateRecovery(
+            PersistentActor actor,
+            String key,
+            OpenJournal journal,
+            JournalAppender appender,
+            SnapshotWriter snapshots,
+            LoadedState state,
+            StateWriter writer,
+            DeferredEffects effects,
+            @Nullable RequestLookups lookups,
+            @Nullable TenureGuard tenure) {
+        this.actor = actor;
+        this.key = key;
+        this.journal = journal;
+        this.appender = appender;
+        this.snapshots = snapshots;
+        this.state = state;
+        this.writer = writer;
+        this.effects = effects;
+        this.lookups = lookups;
+        this.tenure = tenure;
+    }
+
+    // ---- reading
+
+    /** Starts reading the state before the actor's first turn, and runs the callback when the read has completed. */
+    public void prefetch(StateLocks locks, Runnable whenRead) {
+        if (lookups != null) {
+            lookups.reset();
+        }
+        locks.whenUnlocked(key, () -> {
+            var started = startRead();
+            pendingRead = started;
+            started.whenDone(whenRead);
+        });
+    }
+
+    private StateRead startRead() {
+        if (tenure != null) {
+            tenure.beforeRead();
+        }
+        return new StateRead(journal, key);
+    }
+
+    /** Reads the state, unless a new instance can be restored from memory. */
+    public StateTracker<Object> load() {
+        var current = state.tracker();
+        if (current == null || !current.isSelfContained() && !isUnused) {
+            current = recoveryStep(this::read);
+            state.set(current);
+            isUnused = true;
+        }
+        return current;
+    }
+
+    /** Restores the loaded state into a new instance, and returns its behavior stack, bottom first. */
+    List<Restored<?>> restore(StateTracker<Object> loaded, Object instance) {
+        isUnused = false;
+        return recoveryStep(() -> loaded.restore(instance));
+    }
+
+    private <T> T recoveryStep(Supplier<T> step) {
+        try {
+            var result = step.get();
+            unreadable = false;
+            return result;
+        } catch (StateException | AmbiguousStateException e) {
+            unreadable = true;
+            throw e;
+        }
+    }
+
+    /** Whether the last recovery failed because of the state's content, so that a retry would fail too. */
+    public boolean isUnreadable() {
+        return unreadable;
+    }
+
+    private StateTracker<Object> read() {
+        // Cancel before waiting. Otherwise a snapshot that finishes encoding now could be appended during the read.
+        snapshots.reset();
+        // Entries appended before a failure must get their receipts before the journal is read.
+        appender.await();
+        actor.writeRejected(settle());
+        boolean isFirst = pendingRead != null;
+        var started = pendingRead == null ? startRead() : pendingRead;
+        pendingRead = null;
+        var stored = started.await(appender);
+        var read = state.decode(stored.entries());
+        var previous = state.tracker();
+        if (previous != null) {
+            read.keepPartsOf(previous); // no entry was rejected, so they are at least as new as the journal's
+        }
+        writer.resumeAfter(stored.entries());
+        effects.invalidateRejected();
+        appender.resumeAfter(stored.sequence());
+        if (lookups != null && !isFirst) {
+            lookups.reset();
+        }
+        hasFailedWrite = false;
+        return read;
+    }
+
+    // ---- failed writes
+
+    /** See {@link Persistence#settle}. */
+    @Nullable
+    JournalException settle() {
+        var cause = effects.settle();
+        if (cause == null) {
+            snapshots.writeIfEncoded();
+            return null;
+        }
+        hasFailedWrite = true;
+        return state.unload() ? cause : null;
+    }
+
+    /** Whether the journal has rejected an entry since the state was last read. */
+    public boolean hasFailedWrite() {
+        return hasFailedWrite;
+    }
+
+    // ---- taking turns with another process
+
+    /**
+     * Blocks until this process may use the journal, which then waits for {@link #endTurn} before it yields. Unloads the
+     * state if another process has changed it.
+     *
+     * @return false if the state was unloaded, so that the instance must be replaced
+     * @throws JournalException if that can't be found out
+     */
+    public boolean revalidate() {
+        if (tenure == null || tenure.enter()) {
+            return true;
+        } else if (state.tracker() == null) {
+            pendingRead = null;
+            return true;
+        }
+        appender.await();
+        // Effects whose changes are durable belong to the state that is about to be checked.
+        var failure = settle();
+        if (failure != null) {
+            throw failure;
+        }
+        if (isAsStored()) {
+            tenure.validated();
+            return true;
+        }
+        state.unload();
+        return false;
+    }
+
+    /** Whether the journal has no entry that another process has written. Blocks, and requires that no entry is in flight. */
+    public boolean isAsStored() {
+        return new StateRead(journal, key).await(appender).sequence() == appender.lastAppended();
+    }
+
+    /** Whether processes take turns at the journal. */
+    public boolean takesTurns() {
+        return tenure != null;
+    }
+
+    /** Called at the end of each turn. */
+    public void endTurn(Tenure.Pin pin) {
+        if (tenure != null) {
+            tenure.endTurn(appender.lastChange(), pin);
+        }
+    }
+
+    /** Whether another process may have changed the state since it was last compared with the journal. */
+    public boolean isInDoubt() {
+        return tenure != null && tenure.isInDoubt();
+    }
+
+    /** Whether a refused write has lost only what this actor did outside of its handlers. */
+    public boolean hasLostOnlyBookkeeping() {
+        return tenure != null
+                && (tenure.isInDoubt() || !tenure.isInTurn())
+                && tenure.areUnguardedAfter(appender.lastDurable());
+    }
+
+    /** Returns the tenure in which the state was last current, or {@code otherwise} if the journal has none. */
+    public long tenureOr(long otherwise) {
+        return tenure == null ? otherwise : tenure.validIn();
+    }
+}
