@@ -222,7 +222,7 @@ final class Committer implements AutoCloseable {
         requireLease(session.connection(), deadline);
         for (var each : all) {
             if (each.isAccepted() && each.isOutdated()) {
-                each.refuseAsOutOfSequence(handover != null);
+                each.refuseAsOutdated();
             }
             each.requireGeneration(session.generation());
         }

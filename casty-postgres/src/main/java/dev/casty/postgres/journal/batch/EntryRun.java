@@ -306,6 +306,11 @@ public final class EntryRun {
         refuse(isExpected ? new SequenceConflictException(text) : new JournalException(text));
     }
 
+    public void refuseAsOutdated() {
+        refuse(new SequenceConflictException("entry " + (expected + 1) + " of " + key
+                + " was not written: an earlier entry was refused, or another instance is running this actor"));
+    }
+
     public void refuseAsSuperseded() {
         refuse(new SupersededException("entry " + (expected + 1) + " of " + key + " has the " + claim
                 + ", and its range was given another token since: another node owns the actor"));
