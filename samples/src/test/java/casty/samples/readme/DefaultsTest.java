@@ -12,6 +12,7 @@ import dev.casty.annotation.Prefix;
 import dev.casty.annotation.Retry;
 import dev.casty.depth.Slow;
 import dev.casty.journal.MemoryJournal;
+import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.Simulation;
 import java.time.Duration;
 import java.time.Instant;
@@ -178,6 +179,29 @@ class DefaultsTest {
         assertThat(purse.once("id0").ask(add)).isEqualTo(1);
         sim.advance(Duration.ofHours(26));
         assertThat(purse.once("new").ask(add)).isEqualTo(accepted + 1);
+    }
+
+    /** A snapshot with all ids must fit into a message to the replicas, which lowers the limit. */
+    @Test
+    @Slow
+    void aReplicatedActorThatIsFullOfIdsSurvivesFailovers() {
+        ClusterSimulation.run(1, 3, cluster -> {
+            var add = new Add(Instant.EPOCH);
+            var purse = PurseRef.of(cluster.node(0), 1);
+            assertThatThrownBy(() -> IntStream.range(0, 100_001)
+                            .forEach(each -> purse.once("id" + each).ask(add)))
+                    .isInstanceOf(MailboxFullException.class);
+            int coins = purse.ask(new Read());
+
+            for (int node = 0; node < 3; node++) {
+                cluster.kill(node);
+                cluster.advance(Duration.ofSeconds(30));
+                var survivor = PurseRef.of(cluster.node((node + 1) % 3), 1);
+                assertThat(survivor.once("id0").ask(add)).isEqualTo(1);
+                assertThat(survivor.ask(new Read())).isEqualTo(coins);
+                cluster.restart(node);
+            }
+        });
     }
 
     private void pay(Way way) {
