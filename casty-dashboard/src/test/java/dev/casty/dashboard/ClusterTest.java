@@ -55,7 +55,9 @@ class ClusterTest {
                         .start(cluster.node(1))) {
             var cart = cluster.node(1).actor("cart", CartRef.spec().scope(ClusterScope.replicas(3)));
             cart.ask(new Cart.Add("pen", 1, BigDecimal.ONE));
-            assertThat(get(one, "history?path=/cart")).contains("quorum-3:/cart");
+            await().atMost(Duration.ofSeconds(30))
+                    .untilAsserted(
+                            () -> assertThat(get(one, "history?path=/cart")).contains("quorum-3:/cart"));
             // Enough actors for the nodes with a dashboard to own some.
             for (int i = 0; i < 20; i++) {
                 cluster.node(1)
@@ -75,7 +77,9 @@ class ClusterTest {
             assertThat(get(one, "%2e%2e/stop?job=" + job + "&node=" + second)).startsWith("unknown view");
 
             var path = URLEncoder.encode("quorum-3:/cart", StandardCharsets.UTF_8);
-            assertThat(get(one, "history?path=" + path)).contains("pen");
+            await().atMost(Duration.ofSeconds(30))
+                    .untilAsserted(
+                            () -> assertThat(get(one, "history?path=" + path)).contains("pen"));
 
             await().atMost(Duration.ofSeconds(30))
                     .untilAsserted(() -> assertThat(get(one, "cluster") + get(one, "cluster?node=" + second))

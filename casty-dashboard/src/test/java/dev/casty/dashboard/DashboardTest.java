@@ -67,6 +67,13 @@ class DashboardTest {
         }
     }
 
+    /** Polls like the page does, because a view lacks an actor's values if that actor hasn't responded within 500 ms. */
+    private static Map<String, Object> viewWith(String value, String path) {
+        return await().atMost(Duration.ofSeconds(30))
+                .ignoreException(AssertionError.class)
+                .until(() -> view(path), each -> each.toString().contains(value));
+    }
+
     private static String encode(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
@@ -101,18 +108,20 @@ class DashboardTest {
 
     @Test
     void anActorShowsItsStateAndItsHistory() {
-        var cart = view("actor?path=" + encode("/cart-grace"));
+        var cart = viewWith("paper", "actor?path=" + encode("/cart-grace"));
         assertThat(String.valueOf(cart.get("state"))).contains("lines", "paper={pieces=500, price=0.02}");
-        assertThat((List<?>) view("history?path=" + encode("/cart-grace")).get("steps"))
+        assertThat((List<?>) viewWith("paper", "history?path=" + encode("/cart-grace"))
+                        .get("steps"))
                 .hasSize(1);
     }
 
     @Test
     void sensitiveValuesAreNeverShown() {
-        assertThat(String.valueOf(view("actor?path=" + encode("/cart-ada")).get("state")))
+        assertThat(String.valueOf(
+                        viewWith("ink", "actor?path=" + encode("/cart-ada")).get("state")))
                 .contains("ink", "card", "$hidden")
                 .doesNotContain("4111");
-        assertThat(String.valueOf(view("history?path=" + encode("/cart-ada"))))
+        assertThat(String.valueOf(viewWith("ink", "history?path=" + encode("/cart-ada"))))
                 .contains("ink", "card", "$hidden")
                 .doesNotContain("4111");
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.ActorSystem;
 import dev.casty.inspect.StateField;
+import dev.casty.inspect.StateHistory;
 import dev.casty.inspect.StateHistory.Step;
 import dev.casty.inspect.Value;
 import dev.casty.inspect.Value.Entries;
@@ -18,6 +19,8 @@ import dev.casty.testkit.Simulation;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,22 +75,37 @@ class StateTest {
     }
 
     @Test
-    void theHistoryHasAStepForEachJournalEntry(@TempDir Path folder) {
-        for (var journal : List.of(new MemoryJournal(), FileJournal.at(folder))) {
-            with(journal, (system, till) -> {
-                till.ask(new Till.Sell("pen", BigDecimal.ONE));
-                till.ask(new Till.Sell("ink", BigDecimal.TWO));
-                var history = system.inspector().history("/till").join().orElseThrow();
-                assertThat(history.type()).isEqualTo(Till.class.getName());
-                assertThat(history.steps()).extracting(Step::number).containsExactly(1L, 2L);
-                assertThat(history.steps().getLast().changed())
-                        .containsExactly(new StateField(
-                                "sold",
-                                "Map<String, BigDecimal>",
-                                new Entries(
-                                        List.of(entry("pen", new Literal("1")), entry("ink", new Literal("2"))), 0)));
-            });
-        }
+    void theHistoryHasAStepForEachJournalEntry() {
+        Simulation.run(1, new MemoryJournal(), sim -> {
+            var history = sellTwice(sim.system());
+            sim.runUntilIdle();
+
+            assertHasBothSales(history.resultNow().orElseThrow());
+        });
+    }
+
+    @Test
+    void aFileJournalHasTheSameHistory(@TempDir Path folder) {
+        with(
+                FileJournal.at(folder),
+                (system, till) -> assertHasBothSales(sellTwice(system).join().orElseThrow()));
+    }
+
+    private static CompletableFuture<Optional<StateHistory>> sellTwice(ActorSystem system) {
+        var till = system.actor("till", TillRef.spec());
+        till.ask(new Till.Sell("pen", BigDecimal.ONE));
+        till.ask(new Till.Sell("ink", BigDecimal.TWO));
+        return system.inspector().history("/till");
+    }
+
+    private static void assertHasBothSales(StateHistory history) {
+        assertThat(history.type()).isEqualTo(Till.class.getName());
+        assertThat(history.steps()).extracting(Step::number).containsExactly(1L, 2L);
+        assertThat(history.steps().getLast().changed())
+                .containsExactly(new StateField(
+                        "sold",
+                        "Map<String, BigDecimal>",
+                        new Entries(List.of(entry("pen", new Literal("1")), entry("ink", new Literal("2"))), 0)));
     }
 
     @Test
