@@ -28,9 +28,11 @@
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <annotationProcessorPaths><path>
-            <groupId>dev.casty</groupId><artifactId>casty-processor</artifactId><version>${casty.version}</version>
-          </path></annotationProcessorPaths>
+          <annotationProcessorPaths>
+            <path><groupId>dev.casty</groupId><artifactId>casty-processor</artifactId><version>${casty.version}</version></path>
+            <path><groupId>dev.casty</groupId><artifactId>casty-lint</artifactId><version>${casty.version}</version></path>
+          </annotationProcessorPaths>
+          <compilerArgs><arg>-Acasty.defaults=2</arg></compilerArgs>
         </configuration>
       </plugin>
       <!-- Builds an executable jar. -->
