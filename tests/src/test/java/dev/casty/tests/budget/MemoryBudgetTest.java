@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Rule 22: durable keyed actors are a cache of bounded size. */
+/** Durable keyed actors are a cache of bounded size. */
 @Slow
 class MemoryBudgetTest {
     private static final int CHARACTERS = 25_000;

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Rules 18 and 22: actors that wait for a retry stay within the memory budget. */
+/** Actors that wait for a retry stay within the memory budget. */
 @Slow
 class OutageTest {
     private static final int BUDGET = 50_000;

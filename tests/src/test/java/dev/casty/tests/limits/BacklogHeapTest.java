@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Rules 18 and 22: 100,000 sagas wait for a limit in a heap of 128 MB, through a crash. */
+/** 100,000 sagas wait for a limit in a heap of 128 MB, through a crash. */
 @EnabledIf("dev.casty.depth.Depth#isNight")
 class BacklogHeapTest {
     private static final int SAGAS = 100_000;
