@@ -8,13 +8,24 @@ record CastyPayments(ActorSystem system) implements PaymentNode {
     @Override
     public void pay(Payment payment) {
         switch (payment.load()) {
-            case PLAIN -> WalletRef.of(system, payment.payer()).ask(new Wallet.Pay(payment.payee(), Payment.CENTS));
+            case WALLET ->
+                WalletRef.of(system, payment.payer())
+                        .once(payment.id())
+                        .ask(new Wallet.Pay(payment.payee(), Payment.CENTS));
             case DEPOSIT ->
                 AccountRef.of(system, payment.payee()).once(payment.id()).ask(new Account.Book(Payment.CENTS));
             case TRANSFER, MERCHANT, STORED_IDS ->
                 AccountRef.of(system, payment.payer())
                         .once(payment.id())
                         .ask(new Account.Pay(payment.payee(), Payment.CENTS));
+            case ATOMIC, CONTENDED -> {
+                var payer = AccountRef.of(system, payment.payer());
+                var payee = AccountRef.of(system, payment.payee());
+                system.transaction(payer, payee).once(payment.id()).run(tx -> {
+                    payer.within(tx).ask(new Account.Book(-Payment.CENTS));
+                    payee.within(tx).ask(new Account.Book(Payment.CENTS));
+                });
+            }
             case SAGA -> {
                 var transfer = TransferRef.of(system, payment.id());
                 transfer.ask(new Transfer.Order(payment.payer(), payment.payee(), Payment.CENTS));

@@ -6,10 +6,13 @@ import java.util.concurrent.ThreadLocalRandom;
 /**
  * A request to move one cent. A deposit ignores its payer.
  *
- * @param id the idempotency key, which a plain payment ignores
+ * @param id the idempotency key
  */
 record Payment(PaymentLoad load, String id, int payer, int payee) {
     static final long CENTS = 1;
+
+    /** Wallets start empty, and no load reaches this limit. */
+    static final long MAX_OVERDRAFT = 1_000_000;
 
     /** Creates a payment with a random id. */
     static Payment of(PaymentLoad load, int payer, int payee) {

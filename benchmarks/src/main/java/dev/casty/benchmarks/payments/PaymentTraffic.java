@@ -53,8 +53,9 @@ final class PaymentTraffic implements AutoCloseable {
     /** Makes a payment between random owners. */
     void payAtRandom(int caller, PaymentLoad load) throws SQLException {
         var random = ThreadLocalRandom.current();
-        int payer = random.nextInt(accounts);
-        int payee = load == PaymentLoad.MERCHANT ? accounts : (payer + random.nextInt(1, accounts)) % accounts;
+        int owners = load == PaymentLoad.CONTENDED ? Math.min(accounts, PaymentLoad.FEW_ACCOUNTS) : accounts;
+        int payer = random.nextInt(owners);
+        int payee = load == PaymentLoad.MERCHANT ? accounts : (payer + random.nextInt(1, owners)) % owners;
         pay(caller, Payment.of(load, payer, payee));
     }
 

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The hand-written service. One transaction inserts the request id, updates the balances, and inserts a history entry
- * for each. A background thread deletes expired ids.
+ * for each account. A background thread deletes expired ids.
  */
 final class SqlPayments implements PaymentNode {
     private static final String REMEMBER =
@@ -48,7 +48,7 @@ final class SqlPayments implements PaymentNode {
     /** Creates the tables, with the owners from 0 to {@code lastOwner}. */
     static void createTables(String url, int lastOwner) throws SQLException {
         Database.execute(url, """
-            CREATE TABLE wallet (id bigint PRIMARY KEY, balance bigint NOT NULL);
+            CREATE TABLE wallet (id bigint PRIMARY KEY, balance bigint NOT NULL CHECK (balance >= -%d));
             CREATE TABLE account (id bigint PRIMARY KEY, frozen boolean NOT NULL, balance bigint NOT NULL);
             CREATE INDEX ON account (frozen, id);
             CREATE TABLE entry (
@@ -61,16 +61,14 @@ final class SqlPayments implements PaymentNode {
             INSERT INTO wallet SELECT generate_series(0, %d), 0;
             INSERT INTO account SELECT id, false, 0 FROM wallet;
             ANALYZE wallet, account
-            """.formatted(lastOwner));
+            """.formatted(Payment.MAX_OVERDRAFT, lastOwner));
     }
 
     @Override
     public void pay(Payment payment) throws SQLException {
         pool.call(connection -> {
             connection.setAutoCommit(false);
-            if (payment.load() != PaymentLoad.PLAIN) {
-                query(connection, REMEMBER, payment.id());
-            }
+            query(connection, REMEMBER, payment.id());
             long balance = 0;
             for (int owner : payment.owners()) {
                 balance = book(connection, payment, owner);
@@ -82,7 +80,7 @@ final class SqlPayments implements PaymentNode {
 
     private static long book(Connection connection, Payment payment, long owner) throws SQLException {
         long cents = payment.centsFor(owner);
-        if (payment.load() == PaymentLoad.PLAIN) {
+        if (payment.load() == PaymentLoad.WALLET) {
             return query(connection, UPDATE_WALLET, cents, owner);
         }
         long balance = query(connection, UPDATE_ACCOUNT, cents, owner);

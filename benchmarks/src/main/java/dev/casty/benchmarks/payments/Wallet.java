@@ -5,7 +5,7 @@ import dev.casty.annotation.Durable;
 import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
 
-/** A balance that pays by reliable delivery, like the wallet in the README. */
+/** The wallet of the README, with an overdraft limit and what the audit needs. */
 @Actor
 @Durable
 @Keyed(value = "wallet", idle = "2h")
@@ -21,15 +21,22 @@ final class Wallet {
     Wallet(int owner) {}
 
     @On
-    long pay(Pay payment, WalletContext ctx) {
+    void pay(Pay payment, WalletContext ctx) {
+        if (payment.cents() <= 0 || payment.cents() > balance + Payment.MAX_OVERDRAFT) {
+            ctx.refuse(new IllegalArgumentException("can't pay " + payment.cents() + " with a balance of " + balance));
+            return;
+        }
         balance -= payment.cents();
         ctx.deliverTo(WalletRef.of(ctx, payment.payee())).send(new Credit(payment.cents()));
-        return balance;
     }
 
     @On
-    void credit(Credit credit) {
-        balance += credit.cents();
+    void credit(Credit credit, WalletContext ctx) {
+        if (credit.cents() <= 0) {
+            ctx.refuse(new IllegalArgumentException("can't credit " + credit.cents()));
+            return;
+        }
+        balance = Math.addExact(balance, credit.cents());
         Credits.increment();
     }
 
