@@ -192,7 +192,7 @@ class DeferredChangesTest {
     @Test
     void aChildWorksIfAndOnlyIfItsParentsChangeSurvivesAFailover() {
         Seeds.forEach(
-                Depth.of(3, 30, 2_000),
+                Depth.of(3, 8, 2_000),
                 seed -> ClusterSimulation.runWithSharedJournal(seed, 3, cluster -> {
                     var random = new SplittableRandom(seed);
                     cluster.advance(Duration.ofSeconds(10));

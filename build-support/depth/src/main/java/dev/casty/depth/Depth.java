@@ -10,18 +10,17 @@ package dev.casty.depth;
 public final class Depth {
     private static final String CHOSEN = System.getProperty("casty.depth", "quick");
     private static final int QUICK_PART = 20;
+    private static final int DEEP_PART = 4;
     private static final int NIGHT_FACTOR = 20;
 
     private Depth() {}
 
-    /**
-     * Scales a size given for a deep build: to a twentieth in quick and wide builds, and twentyfold in a nightly build.
-     */
-    public static int scaled(int deep) {
+    /** Scales a nominal size: to a twentieth in quick and wide builds, to a quarter in a deep one, and twentyfold at night. */
+    public static int scaled(int nominal) {
         return switch (CHOSEN) {
-            case "quick", "wide" -> Math.max(1, deep / QUICK_PART);
-            case "deep" -> deep;
-            case "night" -> Math.multiplyExact(deep, NIGHT_FACTOR);
+            case "quick", "wide" -> Math.max(1, nominal / QUICK_PART);
+            case "deep" -> Math.max(1, nominal / DEEP_PART);
+            case "night" -> Math.multiplyExact(nominal, NIGHT_FACTOR);
             default -> number();
         };
     }

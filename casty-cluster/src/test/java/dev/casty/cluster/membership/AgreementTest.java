@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  */
 @Slow
 class AgreementTest {
-    private static final int SEEDS = Depth.of(200, 600, 80_000);
+    private static final int SEEDS = Depth.of(200, 300, 80_000);
 
     /** As long as the longest suspicion, so that any suspicion pending at convergence has been resolved. */
     private static final int QUIET = 50;

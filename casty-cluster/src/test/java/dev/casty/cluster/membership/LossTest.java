@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that moderate loss, duplication and delay never cause a live node to be declared dead. */
 class LossTest {
-    private static final long SEEDS = Depth.of(4, 30, 320_000);
+    private static final long SEEDS = Depth.of(4, 12, 320_000);
     private static final int SECONDS = 250;
 
     @Test

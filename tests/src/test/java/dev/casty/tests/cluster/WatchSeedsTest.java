@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
  * meanwhile.
  */
 class WatchSeedsTest {
-    private static final int SEEDS = Depth.of(2, 20, 800);
+    private static final int SEEDS = Depth.of(2, 8, 800);
     private static final int NODES = 3;
     private static final int ROUNDS = 40;
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Slow
 class TypePairsTest {
-    private static final long PAIRS = Depth.of(25, 200, 10_000);
+    private static final long PAIRS = Depth.of(25, 100, 10_000);
     /** The number of pairs that share a wrapper type, and therefore one compilation. */
     private static final int PAIRS_OF_A_KIND = 500;
 

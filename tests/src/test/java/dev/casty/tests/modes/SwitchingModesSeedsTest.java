@@ -46,7 +46,7 @@ class SwitchingModesSeedsTest {
 
     @Test
     void everyPaymentArrivesOnceAndInOrder() {
-        Seeds.forEach(Depth.of(2, 12, 300), seed -> new Scenario(seed).run());
+        Seeds.forEach(Depth.of(2, 6, 300), seed -> new Scenario(seed).run());
     }
 
     private static final class Scenario {

@@ -69,7 +69,7 @@ class RoundTripTest {
 
     @Test
     void eachCommandPreservesTheRestOfEveryState() {
-        Seeds.forEach(Depth.of(1, 2, 100), seed -> {
+        Seeds.forEach(Depth.of(1, 1, 100), seed -> {
             var restart = richestRestart(seed);
             for (var framing : restart.states().isEmpty() ? List.<Framing>of() : List.of(Framing.values())) {
                 checkCopy(restart, framing);

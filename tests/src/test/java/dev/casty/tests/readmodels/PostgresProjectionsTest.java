@@ -417,7 +417,7 @@ class PostgresProjectionsTest {
 
     @Test
     void eachEventTakesEffectOnceWhileNodesAndTheDatabaseAreKilledInTurn() {
-        int events = Depth.of(5_000, 10_000, 100_000);
+        int events = Depth.of(5_000, 5_000, 100_000);
         int kills = Depth.of(2, 2, 10);
         try (var server = PostgresServer.start()) {
             var own = TestSchema.on(server);

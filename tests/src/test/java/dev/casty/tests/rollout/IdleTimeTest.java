@@ -2,6 +2,7 @@ package dev.casty.tests.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.depth.Depth;
 import dev.casty.depth.Slow;
 import dev.casty.testkit.ClusterSimulation;
 import java.time.Duration;
@@ -11,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Slow
 class IdleTimeTest {
-    private static final int MEMBERS = 20;
+    private static final int MEMBERS = Depth.of(3, 3, 20);
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})

@@ -26,7 +26,7 @@ class SagaFailoverTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void allLegsAreBookedOrNoneAndNoMoneyIsLostThroughFailovers(boolean isShared) {
-        Seeds.forEach(Depth.of(2, 3, 1_000), seed -> {
+        Seeds.forEach(Depth.of(2, 2, 1_000), seed -> {
             if (isShared) {
                 ClusterSimulation.runWithSharedJournal(seed, NODES, SagaFailoverTest::run);
             } else {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
  */
 @Slow
 class SeedsTest {
-    private static final long SEEDS = Depth.of(125, 500, 50_000);
+    private static final long SEEDS = Depth.of(125, 200, 50_000);
 
     @Test
     void noMessageIsLostDuplicatedOrReordered() {

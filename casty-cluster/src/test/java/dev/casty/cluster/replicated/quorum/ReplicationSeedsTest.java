@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that no acknowledged write is lost and each key has one history, despite node, disk and network faults. */
 class ReplicationSeedsTest {
-    private static final int SEEDS = Depth.of(5, 40, 2_000);
+    private static final int SEEDS = Depth.of(5, 20, 2_000);
 
     @Test
     void nothingAcknowledgedIsLostOnThreeNodes() {

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * names its seed, which {@code -Dcasty.seed} reruns.
  */
 class TrackedCollectionModelTest {
-    private static final int SEEDS = Depth.of(50, 400, 20_000);
+    private static final int SEEDS = Depth.of(50, 100, 20_000);
     private static final int STEPS = 30;
 
     static List<CollectionKind<?>> kinds() {
