@@ -27,9 +27,9 @@ class ConnectionFloodTest {
     /** Enough connections to fill the node's bounded buffers for unknown clients before the measurement. */
     private static final int FIRST = 500;
 
-    private static final int CROWD = FIRST + Depth.of(475, 9_500, 9_500);
+    private static final int CROWD = FIRST + Depth.of(475, 9_500, 190_000);
     /** The number of connections in the more expensive scenarios. */
-    private static final int SOME = Depth.of(125, 1_000, 2_500);
+    private static final int SOME = Depth.of(125, 1_000, 50_000);
 
     private static final int FRAMES = 5;
     private static final int LANES = 4;
