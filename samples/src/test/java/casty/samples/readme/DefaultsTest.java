@@ -198,6 +198,7 @@ class DefaultsTest {
                 cluster.advance(Duration.ofSeconds(30));
                 var survivor = PurseRef.of(cluster.node((node + 1) % 3), 1);
                 assertThat(survivor.once("id0").ask(add)).isEqualTo(1);
+                assertThatThrownBy(() -> survivor.once("new").ask(add)).isInstanceOf(MailboxFullException.class);
                 assertThat(survivor.ask(new Read())).isEqualTo(coins);
                 cluster.restart(node);
             }

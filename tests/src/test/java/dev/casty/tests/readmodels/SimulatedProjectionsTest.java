@@ -78,7 +78,7 @@ class SimulatedProjectionsTest {
             var sales = new SalesInMemory();
             projections.start(new SalesInMemoryProjector(sales));
             TillRef.of(sim.system(), 1).ask(new Till.Sell(2));
-            projections.await("sales", Duration.ofSeconds(1));
+            assertThat(projections.await("sales", Duration.ofSeconds(1))).isTrue();
             sales.serials.put("stale", List.of());
             readings.beforeEach = () -> projections.rebuild("sales");
 

@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.casty.ActorSystem;
 import dev.casty.AskException;
+import dev.casty.NoReplyException;
+import dev.casty.RequestConflictException;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.depth.Slow;
@@ -75,6 +77,7 @@ class HandoverTransfersTest {
         instances.get(0).close();
 
         var all = IntStream.range(0, JARS).boxed().toList();
+        assertThat(all).as("money has moved").anyMatch(each -> expected.get(each) != INITIAL_BALANCE);
         await().atMost(PATIENCE)
                 .ignoreExceptionsInstanceOf(AskException.class)
                 .untilAsserted(() -> assertThat(all.stream().map(this::balance))
@@ -155,6 +158,8 @@ class HandoverTransfersTest {
                 return transfer.applyAsLong(instances.get(random.nextInt(instances.length())));
             } catch (InsufficientFunds refusal) {
                 return 0;
+            } catch (RequestConflictException | NoReplyException e) {
+                throw new AssertionError("a repetition must get the stored reply", e);
             } catch (AskException e) {
                 if (System.nanoTime() - deadline > 0) {
                     throw e;
