@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Sets how long a {@link Durable} actor remembers the ids of {@code once(id)} requests, together with their replies. An
- * id is forgotten when a limit is reached, and a request that repeats it is then handled as a new one.
+ * Sets how long a {@link Durable} actor remembers the ids of {@code once(id)} requests, together with their replies. A
+ * request that repeats a forgotten id is handled as a new one.
  *
  * @since 0.1.0
  */
@@ -20,8 +20,11 @@ public @interface RequestRetention {
     String time() default "24h";
 
     /**
-     * How many ids each actor keeps; at least 1. Each takes memory and space in the actor's state. Leave it out with
-     * PostgreSQL table version 4, which then keeps any number of ids in a table of their own.
+     * Makes each actor keep only this many ids, at least 1, and forget older ones before their time, so that a retry may be
+     * handled twice. Writing the default value has that effect too.
+     *
+     * <p>Without it, PostgreSQL keeps any number of ids. On other storage, an actor that reaches its limit rejects new ids, or
+     * forgets old ones if it was compiled without {@code -Acasty.defaults=2}.
      */
     int count() default 10_000;
 }

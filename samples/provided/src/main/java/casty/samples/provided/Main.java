@@ -10,11 +10,11 @@ final class Main {
     public static void main(String[] args) {
         var journal = new MemoryJournal();
         // region provide
-        Bank bank = (account, cents) -> "receipt 1 for " + cents + " cents from " + account;
+        Bank bank = (key, account, cents) -> "receipt 1 for " + cents + " cents from " + account;
         try (var system =
                 ActorSystem.builder().journal(journal).provide(Bank.class, bank).build()) {
             PaymentRef payment = system.actor("ada", PaymentRef.spec("DE02"));
-            System.out.println(payment.ask(new Payment.Charge(1900)));
+            System.out.println(payment.once("order-17").ask(new Payment.Charge(1900)));
         }
         // endregion provide
 

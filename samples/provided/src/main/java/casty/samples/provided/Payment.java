@@ -24,9 +24,10 @@ final class Payment {
     }
 
     @On
-    String charge(Charge order) {
+    String charge(Charge order, PaymentContext ctx) {
+        String key = account + "/" + ctx.requestId().orElseThrow();
         total += order.cents();
-        return bank.charge(account, order.cents());
+        return bank.charge(key, account, order.cents());
     }
 
     @On
