@@ -5,8 +5,9 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>dev.casty</groupId>
-    <artifactId>casty-parent</artifactId>
+    <artifactId>casty-tests-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>parent/pom.xml</relativePath>
   </parent>
   <artifactId>casty-tests</artifactId>
 
@@ -14,68 +15,15 @@
   <description>Integration tests that exercise generated code as an application would.</description>
 
   <properties>
-    <!-- Not published. -->
     <maven.install.skip>true</maven.install.skip>
-    <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- Most of these tests wait for failure detection or for processes. -->
     <forks.quick>2</forks.quick>
-    <forks.deep>4</forks.deep>
-    <!-- The parent of the packages that the compiler skips. The profiles for slow tests set it to a folder that doesn't exist. -->
-    <skipped>dev/casty/tests</skipped>
-    <!-- The versions that the starter's Spring Boot manages. -->
-    <spring.version>7.1.0</spring.version>
-    <hibernate.version>7.4.15.Final</hibernate.version>
-    <hikaricp.version>7.1.0</hikaricp.version>
-    <!-- msgpack-core warns about Unsafe unless told otherwise. -->
-    <argLine>${test.jvm} -Dmsgpack.universal-buffer=true</argLine>
+    <forks.deep>2</forks.deep>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>dev.casty</groupId>
-      <artifactId>casty-runtime</artifactId>
-    </dependency>
-    <!-- Also on the processor path below; declared here so that Maven builds it first. -->
-    <dependency>
-      <groupId>dev.casty</groupId>
-      <artifactId>casty-processor</artifactId>
-      <scope>provided</scope>
-      <optional>true</optional>
-    </dependency>
-
-    <dependency>
-      <groupId>dev.casty</groupId>
-      <artifactId>casty-testkit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.casty</groupId>
-      <artifactId>casty-postgres</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.casty</groupId>
-      <artifactId>casty-depth</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.awaitility</groupId>
-      <artifactId>awaitility</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.quicktheories</groupId>
-      <artifactId>quicktheories</artifactId>
+      <artifactId>casty-fixtures</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -86,11 +34,6 @@
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
     <!-- The samples are compiled by a test. -->
@@ -126,134 +69,9 @@
       <artifactId>fastcsv</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- For projections that use JPA. -->
-    <dependency>
-      <groupId>org.springframework</groupId>
-      <artifactId>spring-context</artifactId>
-      <version>${spring.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.springframework</groupId>
-      <artifactId>spring-orm</artifactId>
-      <version>${spring.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.hibernate.orm</groupId>
-      <artifactId>hibernate-core</artifactId>
-      <version>${hibernate.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.zaxxer</groupId>
-      <artifactId>HikariCP</artifactId>
-      <version>${hikaricp.version}</version>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <annotationProcessorPaths combine.children="append">
-            <path>
-              <groupId>dev.casty</groupId>
-              <artifactId>casty-processor</artifactId>
-              <version>${project.version}</version>
-            </path>
-          </annotationProcessorPaths>
-          <!-- The scenarios: packages whose tests mostly need a cluster, a database or many seeds. Compiling them takes
-               a minute, so a quick build leaves them out. The remaining packages must not import them. -->
-          <testExcludes>
-            <testExclude>${skipped}/bookkeeping/**</testExclude>
-            <testExclude>${skipped}/budget/**</testExclude>
-            <testExclude>${skipped}/calls/**</testExclude>
-            <testExclude>${skipped}/classes/**</testExclude>
-            <testExclude>${skipped}/cluster/**</testExclude>
-            <testExclude>${skipped}/deployments/**</testExclude>
-            <testExclude>${skipped}/dispatch/**</testExclude>
-            <testExclude>${skipped}/effects/**</testExclude>
-            <testExclude>${skipped}/erasure/**</testExclude>
-            <testExclude>${skipped}/faults/**</testExclude>
-            <testExclude>${skipped}/guarantees/**</testExclude>
-            <testExclude>${skipped}/hostile/**</testExclude>
-            <testExclude>${skipped}/leaving/**</testExclude>
-            <testExclude>${skipped}/limits/**</testExclude>
-            <testExclude>${skipped}/modes/**</testExclude>
-            <testExclude>${skipped}/offline/**</testExclude>
-            <testExclude>${skipped}/readmodels/**</testExclude>
-            <testExclude>${skipped}/releases/**</testExclude>
-            <testExclude>${skipped}/repair/**</testExclude>
-            <testExclude>${skipped}/replicas/**</testExclude>
-            <testExclude>${skipped}/reports/**</testExclude>
-            <testExclude>${skipped}/rollout/**</testExclude>
-            <testExclude>${skipped}/routing/**</testExclude>
-            <testExclude>${skipped}/sagachanges/**</testExclude>
-            <testExclude>${skipped}/sagas/**</testExclude>
-            <testExclude>${skipped}/scale/**</testExclude>
-            <testExclude>${skipped}/shared/**</testExclude>
-            <testExclude>${skipped}/transactions/**</testExclude>
-            <testExclude>${skipped}/workflows/**</testExclude>
-          </testExcludes>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
-
   <profiles>
-    <!-- Only scenarios and @Slow tests need the journal tool and the starter. Without them, a quick build tests this module in parallel
-         with them instead of after them. Either of two properties enables slow tests, and a profile can check only one. -->
-    <profile>
-      <id>slow-by-depth</id>
-      <activation>
-        <property>
-          <name>casty.depth</name>
-        </property>
-      </activation>
-      <properties>
-        <skipped>nothing</skipped>
-      </properties>
-      <dependencies>
-        <dependency>
-          <groupId>dev.casty</groupId>
-          <artifactId>casty-journal</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>dev.casty</groupId>
-          <artifactId>casty-spring-boot-starter</artifactId>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-    </profile>
-    <profile>
-      <id>slow-by-name</id>
-      <activation>
-        <property>
-          <name>test</name>
-        </property>
-      </activation>
-      <properties>
-        <skipped>nothing</skipped>
-      </properties>
-      <dependencies>
-        <dependency>
-          <groupId>dev.casty</groupId>
-          <artifactId>casty-journal</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>dev.casty</groupId>
-          <artifactId>casty-spring-boot-starter</artifactId>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-    </profile>
-
     <profile>
       <id>fuzz</id>
       <properties>

@@ -47,6 +47,7 @@
               <!-- Forks a JVM, because the formatter fails on record patterns when Maven runs on Java 17. -->
               <arguments combine.self="override">
                 <argument>-XX:+UseSerialGC</argument>
+                <argument>-Xms512m</argument>
                 <argument>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</argument>
                 <argument>--add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</argument>
                 <argument>--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</argument>

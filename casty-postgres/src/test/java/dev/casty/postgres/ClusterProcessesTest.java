@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Rotating;
 import dev.casty.depth.Slow;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests a cluster of real processes that discover each other through the database. */
 @Slow
+@Rotating
 class ClusterProcessesTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     /** Enough visits for each turnstile to get some. */

@@ -10,6 +10,7 @@ import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.Consistency;
 import dev.casty.cluster.DevelopmentCluster;
+import dev.casty.depth.Rotating;
 import dev.casty.depth.Slow;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
  * regardless of its replica count, so there is nothing to merge after a partition, and no quorum to lose.
  */
 @Slow
+@Rotating
 class ClusterScenariosTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 

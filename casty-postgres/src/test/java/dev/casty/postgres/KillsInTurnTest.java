@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Rotating;
 import dev.casty.depth.Slow;
 import dev.casty.testkit.postgres.PostgresServer;
 import java.time.Duration;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
  * position, so two owners would hand out the same position twice, and a lost change would drop a visitor.
  */
 @Slow
+@Rotating
 class KillsInTurnTest {
     private static final int KILLS = Depth.of(2, 4, 800);
     /** A few seconds exceed every lease here. {@code -Dcasty.test.pause.seconds=60} simulates a suspended VM. */

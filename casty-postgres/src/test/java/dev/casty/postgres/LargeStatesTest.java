@@ -4,6 +4,7 @@ import static dev.casty.postgres.Ledger.append;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.ActorSystem;
+import dev.casty.depth.Rotating;
 import dev.casty.depth.Slow;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.Stored;
@@ -22,6 +23,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Reads are batched by bytes, so they need no more memory for many large states than for a few. */
+@Rotating
 class LargeStatesTest {
     private static final int STATES = 50;
     private static final int STATE_BYTES = 1_000_000;

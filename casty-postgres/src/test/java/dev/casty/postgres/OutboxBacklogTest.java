@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.ActorSystem;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Rotating;
 import dev.casty.depth.Slow;
 import dev.casty.inspect.EffectFilter;
 import dev.casty.inspect.EffectReport;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Receivers that are down, whose messages must wait in the table. The tests run the transfers themselves. */
 @Slow
+@Rotating
 class OutboxBacklogTest {
     private static final int LARGE = 200_000;
     private static final String DROP_INDEX = "DROP INDEX $.casty_outbox_receiver";
@@ -228,13 +230,13 @@ class OutboxBacklogTest {
         int megabytes = Depth.of(40, 60, 2_000);
         var builder = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                Depth.isNight() ? "-Xmx128m" : "-Xmx56m",
+                Depth.isBeforeRelease() ? "-Xmx128m" : "-Xmx56m",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+ExitOnOutOfMemoryError",
                 OutboxAtScale.class.getName(),
                 String.valueOf(megabytes),
-                Depth.isNight() ? "5000" : "20");
+                Depth.isBeforeRelease() ? "5000" : "20");
         builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
 
         var process = builder.redirectErrorStream(true).start();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two nodes relay one table through PgBouncer in transaction mode, and the database is killed meanwhile. */
-@EnabledIfSystemProperty(named = "casty.depth", matches = "night|\\d+")
+@EnabledIfSystemProperty(named = "casty.depth", matches = "release|\\d+")
 class OutboxClusterTest {
     private static final int MESSAGES_PER_ROUND = 1_000;
     private static final int WALLETS = 10;

@@ -14,6 +14,7 @@ import dev.casty.annotation.Queryable;
 import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.DevelopmentCluster;
+import dev.casty.depth.Rotating;
 import dev.casty.depth.Slow;
 import dev.casty.journal.Claim;
 import dev.casty.journal.Due;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** One process and a cluster take turns on the same tables. */
 @Slow
+@Rotating
 class SwitchingModesTest {
     private static final Duration LONG_LEASE = Duration.ofHours(1);
     private static final Duration NO_LEASE = Duration.ofMillis(1);

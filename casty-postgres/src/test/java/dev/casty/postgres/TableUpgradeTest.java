@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The explicit switch of existing tables to version 3. A row in the writer table stands for a process of an earlier
- * release here; the nightly {@code TableRolloutTest} runs real ones.
+ * release here; {@code TableRolloutTest} runs real ones.
  */
 class TableUpgradeTest {
     private static final Claim CLAIM = new Claim(1, 1);

@@ -25,7 +25,7 @@ final class TestDatabase {
             if (given != null) {
                 return given;
             }
-            var settings = Depth.isNight() || Boolean.getBoolean("casty.test.postgres.unusual")
+            var settings = Depth.isBeforeRelease() || Boolean.getBoolean("casty.test.postgres.unusual")
                     ? UnusualSettings.select(Seeds.first())
                     : new String[0];
             var server = PostgresServer.start(settings);

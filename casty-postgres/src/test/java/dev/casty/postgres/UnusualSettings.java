@@ -3,7 +3,7 @@ package dev.casty.postgres;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Server settings that are legal but rare. Nightly builds run the tests with a seeded selection of them. */
+/** Server settings that are legal but rare. Before a release, the tests run with a seeded selection of them. */
 final class UnusualSettings {
     private static final List<String> ALL = List.of(
             "extra_float_digits=0",

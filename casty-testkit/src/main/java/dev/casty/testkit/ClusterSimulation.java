@@ -402,6 +402,11 @@ public final class ClusterSimulation implements AutoCloseable {
         return runAsync(nodes.get(number)::close);
     }
 
+    /** Runs a task after a delay, outside of any process, as an external system would. */
+    void schedule(Duration delay, Runnable task) {
+        scheduler.schedule(delay.toNanos(), task);
+    }
+
     /** Runs a task that may block on another simulated thread. */
     CompletableFuture<Void> runAsync(Runnable task) {
         var done = new CompletableFuture<Void>();

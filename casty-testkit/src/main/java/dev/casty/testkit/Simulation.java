@@ -419,6 +419,11 @@ public final class Simulation implements AutoCloseable {
         disk().setLatency(least.toNanos(), most.toNanos());
     }
 
+    /** Runs a task after a delay, outside of any process, as an external system would. */
+    void schedule(Duration delay, Runnable task) {
+        scheduler.schedule(delay.toNanos(), task);
+    }
+
     private SimulatedDisk disk() {
         if (disk == null) {
             throw new IllegalStateException("this simulation has no journal: create it with a MemoryJournal");

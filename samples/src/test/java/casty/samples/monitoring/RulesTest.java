@@ -33,7 +33,9 @@ class RulesTest {
     private static final Pattern METER = Pattern.compile("(?m)^\\| `(casty\\.[a-z.]+)` \\| (\\w+) \\| (\\w*) \\|");
 
     private static Set<String> namesIn(String text) {
-        return NAME.matcher(text).results().map(MatchResult::group).collect(Collectors.toCollection(TreeSet::new));
+        var names = NAME.matcher(text).results().map(MatchResult::group).collect(Collectors.toCollection(TreeSet::new));
+        assertThat(names).as("the names of meters").isNotEmpty();
+        return names;
     }
 
     private static Set<String> known() throws IOException {

@@ -2,6 +2,7 @@ package casty.samples.night;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.depth.Rotating;
 import dev.casty.depth.Slow;
 import java.io.IOException;
 import java.net.URI;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * up.
  */
 @Slow
+@Rotating
 class FaultsTest {
     private static final Pattern ADDRESS = Pattern.compile("\"address\":\"([^\"]+)\"");
     private static final List<String> FAULTS = List.of(

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-@EnabledIfSystemProperty(named = "casty.depth", matches = "deep|night")
+@EnabledIfSystemProperty(named = "casty.depth", matches = "deep|release")
 class WithJUnitAloneTest {
     private static final long TIMEOUT_SECONDS = 30;
     private static final Duration SHORT = Duration.ofMillis(500);

@@ -4,33 +4,33 @@ package dev.casty.depth;
  * Scales tests that could always do more work, such as simulation seeds, malformed inputs or killed processes.
  *
  * <p>{@code -Dcasty.depth} selects the depth for all modules: {@code quick} runs a small sample, {@code wide} adds the
- * {@link Slow} tests, {@code deep} is for changes about to be merged, and {@code night} takes hours. A number sets the
+ * {@link Slow} tests, {@code deep} is for changes about to be merged, and {@code release} takes hours. A number sets the
  * size directly, so {@code -Dcasty.seed=4711 -Dcasty.depth=1} replays one seed.
  */
 public final class Depth {
     private static final String CHOSEN = System.getProperty("casty.depth", "quick");
     private static final int QUICK_PART = 20;
     private static final int DEEP_PART = 4;
-    private static final int NIGHT_FACTOR = 20;
+    private static final int RELEASE_FACTOR = 20;
 
     private Depth() {}
 
-    /** Scales a nominal size: to a twentieth in quick and wide builds, to a quarter in a deep one, and twentyfold at night. */
+    /** Scales a nominal size: to a twentieth in quick and wide builds, to a quarter in a deep one, and twentyfold before a release. */
     public static int scaled(int nominal) {
         return switch (CHOSEN) {
             case "quick", "wide" -> Math.max(1, nominal / QUICK_PART);
             case "deep" -> Math.max(1, nominal / DEEP_PART);
-            case "night" -> Math.multiplyExact(nominal, NIGHT_FACTOR);
+            case "release" -> Math.multiplyExact(nominal, RELEASE_FACTOR);
             default -> number();
         };
     }
 
     /** Returns the size for the current depth. Use it for tests that are too expensive for {@link #scaled}. */
-    public static int of(int quick, int deep, int night) {
+    public static int of(int quick, int deep, int release) {
         return switch (CHOSEN) {
             case "quick", "wide" -> quick;
             case "deep" -> deep;
-            case "night" -> night;
+            case "release" -> release;
             default -> number();
         };
     }
@@ -48,8 +48,8 @@ public final class Depth {
         return !CHOSEN.equals("quick") || System.getProperty("test") != null;
     }
 
-    public static boolean isNight() {
-        return CHOSEN.equals("night");
+    public static boolean isBeforeRelease() {
+        return CHOSEN.equals("release");
     }
 
     static String chosen() {
@@ -61,7 +61,7 @@ public final class Depth {
             return Integer.parseInt(CHOSEN);
         } catch (NumberFormatException e) {
             throw new IllegalArgumentException(
-                    "casty.depth must be quick, wide, deep, night or a number, but was " + CHOSEN, e);
+                    "casty.depth must be quick, wide, deep, release or a number, but was " + CHOSEN, e);
         }
     }
 }

@@ -1,5 +1,7 @@
 package dev.casty.depth;
 
+import java.util.concurrent.TimeUnit;
+
 /**
  * The seeds of simulations, property tests and fuzz tests.
  *
@@ -13,6 +15,7 @@ public final class Seeds {
     private static final long DEFAULT_FIRST = 1;
     private static final long FIRST = Long.getLong("casty.seed", DEFAULT_FIRST + offset());
     private static final int MIN_SAMPLE = 10;
+    private static final long LIMIT_NANOS = TimeUnit.SECONDS.toNanos(Long.getLong("casty.seconds", Long.MAX_VALUE));
 
     private Seeds() {}
 
@@ -27,9 +30,17 @@ public final class Seeds {
         return FIRST;
     }
 
-    /** Runs {@code body} with {@code count} consecutive seeds, and at least with one. Stops at the first failure. */
+    /**
+     * Runs {@code body} with {@code count} consecutive seeds, and at least with one. Stops at the first failure.
+     * {@code -Dcasty.seconds} limits the time in which new seeds are started, once there are enough for {@link #checkSample}.
+     */
     public static void forEach(long count, Body body) {
+        long start = System.nanoTime();
         for (long i = 0; i < Math.max(1, count); i++) {
+            if (i >= MIN_SAMPLE && System.nanoTime() - start > LIMIT_NANOS) {
+                System.out.println("the time is up after " + i + " of " + count + " seeds");
+                return;
+            }
             run(FIRST + i, "1", body);
         }
     }

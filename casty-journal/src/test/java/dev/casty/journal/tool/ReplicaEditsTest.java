@@ -190,7 +190,7 @@ class ReplicaEditsTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "casty.depth", matches = "night|\\d+")
+    @EnabledIfSystemProperty(named = "casty.depth", matches = "release|\\d+")
     void theRestartedClusterHandlesTheResentMessageOnce() {
         for (var level : LEVELS) {
             var letters = letters(directory, 0, level);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Kills an instance and rolls out a new version, while users bid and a browser follows one auction. */
-@EnabledIfSystemProperty(named = "casty.depth", matches = "night|\\d+")
+@EnabledIfSystemProperty(named = "casty.depth", matches = "release|\\d+")
 class FailoverTest {
     private static final List<String> USERS = List.of("ada", "bob", "cy", "dee", "eve", "finn");
     private static final List<String> LOTS =

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Stages four incidents on two instances. In each, an alert fires, the dashboard names the cause within one click, and
  * the service recovers without a restart. Screenshots are saved in {@code target/pictures}.
  */
-@EnabledIfSystemProperty(named = "casty.depth", matches = "night|\\d+")
+@EnabledIfSystemProperty(named = "casty.depth", matches = "release|\\d+")
 class IncidentsTest {
     private static final String STUCK = "CastyEffectsStuck";
     private static final String DEAD_LETTERS = "CastyDeadLetters";

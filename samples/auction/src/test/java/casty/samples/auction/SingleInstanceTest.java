@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Runs one instance and kills it. */
-@EnabledIfSystemProperty(named = "casty.depth", matches = "night|\\d+")
+@EnabledIfSystemProperty(named = "casty.depth", matches = "release|\\d+")
 class SingleInstanceTest {
     private static final String TITLE = "100% '<b>brass</b>' clock 🕰";
 

@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Takes three processes through a canary, a rollback, a rollout, a bulk migration, a rebuild and an erasure, under load. */
-@EnabledIfSystemProperty(named = "casty.depth", matches = "night|\\d+")
+@EnabledIfSystemProperty(named = "casty.depth", matches = "release|\\d+")
 class RolloutTest {
     private static final int CUSTOMERS = 200;
     /** The others stay idle, and are left for the bulk migration. */

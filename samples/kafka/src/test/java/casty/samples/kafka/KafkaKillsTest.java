@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Kills the broker and three nodes in turn while payments flow. Every payment has a different amount, so the published
  * balances reveal a lost, repeated or reordered payment or event. A failure leaves the logs in the temporary directory.
  */
-@EnabledIfSystemProperty(named = "casty.depth", matches = "night|\\d+")
+@EnabledIfSystemProperty(named = "casty.depth", matches = "release|\\d+")
 class KafkaKillsTest {
     private static final int KILLS = Depth.of(0, 0, 12);
     private static final int ACCOUNTS = 12;

@@ -9,7 +9,7 @@ import dev.casty.codec.Unpacker;
 import dev.casty.depth.Slow;
 import dev.casty.spi.ActorType;
 import dev.casty.spi.StateType;
-import dev.casty.tests.docs.Compiled;
+import dev.casty.tests.fixtures.Compiled;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.io.File;

@@ -12,7 +12,7 @@ import dev.casty.cluster.ClusterScope;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.Simulation;
-import dev.casty.tests.outage.CapturedLog;
+import dev.casty.tests.fixtures.CapturedLog;
 import dev.casty.tests.puppet.Puppet;
 import dev.casty.tests.puppet.PuppetRef;
 import dev.casty.tests.puppet.Script;

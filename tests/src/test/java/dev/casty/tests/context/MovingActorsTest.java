@@ -16,7 +16,7 @@ import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.depth.Slow;
 import dev.casty.testkit.ClusterSimulation;
-import dev.casty.tests.outage.CapturedLog;
+import dev.casty.tests.fixtures.CapturedLog;
 import dev.casty.tests.puppet.StoredPuppetRef;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,6 +3,7 @@ package dev.casty.tests.deliveries;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.On;
+import dev.casty.annotation.Retry;
 
 /** Sums up the charges of all buyers, and confirms each with a delivery. */
 @Actor
@@ -20,6 +21,7 @@ final class Bank {
     int total;
 
     @On
+    @Retry(maxAttempts = 3)
     void charge(Charge charge, BankContext ctx) {
         total += charge.amount();
         ctx.deliverTo(charge.buyer()).send(new Buyer.Paid(charge.number(), charge.amount()));

@@ -9,7 +9,7 @@ import dev.casty.annotation.On;
 import dev.casty.annotation.Prefix;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.Simulation;
-import dev.casty.tests.outage.CapturedLog;
+import dev.casty.tests.fixtures.CapturedLog;
 import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

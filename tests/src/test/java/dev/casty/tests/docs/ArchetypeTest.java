@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Slow;
+import dev.casty.tests.fixtures.Compiled;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

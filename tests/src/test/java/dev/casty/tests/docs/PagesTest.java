@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.fail;
 
 import dev.casty.depth.Slow;
 import dev.casty.tests.docs.Page.Block;
+import dev.casty.tests.fixtures.Compiled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package dev.casty.tests.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.depth.Slow;
+import dev.casty.tests.fixtures.Compiled;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -2,6 +2,7 @@ package dev.casty.tests.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.tests.fixtures.Compiled;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

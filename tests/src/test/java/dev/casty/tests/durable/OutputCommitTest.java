@@ -252,9 +252,10 @@ class OutputCommitTest extends DurableFixture {
     }
 
     @Test
-    void aFailureAsAReplyWaitsToo() {
+    void aFailureAsAReplyWaitsForEarlierChanges() {
         account().ask(new Balance());
         journal.hold();
+        account().send(new Deposit(1));
         var declined = account().askAsync(new Decline(5));
 
         writeFor(declined);

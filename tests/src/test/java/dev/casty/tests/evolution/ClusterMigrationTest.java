@@ -10,7 +10,7 @@ import dev.casty.Scope;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.depth.Slow;
 import dev.casty.testkit.ClusterSimulation;
-import dev.casty.tests.docs.Compiled;
+import dev.casty.tests.fixtures.Compiled;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;

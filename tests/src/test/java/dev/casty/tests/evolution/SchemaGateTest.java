@@ -10,7 +10,7 @@ import dev.casty.depth.Seeds;
 import dev.casty.depth.Slow;
 import dev.casty.runtime.durable.signature.Signatures;
 import dev.casty.spi.StateType;
-import dev.casty.tests.docs.Compiled;
+import dev.casty.tests.fixtures.Compiled;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.lang.reflect.Field;
@@ -60,7 +60,7 @@ class SchemaGateTest {
                 .filter(each -> !each.equals("currency")) // a codec has to know itself what it can read
                 .toList();
         // The work is quadratic, so only a night build tries every type as the written one.
-        int parts = Depth.isNight() ? 1 : 4;
+        int parts = Depth.isBeforeRelease() ? 1 : 4;
         var written = all.stream()
                 .filter(each -> Math.floorMod(all.indexOf(each) + Seeds.first(), parts) == 0)
                 .toList();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.ActorSystem;
 import dev.casty.journal.Journal;
-import dev.casty.tests.docs.Compiled;
+import dev.casty.tests.fixtures.Compiled;
 import dev.casty.tests.patience.PatientSystem;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;

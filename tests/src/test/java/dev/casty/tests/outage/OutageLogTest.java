@@ -13,6 +13,7 @@ import dev.casty.telemetry.StuckEffect;
 import dev.casty.telemetry.SystemListener;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.Simulation;
+import dev.casty.tests.fixtures.CapturedLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -10,6 +10,7 @@ import dev.casty.annotation.On;
 import dev.casty.annotation.OnResult;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.Simulation;
+import dev.casty.tests.fixtures.CapturedLog;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -84,14 +85,14 @@ class RefusalLogTest {
     }
 
     @Test
-    void aRefusedCompensationDoesNotPointToAStoredDeadLetter() {
+    void aRefusedCompensationIsReportedAsStuck() {
         Simulation.run(1, new MemoryJournal(), simulation -> {
             var guest = RefusalLogTest_GuestRef.of(simulation.system(), "ada");
 
             assertThat(warnings(simulation, () -> guest.send(new Guest.Leave())))
                     .singleElement()
                     .asString()
-                    .contains("no booking", "counts as handled")
+                    .contains("no booking", "has been stuck")
                     .doesNotContain("stored dead letters");
         });
     }

@@ -67,7 +67,7 @@ class RetryRulesTest {
 
     @ParameterizedTest
     @EnumSource
-    void badDeliveriesAreDeadLetteredWithoutStoppingTheirReceiver(Storage storage) {
+    void failingDeliveriesAreRetriedInOrderWithoutStoppingTheirReceiver(Storage storage) {
         storage.run(app -> {
             app.script.failing.addAll(List.of("bad", "worse"));
             var ledger = app.teller("ledger");
@@ -75,9 +75,13 @@ class RetryRulesTest {
 
             app.advance(ofSeconds(10));
 
-            assertThat(notesOf(ledger)).containsExactly("first", "last");
-            assertThat(app.deadLetters()).containsExactly(new Note("bad"), new Note("worse"));
-            assertThat(app.script.attemptsOf("bad")).isEqualTo(3);
+            assertThat(notesOf(ledger)).containsExactly("first");
+            assertThat(app.script.attemptsOf("bad")).isGreaterThan(3);
+            app.script.failing.clear();
+            app.advance(ofSeconds(30));
+
+            assertThat(notesOf(ledger)).containsExactly("first", "bad", "worse", "last");
+            assertThat(app.deadLetters()).isEmpty();
             assertThat(app.events(SystemEvent.ActorGaveUp.class)).isEmpty();
         });
     }
@@ -90,10 +94,12 @@ class RetryRulesTest {
             call(app.teller("shop"), app.provider("bank"), "charge", "receipt");
 
             app.advance(ofSeconds(15));
+            app.script.failing.clear();
+            app.advance(ofSeconds(30));
 
             assertThat(app.script.calls).containsExactly("charge", "receipt");
-            assertThat(app.script.attemptsOf("re: charge")).isEqualTo(3);
-            assertThat(app.deadLetters()).containsExactly(new Note("re: charge"));
+            assertThat(app.script.attemptsOf("re: charge")).isGreaterThan(3);
+            assertThat(app.notesOf("shop")).containsExactly("re: charge", "re: receipt");
         });
     }
 
@@ -116,14 +122,14 @@ class RetryRulesTest {
     }
 
     @Test
-    void aDurableReceiverThatRefusesCommitsItsChangeAndReportsADeadLetter() {
+    void aDurableReceiverThatRefusesIsRolledBackAndReportsADeadLetter() {
         Deployment.onOneNode((simulation, app) -> {
             app.script.reactions.put("unwanted", ctx -> ctx.refuse(new Provider.Declined()));
             deliver(app.teller("shop"), app.teller("ledger"), "unwanted");
 
             app.advance(ofSeconds(10));
 
-            assertThat(app.notesOf("ledger")).containsExactly("unwanted");
+            assertThat(app.notesOf("ledger")).isEmpty();
             assertThat(app.deadLetters()).containsExactly(new Note("unwanted"));
         });
     }
@@ -141,11 +147,14 @@ class RetryRulesTest {
                             .forEach(text -> ctx.deliverTo(ledger).send(new Teller.Async(text))));
             app.advance(ofSeconds(5));
 
+            app.script.stages.put("early", CompletableFuture.completedFuture(new Note("re: early")));
+            app.advance(ofSeconds(30));
             late.completeExceptionally(new IOException());
             app.advance(ofSeconds(5));
 
-            assertThat(app.script.attempts).containsExactly("early", "early", "early", "late");
-            assertThat(notesOf(ledger)).containsExactly("late");
+            assertThat(app.script.attemptsOf("early")).isGreaterThan(3);
+            assertThat(app.script.attemptsOf("late")).isOne();
+            assertThat(notesOf(ledger)).containsExactly("early", "late");
             assertThat(app.events(SystemEvent.HookFailed.class)).hasSize(1);
         });
     }

@@ -1,7 +1,6 @@
 package dev.casty.tests.rules;
 
 import static dev.casty.tests.rules.Teller.call;
-import static dev.casty.tests.rules.Teller.deliver;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
@@ -115,7 +114,7 @@ class StuckEffectsTest {
 
             var warnings = warningsDuring(() -> {
                 call(app.teller("stuck-shop"), app.provider("bank"), "charge");
-                deliver(app.teller("stuck-shop"), app.teller("ledger"), "bad");
+                deliverLimited(app, "stuck-shop");
                 app.advance(ofMinutes(8));
             });
 
@@ -134,9 +133,9 @@ class StuckEffectsTest {
             app.script.failing.add("bad");
 
             var warnings = warningsDuring(() -> {
-                deliver(app.teller("full-shop"), app.teller("ledger"), "bad");
-                // The second failure is the last one that writes anything before the dead letter.
-                while (app.script.attemptsOf("bad") < 2) {
+                deliverLimited(app, "full-shop");
+                // The fourth failure is the last one that writes anything before the dead letter.
+                while (app.script.attemptsOf("bad") < 4) {
                     app.advance(ofMillis(10));
                 }
                 app.advance(ofMillis(20));
@@ -146,7 +145,7 @@ class StuckEffectsTest {
             });
 
             assertThat(warnings)
-                    .anyMatch(line -> line.contains(": Teller.Note for /ledger may have been dead-lettered"));
+                    .anyMatch(line -> line.contains(": Teller.Limited for /ledger may have been dead-lettered"));
         });
     }
 
@@ -210,5 +209,10 @@ class StuckEffectsTest {
             logger.detachAppender(appender);
         }
         return appender.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
+    }
+
+    private static void deliverLimited(Deployment app, String sender) {
+        var ledger = app.teller("ledger");
+        app.script.run(app.teller(sender), ctx -> ctx.deliverTo(ledger).send(new Teller.Limited("bad")));
     }
 }

@@ -73,6 +73,7 @@ final class Teller implements Mergeable<Teller> {
     }
 
     @On
+    @Retry(maxAttempts = 3)
     void stashed(Stashed note, TellerContext ctx) {
         ctx.stash();
     }

@@ -5,6 +5,7 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.Durable;
 import dev.casty.annotation.Keyed;
 import dev.casty.annotation.On;
+import dev.casty.annotation.Retry;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -50,6 +51,7 @@ final class Vendor {
     }
 
     @On
+    @Retry(maxAttempts = 3)
     void poison(Poison message) {
         throw new IllegalStateException("on purpose");
     }

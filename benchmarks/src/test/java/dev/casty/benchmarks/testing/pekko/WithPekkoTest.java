@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-@EnabledIfSystemProperty(named = "casty.depth", matches = "deep|night")
+@EnabledIfSystemProperty(named = "casty.depth", matches = "deep|release")
 class WithPekkoTest {
     private static final Config JOURNAL = ConfigFactory.parseString("""
         pekko.persistence.testkit.events.serialize = off

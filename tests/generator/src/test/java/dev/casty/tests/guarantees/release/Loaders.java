@@ -1,0 +1,77 @@
+package dev.casty.tests.guarantees.release;
+
+import dev.casty.tests.fixtures.Defaults;
+import dev.casty.tests.fixtures.Project;
+import dev.casty.tests.fixtures.Scratch;
+import dev.casty.tests.guarantees.program.Release;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Builds each release on first use, in a temporary folder that is deleted when the JVM exits. Thread-safe. */
+final class Loaders {
+    private static final String ACTOR_LISTINGS = ReleaseLoader.LISTINGS + "actors";
+
+    private record Key(Release release, Defaults defaults) {}
+
+    private final Map<Key, ReleaseLoader> loaders = new HashMap<>();
+    private final Map<Defaults, String> firstSchemas = new EnumMap<>(Defaults.class);
+    private final Path root = Scratch.untilExit("casty-releases");
+
+    synchronized ReleaseLoader get(Release release, Defaults defaults) {
+        var key = new Key(release, defaults);
+        try {
+            if (!loaders.containsKey(key)) {
+                loaders.put(key, load(release, defaults));
+            }
+            return loaders.get(key);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private ReleaseLoader load(Release release, Defaults defaults) throws IOException {
+        boolean isPrecompiled = release == Release.FIRST && defaults == Defaults.NEWEST;
+        var classes = isPrecompiled ? Files.createTempDirectory(root, "first") : compile(release, defaults);
+        copyListings(isPrecompiled, Files.createDirectories(classes.resolve(ACTOR_LISTINGS)));
+        return new ReleaseLoader(!isPrecompiled, classes);
+    }
+
+    /** The schema check would demand a stable name for each message of the one-way release. */
+    private Path compile(Release release, Defaults defaults) throws IOException {
+        var project = new Project(root, defaults);
+        var sources = new Sources();
+        if (release != Release.FIRST) {
+            new Changes(sources).apply(release);
+        }
+        if (release == Release.COMPATIBLE || release == Release.MIGRATING) {
+            Files.writeString(project.schema(), firstSchema(defaults));
+        }
+        return project.compile(sources.files()).requireSuccess().folder();
+    }
+
+    private String firstSchema(Defaults defaults) throws IOException {
+        if (!firstSchemas.containsKey(defaults)) {
+            var project = new Project(root, defaults);
+            project.compile(new Sources().files(), "-proc:only").requireSuccess();
+            firstSchemas.put(defaults, Files.readString(project.schema()));
+        }
+        return firstSchemas.get(defaults);
+    }
+
+    /** Lists the checker's actors that the release takes from the classes of the tests. */
+    private static void copyListings(boolean isPrecompiled, Path target) throws IOException {
+        var folder = ReleaseLoader.testClasses().resolve(ACTOR_LISTINGS);
+        try (var listings = Files.newDirectoryStream(folder, "*.guarantees.*")) {
+            for (var each : listings) {
+                if (isPrecompiled || !each.getFileName().toString().startsWith(ReleaseLoader.PACKAGE)) {
+                    Files.copy(each, target.resolve(each.getFileName()));
+                }
+            }
+        }
+    }
+}

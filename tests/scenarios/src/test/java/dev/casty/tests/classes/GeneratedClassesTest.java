@@ -1,0 +1,54 @@
+package dev.casty.tests.classes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
+
+import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
+import dev.casty.depth.Slow;
+import dev.casty.tests.fixtures.ExpectedFailure;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks generated actor classes. */
+@Slow
+class GeneratedClassesTest {
+    @Test
+    void anActorGetsADiagnosticOrEqualsThePlainObjectAfterEveryRestart(@TempDir Path scratch) throws IOException {
+        int count = Depth.of(30, 30, 6_000);
+        var blueprints = LongStream.range(Seeds.first(), Seeds.first() + count)
+                .mapToObj(Blueprint::of)
+                .toList();
+        var checker = new Checker(scratch);
+        var tally = new Tally();
+
+        checker.check(blueprints, tally);
+
+        if (!tally.violations.isEmpty()) {
+            var violation = checker.shrink(tally.violations.getFirst());
+            fail("Replay with -Dcasty.seed=" + violation.program().blueprint().seed() + " -Dcasty.depth=1: "
+                    + violation.report() + tally);
+        }
+        System.out.print(tally);
+        Seeds.checkSample(count, () -> {
+            assertThat(tally.equal).as("actors that were run").isGreaterThan(count / 4);
+            assertThat(tally.recoveredSnapshots).as("recovered snapshots").isPositive();
+            assertThat(tally.recoveredChanges).as("recovered changes").isPositive();
+        });
+    }
+
+    @Test
+    void aPrecompiledSuperclassThatSharesACollectionIsExpectedToLoseChanges(@TempDir Path scratch) throws IOException {
+        var features = List.of(Feature.ABSTRACT_BASE, Feature.FUNCTION);
+        var tally = new Tally();
+
+        new Checker(scratch, false).check(List.of(new Blueprint(5_113, features)), tally);
+
+        assertThat(tally.violations).allMatch(each -> each.kind() == Verdict.Kind.WRONG_IF_PRECOMPILED);
+        ExpectedFailure.PRECOMPILED_ALIAS_LOSES_CHANGES.confirm(tally.violations);
+    }
+}

@@ -1,0 +1,114 @@
+package dev.casty.tests.seeded;
+
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.casty.depth.Seeds;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.platform.console.ConsoleLauncher;
+
+/**
+ * Runs tests against each {@link SeededBug}, at the size that they have in CI. That takes a JVM for each bug, so CI itself only checks that
+ * the bugs still apply. The other modules' tests must have been compiled.
+ */
+class SeededBugsTest {
+    private static final String BUGS = "dev.casty.tests.seeded.SeededBug#names";
+    private static final Pattern FAILED = Pattern.compile("\\[ +[1-9]\\d* tests failed");
+    private static final long TIMEOUT_MINUTES = 10;
+
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @MethodSource(BUGS)
+    void aBugAppliesToTheMainCode(String name) throws IOException {
+        assertThat(SeededBug.named(name).compile(folder)).isNotEmptyDirectory();
+    }
+
+    @ParameterizedTest
+    @MethodSource(BUGS)
+    @EnabledIfSystemProperty(named = "casty.bugs", matches = ".+")
+    void aTestWithoutFreshSeedsCatchesIt(String name) throws Exception {
+        var bug = SeededBug.named(name);
+
+        assertThat(fails(bug.test(), bug.compile(folder)))
+                .as("%s fails", bug.test())
+                .isTrue();
+    }
+
+    /** Only reports the result, because a search may miss a bug by chance. */
+    @ParameterizedTest
+    @MethodSource(BUGS)
+    @EnabledIfSystemProperty(named = "casty.bugs", matches = ".+")
+    void freshSeedsMayFindIt(String name) throws Exception {
+        var bug = SeededBug.named(name);
+        var classes = bug.compile(folder);
+        for (var search : bug.searches()) {
+            if (fails(search, classes)) {
+                System.out.println("fresh seeds find " + name + " in " + search);
+                return;
+            }
+        }
+        System.out.println("fresh seeds miss " + name);
+    }
+
+    private boolean fails(String test, Path patched) throws IOException, InterruptedException {
+        var words = test.split(" ", -1);
+        var output = folder.resolve("output.txt");
+        var process = new ProcessBuilder(command(words, patched))
+                .directory(SeededBug.ROOT.resolve(words[0]).toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        try {
+            assertThat(process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES))
+                    .as("%s ends", test)
+                    .isTrue();
+        } finally {
+            process.destroyForcibly();
+        }
+        var text = Files.readString(output, StandardCharsets.ISO_8859_1);
+        boolean hasFailed = FAILED.matcher(text).find();
+        assertThat(hasFailed || process.exitValue() == 0)
+                .as("%s runs: %s", test, text)
+                .isTrue();
+        return hasFailed;
+    }
+
+    private static List<String> command(String[] test, Path patched) {
+        var classes = "target/test-classes";
+        var others = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .filter(each -> !each.endsWith("test-classes"));
+        var member = test.length > 2 ? test[2] : "";
+        boolean isProgram = member.contains("-");
+        return List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-Dcasty.depth=deep",
+                "-Dcasty.seed=" + Seeds.first(),
+                "-Dcasty.shrink=0",
+                "-Dcasty.program=" + (isProgram ? member : ""),
+                "-cp",
+                Stream.concat(Stream.of(patched.toString(), classes), others).collect(joining(File.pathSeparator)),
+                ConsoleLauncher.class.getName(),
+                "execute",
+                "--fail-fast",
+                "--fail-if-no-tests",
+                "--scan-classpath=" + classes,
+                "--include-classname=.*\\." + test[1],
+                "--include-methodname=.*#" + (isProgram ? "aProgramThatOnceFailed" : member) + ".*");
+    }
+}
