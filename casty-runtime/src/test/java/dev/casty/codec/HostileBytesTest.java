@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 class HostileBytesTest {
-    private static final int INPUTS = Depth.isNight() ? 10_000_000 : Depth.scaled(150_000);
+    private static final int INPUTS = Depth.isBeforeRelease() ? 10_000_000 : Depth.scaled(150_000);
 
     /** The allocation limit per input byte. The fixed allowance below covers the exception and time zone rules. */
     private static final long BYTES_PER_BYTE = 160;

@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -22,6 +23,8 @@ record NodeCalls(
     /** Longer than a node waits for its journal, so that it can name the cause itself. */
     private static final long TIMEOUT_MILLIS = 3_000;
 
+    private static final int MAX_LISTINGS = 3;
+
     /** The answers and the reasons for missing answers, by node. */
     record Answers(Map<String, Unpacker> bodies, Map<String, String> failures) {
         List<String> gaps() {
@@ -31,8 +34,19 @@ record NodeCalls(
         }
     }
 
-    /** The nodes that answer, and the reasons why they don't own all actors. */
-    record Owners(List<String> nodes, List<String> gaps) {}
+    /** The shards of each node that answers, and the reasons why those nodes don't own all actors. */
+    record Owners(Map<String, Set<String>> shards, List<String> gaps) {
+        List<String> nodes() {
+            return List.copyOf(shards.keySet());
+        }
+
+        /** Returns whether each node still owns the shards that it had at an earlier moment. */
+        boolean haveKept(Owners earlier) {
+            return earlier.shards.entrySet().stream()
+                    .allMatch(
+                            each -> shards.getOrDefault(each.getKey(), Set.of()).containsAll(each.getValue()));
+        }
+    }
 
     List<String> all() {
         return Stream.concat(Stream.of(self), host == null ? Stream.empty() : host.adminChannel().others().stream())
@@ -83,29 +97,41 @@ record NodeCalls(
                 .thenCompose(answers -> {
                     var unowned = new TreeSet<String>();
                     answers.bodies().values().forEach(in -> unowned.addAll(AdminWire.readStrings(in)));
-                    answers.bodies()
-                            .values()
-                            .forEach(in -> AdminWire.readStrings(in).forEach(unowned::remove));
+                    var shards = new TreeMap<String, Set<String>>();
+                    answers.bodies().forEach((node, in) -> shards.put(node, Set.copyOf(AdminWire.readStrings(in))));
+                    shards.values().forEach(unowned::removeAll);
                     var gaps = new ArrayList<>(answers.gaps());
                     if (!unowned.isEmpty() && toClaim.isEmpty() && gaps.isEmpty()) {
                         return findOwners(nodes, unowned);
                     } else if (!unowned.isEmpty()) {
                         gaps.add(unowned.size() + " shards have no owner that answers, so their actors are left out");
                     }
-                    return CompletableFuture.completedFuture(
-                            new Owners(List.copyOf(answers.bodies().keySet()), gaps));
+                    return CompletableFuture.completedFuture(new Owners(shards, gaps));
                 });
     }
 
     CompletableFuture<EffectMatches> effects(EffectQuery query) {
-        return findOwners()
-                .thenCompose(owners -> send(owners.nodes(), Call.EFFECTS, query::write)
-                        .thenApply(answers -> {
-                            var matches = new EffectMatches(query);
-                            answers.bodies().forEach(matches::merge);
-                            matches.gaps.addAll(owners.gaps());
-                            matches.gaps.addAll(answers.gaps());
-                            return matches;
-                        }));
+        return findOwners().thenCompose(owners -> effects(query, owners, 1));
+    }
+
+    /** A shard that moves meanwhile may be in no node's answer, or in two, so the listing counts only if none has moved. */
+    private CompletableFuture<EffectMatches> effects(EffectQuery query, Owners owners, int attempt) {
+        return send(owners.nodes(), Call.EFFECTS, query::write).thenCompose(answers -> {
+            var matches = new EffectMatches(query);
+            answers.bodies().forEach(matches::merge);
+            matches.gaps.addAll(owners.gaps());
+            matches.gaps.addAll(answers.gaps());
+            if (host == null || !matches.gaps.isEmpty()) {
+                return CompletableFuture.completedFuture(matches);
+            }
+            return findOwners().thenCompose(later -> {
+                if (!later.haveKept(owners) && attempt < MAX_LISTINGS) {
+                    return effects(query, later, attempt + 1);
+                } else if (!later.haveKept(owners)) {
+                    matches.gaps.add("shards are moving between nodes, so their actors may be left out");
+                }
+                return CompletableFuture.completedFuture(matches);
+            });
+        });
     }
 }
