@@ -5,14 +5,17 @@ on:
 permissions:
   contents: read
 jobs:
+  check:
+    uses: ./.github/workflows/before-release.yml
   publish:
+    needs: check
     environment: release
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v5
         with:
-          fetch-depth: 0 # the API check builds the latest release from the history
+          fetch-depth: 0 # the API check builds the earlier releases from the history
           persist-credentials: false
       - uses: ./.github/actions/tools
       - run: .ci/run
