@@ -59,8 +59,8 @@ class SchemaGateTest {
                 .mapToObj(SchemaGateTest::name)
                 .filter(each -> !each.equals("currency")) // a codec has to know itself what it can read
                 .toList();
-        // The work is quadratic, so only a night build tries every type as the written one.
-        int parts = Depth.isBeforeRelease() ? 1 : 4;
+        // The work is quadratic, so a quick build tries only some types as the written one.
+        int parts = Depth.stride() == 1 ? 1 : 4;
         var written = all.stream()
                 .filter(each -> Math.floorMod(all.indexOf(each) + Seeds.first(), parts) == 0)
                 .toList();

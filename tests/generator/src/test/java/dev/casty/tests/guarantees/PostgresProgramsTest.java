@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.casty.depth.Depth;
 import dev.casty.depth.PgBouncer;
 import dev.casty.depth.Seeds;
-import dev.casty.depth.Slow;
 import dev.casty.testkit.postgres.PostgresServer;
 import dev.casty.tests.guarantees.execution.PostgresEnvironment;
 import dev.casty.tests.guarantees.execution.Runner;
@@ -28,6 +27,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,9 +38,9 @@ import org.junit.jupiter.params.provider.EnumSource;
  * PgBouncer in transaction mode. A seed determines the program, but not the interleaving, so a failure saves its trace instead of being shrunk.
  */
 @Isolated("redirects Casty's log")
-@Slow
+@EnabledIfSystemProperty(named = "casty.depth", matches = "release|\\d+")
 class PostgresProgramsTest {
-    private static final int SEEDS = Depth.of(1, 1, 5);
+    private static final int SEEDS = Depth.of(0, 0, 6);
     private static final int CANDIDATES_PER_SEED = 50;
     private static final int MAX_WAIT_MILLIS = 2_000;
 
@@ -79,11 +79,19 @@ class PostgresProgramsTest {
     /** Most programs have few requests or no faults, and real time is too expensive for them. */
     private static Program busiestProgram(Storage storage, long seed) {
         return LongStream.range(seed * CANDIDATES_PER_SEED, (seed + 1) * CANDIDATES_PER_SEED)
-                .mapToObj(each ->
-                        Generator.generate(storage, each, FEATURES, PostgresEnvironment.FAULTS, Set.of(Feature.BANK)))
+                .mapToObj(each -> generate(storage, each, storage == Storage.SHARED && seed % 2 == 0))
                 .map(PostgresProgramsTest::hurried)
                 .max(Comparator.comparingLong(each -> faults(each) * commands(each)))
                 .orElseThrow();
+    }
+
+    /** A backup here lacks the tables of views, which the shop and the bank have. {@code GeneratedReportsTest} restores those. */
+    private static Program generate(Storage storage, long seed, boolean rewinds) {
+        var features = EnumSet.copyOf(FEATURES);
+        var faults = EnumSet.copyOf(PostgresEnvironment.FAULTS);
+        features.removeIf(each -> rewinds && (each == Feature.SHOP || each == Feature.BANK));
+        faults.removeIf(each -> !rewinds && each.rewinds());
+        return Generator.generate(storage, seed, features, faults, rewinds ? Set.of() : Set.of(Feature.BANK));
     }
 
     private static Program hurried(Program program) {

@@ -132,7 +132,8 @@ final class FaultyDatabase implements AutoCloseable {
     /** Replaces the tables atomically, as {@code pg_restore --single-transaction} does. All connections survive. */
     void restore(Runnable atThatMoment) {
         inTransaction(
-                forEachTable("TRUNCATE casty_#") + forEachTable("INSERT INTO casty_# TABLE backup_#"), atThatMoment);
+                forEachTable("TRUNCATE casty_# CASCADE") + forEachTable("INSERT INTO casty_# TABLE backup_#"),
+                atThatMoment);
     }
 
     private static String forEachTable(String statement) {

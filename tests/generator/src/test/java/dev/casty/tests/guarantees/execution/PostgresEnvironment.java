@@ -1,11 +1,14 @@
 package dev.casty.tests.guarantees.execution;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.casty.ActorSystem;
 import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.node.DefaultClusterSystem;
 import dev.casty.depth.FreePorts;
 import dev.casty.depth.PgBouncer;
+import dev.casty.journal.JournalException;
 import dev.casty.postgres.PostgresJournal;
 import dev.casty.runtime.system.LocalSystem;
 import dev.casty.tests.guarantees.program.Action;
@@ -117,10 +120,12 @@ public final class PostgresEnvironment implements ClusterEnvironment, AutoClosea
 
     private Supplier<ActorSystem> starter(PostgresJournal journal) {
         if (world.program().storage() == Storage.HANDOVER) {
-            return () -> ActorSystem.builder()
-                    .journal(journal.handover(true))
-                    .provide(World.class, world)
-                    .build();
+            var builder = ActorSystem.builder().journal(journal.handover(true)).provide(World.class, world);
+            // An interrupted commit can fail a start. An orchestrator would then start the process again.
+            return () -> await().atMost(Duration.ofMinutes(1))
+                    .pollInSameThread()
+                    .ignoreExceptionsInstanceOf(JournalException.class)
+                    .until(builder::build, any -> true);
         }
         var config = ClusterConfig.lan()
                 .clusterId(clusterId)

@@ -35,6 +35,7 @@ public final class Generator {
     private final SplittableRandom random;
     private final List<Feature> features;
     private final List<Feature> added;
+    private final Set<Fault> permittedFaults;
     private final List<Fault> faults;
     private final List<String> names;
 
@@ -45,6 +46,7 @@ public final class Generator {
             Set<Fault> permittedFaults,
             Set<Feature> required) {
         this.storage = storage;
+        this.permittedFaults = permittedFaults;
         defaults = Defaults.forSeed(seed);
         random = new SplittableRandom(seed * Storage.values().length + storage.ordinal()).split();
         double featureShare = random.nextDouble(0.15, 0.7);
@@ -96,7 +98,7 @@ public final class Generator {
             case DEPLOY -> new DeploymentGenerator(seed, added).addTo(program);
             case EVICTION -> EvictionGenerator.addTo(program);
             case SHOP -> TradeGenerator.addTo(program);
-            case BANK -> ErrandGenerator.addTo(program);
+            case BANK -> ErrandGenerator.addTo(program, permittedFaults);
             default -> throw new IllegalArgumentException(feature + " is not a layer");
         };
     }
