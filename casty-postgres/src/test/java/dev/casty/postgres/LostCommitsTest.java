@@ -11,9 +11,11 @@ import dev.casty.journal.JournalUnavailableException;
 import dev.casty.journal.Obstacle;
 import dev.casty.journal.OpenSharedJournal;
 import dev.casty.journal.SupersededException;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -26,22 +28,31 @@ class LostCommitsTest {
     /** Sends no heartbeat during a test. */
     private final PostgresJournal journal = sql.journal().lease(Duration.ofHours(1));
 
-    private void forEachTable(String statement) {
-        sql.run(TABLES.stream().map(each -> statement.replace("#", each)).collect(Collectors.joining(";")));
+    private static String forEachTable(String statement) {
+        return TABLES.stream().map(each -> statement.replace("#", each)).collect(Collectors.joining(";"));
     }
 
     private void backUp() {
-        forEachTable("CREATE TABLE $.backup_# AS TABLE $.casty_#");
+        sql.run(forEachTable("CREATE TABLE $.backup_# AS TABLE $.casty_#"));
     }
 
     /** Keeps the tables' files, so that only the batch counters show the loss. */
     private void restoreRows() {
-        forEachTable("DELETE FROM $.casty_#; INSERT INTO $.casty_# TABLE $.backup_#");
+        sql.run(forEachTable("DELETE FROM $.casty_#; INSERT INTO $.casty_# TABLE $.backup_#"));
     }
 
-    /** Creates new files, as {@code pg_restore} does. */
-    private void restoreDump() {
-        forEachTable("TRUNCATE $.casty_# CASCADE; INSERT INTO $.casty_# TABLE $.backup_#");
+    /**
+     * Creates new files, as {@code pg_restore} does. The operation is requested before the restore commits, because the
+     * node's maintenance could otherwise notice the restore first. Every transaction of the node starts at the writer
+     * table, so locking that first avoids a deadlock.
+     */
+    private <T> CompletableFuture<T> restoreDumpDuring(Supplier<CompletableFuture<T>> operation) throws SQLException {
+        try (var restore = sql.hold("LOCK $.casty_writer;"
+                + forEachTable("TRUNCATE $.casty_# CASCADE; INSERT INTO $.casty_# TABLE $.backup_#"))) {
+            var result = operation.get();
+            restore.commit();
+            return result;
+        }
     }
 
     private static CompletableFuture<Void> write(OpenSharedJournal node, long token, long sequence) {
@@ -100,12 +111,12 @@ class LostCommitsTest {
 
     @Test
     @Slow
-    void aNodeThatHasLostNothingItselfNoticesARestoredDump() {
+    void aNodeThatHasLostNothingItselfNoticesARestoredDump() throws SQLException {
         try (var node = journal.openShared()) {
             backUp();
-            restoreDump();
+            var read = restoreDumpDuring(() -> node.readAsync("/a"));
 
-            assertThatThrownBy(() -> node.read("/a")).isInstanceOf(JournalUnavailableException.class);
+            assertThatThrownBy(read::join).hasCauseInstanceOf(JournalUnavailableException.class);
             assertThat(node.generation()).isPositive();
             assertThat(node.read("/a").entries()).isEmpty();
         }
@@ -113,14 +124,12 @@ class LostCommitsTest {
 
     @Test
     @Slow
-    void aRegisterWriteFromBeforeTheLossFails() {
+    void aRegisterWriteFromBeforeTheLossFails() throws SQLException {
         try (var node = journal.openShared()) {
             backUp();
-            restoreDump();
+            var write = restoreDumpDuring(() -> append(node, "register", 1, Kind.CHANGE, "x"));
 
-            assertThatThrownBy(
-                            () -> append(node, "register", 1, Kind.CHANGE, "x").join())
-                    .hasCauseInstanceOf(JournalUnavailableException.class);
+            assertThatThrownBy(write::join).hasCauseInstanceOf(JournalUnavailableException.class);
             assertThat(sql.run("SELECT key FROM $.casty_actor")).isEmpty();
         }
     }
