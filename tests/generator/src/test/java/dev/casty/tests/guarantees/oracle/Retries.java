@@ -76,7 +76,7 @@ final class Retries {
         }
     }
 
-    /** A fault may restart the count, so it can add attempts but never take any away. */
+    /** A fault may restart the count, so it can add attempts but never take any away. A refusal ends them at once. */
     private void checkLimitIsKept(Effect effect) {
         var receiver = effect.receiver();
         if (!effect.isDelivery()
@@ -94,7 +94,8 @@ final class Retries {
                 .findFirst()
                 .orElse(DEFAULT_ATTEMPTS);
         var failures = history.attempts(effect, Result.FAILED);
-        if (history.isParked(effect) && failures.size() < limit || exceeds(effect, limit)) {
+        boolean isRefused = !history.attempts(effect, Result.REFUSED).isEmpty();
+        if (history.isParked(effect) && !isRefused && failures.size() < limit || exceeds(effect, limit)) {
             violations.add(
                     Violation.of(Kind.RETRY_LIMIT_CHANGED, "%s had the limit %d, but %s", effect, limit, failures));
         }
