@@ -20,11 +20,11 @@ public @interface RequestRetention {
     String time() default "24h";
 
     /**
-     * Makes each actor keep only this many ids, at least 1, and forget older ones before their time, so that a retry may be
-     * handled twice. Writing the default value has that effect too.
+     * Makes each actor keep only this many ids, at least 1, and forget older ones before their time, so that a retry
+     * may be handled twice. Writing the default value has that effect too.
      *
-     * <p>Without it, PostgreSQL keeps any number of ids. On other storage, an actor that reaches its limit rejects new ids, or
-     * forgets old ones if it was compiled without {@code -Acasty.defaults=2}.
+     * <p>Without it, PostgreSQL keeps any number of ids. On other storage, an actor that reaches its limit rejects new
+     * ids, or forgets old ones if it was compiled without {@code -Acasty.defaults=2}.
      */
     int count() default 10_000;
 }

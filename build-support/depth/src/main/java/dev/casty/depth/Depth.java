@@ -4,8 +4,8 @@ package dev.casty.depth;
  * Scales tests that could always do more work, such as simulation seeds, malformed inputs or killed processes.
  *
  * <p>{@code -Dcasty.depth} selects the depth for all modules: {@code quick} runs a small sample, {@code wide} adds the
- * {@link Slow} tests, {@code deep} is for changes about to be merged, and {@code release} takes hours. A number sets the
- * size directly, so {@code -Dcasty.seed=4711 -Dcasty.depth=1} replays one seed.
+ * {@link Slow} tests, {@code deep} is for changes about to be merged, and {@code release} takes hours. A number sets
+ * the size directly, so {@code -Dcasty.seed=4711 -Dcasty.depth=1} replays one seed.
  */
 public final class Depth {
     private static final String CHOSEN = System.getProperty("casty.depth", "quick");
@@ -15,7 +15,10 @@ public final class Depth {
 
     private Depth() {}
 
-    /** Scales a nominal size: to a twentieth in quick and wide builds, to a quarter in a deep one, and twentyfold before a release. */
+    /**
+     * Scales a nominal size: to a twentieth in quick and wide builds, to a quarter in a deep one, and twentyfold before
+     * a release.
+     */
     public static int scaled(int nominal) {
         return switch (CHOSEN) {
             case "quick", "wide" -> Math.max(1, nominal / QUICK_PART);

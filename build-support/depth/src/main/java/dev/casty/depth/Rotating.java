@@ -10,8 +10,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Marks an expensive test of real processes or servers that a deep build runs with one seed offset in four, and CI therefore for
- * a quarter of the commits. Other depths and {@code -Dtest} are not affected. No seeded bug may depend on such a test.
+ * Marks an expensive test of real processes or servers that a deep build runs with one seed offset in four, and CI
+ * therefore for a quarter of the commits. Other depths and {@code -Dtest} are not affected. No seeded bug may depend on
+ * such a test.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -32,7 +32,7 @@ public final class Seeds {
 
     /**
      * Runs {@code body} with {@code count} consecutive seeds, and at least with one. Stops at the first failure.
-     * {@code -Dcasty.seconds} limits the time in which new seeds are started, once there are enough for {@link #checkSample}.
+     * Once there are enough for {@link #checkSample}, {@code -Dcasty.seconds} limits the time in which new ones start.
      */
     public static void forEach(long count, Body body) {
         long start = System.nanoTime();

@@ -114,7 +114,7 @@ record NodeCalls(
         return findOwners().thenCompose(owners -> effects(query, owners, 1));
     }
 
-    /** A shard that moves meanwhile may be in no node's answer, or in two, so the listing counts only if none has moved. */
+    /** A moving shard may be in no node's answer, or in two, so the listing counts only if none has moved. */
     private CompletableFuture<EffectMatches> effects(EffectQuery query, Owners owners, int attempt) {
         return send(owners.nodes(), Call.EFFECTS, query::write).thenCompose(answers -> {
             var matches = new EffectMatches(query);

@@ -1,10 +1,10 @@
 package dev.casty.tests.guarantees;
 
-import dev.casty.tests.guarantees.program.Action;
 import dev.casty.tests.guarantees.program.Command;
 import dev.casty.tests.guarantees.program.Release;
 import dev.casty.tests.guarantees.trace.Observation;
 import dev.casty.tests.guarantees.trace.Observation.Attempt;
+import dev.casty.tests.guarantees.trace.Observation.Banked;
 import dev.casty.tests.guarantees.trace.Observation.DeadLetter;
 import dev.casty.tests.guarantees.trace.Observation.Deployed;
 import dev.casty.tests.guarantees.trace.Observation.Effect;
@@ -44,9 +44,15 @@ final class Coverage {
         count("plain messages, timers, callbacks and watches", effects, Effect::isInMemory);
         count("refusals", trace.all(Attempt.class), each -> each.result() == Observation.Result.REFUSED);
         count("transactions", trace.all(Grouped.class).size());
-        count("errands", trace.program().actions(), Action.Bank.class::isInstance);
+        count(
+                "committed errands",
+                trace.all(Banked.class).stream().mapToLong(Banked::committed).sum());
         count("steps", trace.all(StepBegan.class).size());
         count("repairs", trace.all(Repaired.class).size());
+    }
+
+    long of(String name) {
+        return counts.get(name);
     }
 
     /** Counts the run once if any item matches. */

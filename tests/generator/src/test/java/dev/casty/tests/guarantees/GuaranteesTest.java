@@ -36,11 +36,13 @@ class GuaranteesTest {
 
     @ParameterizedTest
     @EnumSource(names = {"DATABASE", "SHARED"})
-    void soDoProgramsWithTransactionsAndSagas(Storage storage) {
-        search(
-                requiring(Feature.BANK, Feature.SHOP),
-                storage,
-                storage.isCluster() ? Depth.of(1, 8, 1_000) : Depth.of(1, 24, 4_000));
+    void programsWithTransactionsAndSagasKeepTheGuarantees(Storage storage) {
+        int seeds = storage.isCluster() ? Depth.of(1, 8, 1_000) : Depth.of(1, 24, 4_000);
+
+        var coverage = search(requiring(Feature.BANK, Feature.SHOP), storage, seeds);
+
+        Seeds.checkSample(
+                seeds, () -> assertThat(coverage.of("committed errands")).isPositive());
     }
 
     @Test
@@ -48,7 +50,7 @@ class GuaranteesTest {
         search(requiring(Feature.SERIAL), Storage.DATABASE, Depth.of(4, 100, 10_000));
     }
 
-    private static void search(Checker checker, Storage storage, int seeds) {
+    private static Coverage search(Checker checker, Storage storage, int seeds) {
         var coverage = new Coverage();
         Seeds.forEach(seeds, seed -> {
             var program = checker.generate(storage, seed);
@@ -58,6 +60,7 @@ class GuaranteesTest {
             }
         });
         System.out.println(seeds + " seeds on " + storage + ": " + coverage);
+        return coverage;
     }
 
     @ParameterizedTest

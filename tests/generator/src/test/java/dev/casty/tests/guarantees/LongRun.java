@@ -27,12 +27,11 @@ import java.util.stream.Stream;
 public final class LongRun {
     private static final String USAGE = """
         usage: LongRun memory|file|database|replicas|shared[,...] FIRST_SEED COUNT [OPTION...]
-                   LongRun PROGRAM_FILE                  prints the trace and the violations of a stored program
+               LongRun PROGRAM_FILE             prints the trace and the violations of a stored program
           features=A,B  faults=A,B  kinds=A,B   use only these; with -A,-B all but these; may be empty
           always=DEPLOY                         use these features in every program: KEYS and those after it
           rules=3,4                             report only these rules
           shrink=N                              seconds of shrinking for each kind (default 3); 0 prints only counts
-
           seconds=N                             start no new seed after this time
           findings=N                            start no new seed after this many kinds of violation\
         """;

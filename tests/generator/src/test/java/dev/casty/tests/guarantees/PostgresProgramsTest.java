@@ -35,7 +35,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Runs generated programs in real time, on a cluster or in a handover. The nodes reach a real PostgreSQL through
- * PgBouncer in transaction mode. A seed determines the program, but not the interleaving, so a failure saves its trace instead of being shrunk.
+ * PgBouncer in transaction mode. A seed determines the program, but not the interleaving, so a failure saves its trace
+ * instead of being shrunk.
  */
 @Isolated("redirects Casty's log")
 @EnabledIfSystemProperty(named = "casty.depth", matches = "release|\\d+")
@@ -85,7 +86,10 @@ class PostgresProgramsTest {
                 .orElseThrow();
     }
 
-    /** A backup here lacks the tables of views, which the shop and the bank have. {@code GeneratedReportsTest} restores those. */
+    /**
+     * A backup here lacks the tables of views, which the shop and the bank have. {@code GeneratedReportsTest} restores
+     * those.
+     */
     private static Program generate(Storage storage, long seed, boolean rewinds) {
         var features = EnumSet.copyOf(FEATURES);
         var faults = EnumSet.copyOf(PostgresEnvironment.FAULTS);

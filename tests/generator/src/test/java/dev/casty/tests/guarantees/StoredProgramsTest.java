@@ -16,7 +16,10 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs the programs in the test resources. They are stored as text, because a seed changes its meaning with the generator. */
+/**
+ * Runs the programs in the test resources. They are stored as text, because a seed changes its meaning with the
+ * generator.
+ */
 @Slow
 @Isolated("redirects Casty's log")
 class StoredProgramsTest {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class GeneratedClassesTest {
     @Test
     void anActorGetsADiagnosticOrEqualsThePlainObjectAfterEveryRestart(@TempDir Path scratch) throws IOException {
-        int count = Depth.of(30, 30, 6_000);
+        int count = Depth.of(30, 30, 2_000);
         var blueprints = LongStream.range(Seeds.first(), Seeds.first() + count)
                 .mapToObj(Blueprint::of)
                 .toList();

@@ -60,7 +60,9 @@ sealed interface Verdict {
         WRONG_REPLY,
         /** A reply differed after a restart or a rollback. */
         WRONG_AFTER_RESTART,
-        /** The actor was right when it was compiled together with its superclasses, but not when they were precompiled. */
+        /**
+         * The actor was right when it was compiled together with its superclasses, but not when they were precompiled.
+         */
         WRONG_IF_PRECOMPILED
     }
 }

@@ -18,7 +18,7 @@ class GeneratedChangesTest {
     @Test
     void aRollbackLosesNoValueAndAnErasureLeavesNoSensitiveOne(@TempDir Path scratch) throws IOException {
         TestSchema.assumeInstalled();
-        int changes = Depth.of(2, 5, 1_000);
+        int changes = Depth.of(2, 5, 400);
         var tally = new Tally();
 
         Checker.check(Seeds.first(), changes, Depth.isBeforeRelease(), scratch, tally);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.ActorStoppedException;
+import dev.casty.AskException;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.Consistency;
 import dev.casty.cluster.QuorumUnavailableException;
@@ -102,6 +103,17 @@ class ReplicatedActorsTest {
                         .hasMessageContaining("has no fencing token")
                         .hasMessageContaining("ClusterScope.replicas(3)");
             }
+        });
+    }
+
+    @Test
+    void anOwnerThatIsCutOffAcknowledgesNothingWhileItsLeaseLasts() {
+        ClusterSimulation.run(1, 3, cluster -> {
+            var ref = tally(cluster, 0, nameOn(cluster, 0));
+            ref.ask(new Tally.Add(1));
+            cluster.isolate(0);
+
+            assertThatThrownBy(() -> ref.ask(new Tally.Add(2), TIMEOUT)).isInstanceOf(AskException.class);
         });
     }
 

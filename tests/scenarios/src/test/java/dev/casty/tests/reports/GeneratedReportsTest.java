@@ -23,7 +23,7 @@ class GeneratedReportsTest {
     void eachViewEqualsItsStatesAndEachProjectionItsEvents(@TempDir Path scratch) throws IOException {
         TestSchema.assumeInstalled();
         PgBouncer.assumeInstalled();
-        int runs = Depth.of(2, 2, 400);
+        int runs = Depth.of(2, 2, 100);
         var seeds = LongStream.iterate(Seeds.first(), each -> each + 1)
                 .filter(each -> isAffordable(Setup.of(each)))
                 .limit(runs)

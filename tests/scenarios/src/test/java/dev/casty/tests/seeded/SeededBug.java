@@ -16,10 +16,11 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * A deliberate bug, which a file in {@code seeded-bugs} describes as a patch of the main code. The patched classes are compiled into
- * a folder that precedes the real ones on a class path, so the main code has no switch for it.
+ * A deliberate bug, which a file in {@code seeded-bugs} describes as a patch of the main code. The patched classes are
+ * compiled into a folder that precedes the real ones on a class path, so the main code has no switch for it.
  *
- * @param test a test without fresh seeds that catches the bug in CI, as a module, a class and optionally a method or a stored program
+ * @param test a test without fresh seeds that catches the bug in CI, as a module, a class and optionally a method or a
+ *     stored program
  * @param searches the tests whose fresh seeds could find it, in the same form
  * @param sources the patched texts by file name
  */

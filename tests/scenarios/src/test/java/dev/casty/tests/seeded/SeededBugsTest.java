@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.platform.console.ConsoleLauncher;
 
 /**
- * Runs tests against each {@link SeededBug}, at the size that they have in CI. That takes a JVM for each bug, so CI itself only checks that
- * the bugs still apply. The other modules' tests must have been compiled.
+ * Runs tests against each {@link SeededBug}, at the size that they have in CI. That takes a JVM for each bug, so CI
+ * itself only checks that the bugs still apply. The other modules' tests must have been compiled.
  */
 class SeededBugsTest {
     private static final String BUGS = "dev.casty.tests.seeded.SeededBug#names";
@@ -43,6 +43,9 @@ class SeededBugsTest {
     void aTestWithoutFreshSeedsCatchesIt(String name) throws Exception {
         var bug = SeededBug.named(name);
 
+        assertThat(fails(bug.test(), folder))
+                .as("%s fails without the bug", bug.test())
+                .isFalse();
         assertThat(fails(bug.test(), bug.compile(folder)))
                 .as("%s fails", bug.test())
                 .isTrue();

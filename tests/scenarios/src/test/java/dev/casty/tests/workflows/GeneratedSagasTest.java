@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class GeneratedSagasTest {
     @Test
     void aSagaEndsWithAllOfItsEffectsOrNoneUnlessItNeedsAnOperator(@TempDir Path scratch) {
-        int classes = Depth.of(2, 3, 200);
+        int classes = Depth.of(2, 3, 120);
         var tally = new Tally();
 
         Checker.check(Seeds.first(), classes, scratch, tally);

@@ -249,8 +249,8 @@ public final class Workload {
     }
 
     /**
-     * Returns whether all sagas have ended. As the guide advises, it skips the step of a saga that is stuck because an erasure has
-     * removed a reply of its committed transaction.
+     * Returns whether all sagas have ended. As the guide advises, it skips the step of a saga that is stuck because an
+     * erasure has removed a reply of its committed transaction.
      *
      * @param lacksReply whether the actor with a name was reported as stuck for that reason
      */
@@ -264,6 +264,10 @@ public final class Workload {
                         && lacksReply.test(Bank.PAYMENTS + "-" + each.number))
                 .forEach(each -> bank.skipStep(each.number));
         return running.isEmpty();
+    }
+
+    public long committed() {
+        return history.stream().filter(each -> each.status == Status.DONE).count();
     }
 
     public List<SagaStatus> runningPayments(Bank bank) {
@@ -283,7 +287,8 @@ public final class Workload {
     }
 
     /**
-     * Reads the final states with plain asks, and throws an {@link AssertionError} if the history is wrong. No operation may be running.
+     * Reads the final states with plain asks, and throws an {@link AssertionError} if the history is wrong. No
+     * operation may be running.
      *
      * @param lostUntil the time until which commits may have been lost, or 0
      */

@@ -1,4 +1,7 @@
-/** Runs concurrent transactions, asks and sagas on a few accounts, and checks that their history is strictly serializable. */
+/**
+ * Runs concurrent transactions, asks and sagas on a few accounts, and checks that their history is strictly
+ * serializable.
+ */
 @NullMarked
 package dev.casty.tests.guarantees.bank;
 

@@ -10,8 +10,10 @@ import dev.casty.tests.guarantees.program.Action;
 import dev.casty.tests.guarantees.program.Fault;
 import dev.casty.tests.guarantees.program.Program;
 import dev.casty.tests.guarantees.trace.Moment;
+import dev.casty.tests.guarantees.trace.Observation;
 import dev.casty.tests.guarantees.trace.Observation.Aspect;
 import dev.casty.tests.guarantees.trace.Observation.Audited;
+import dev.casty.tests.guarantees.trace.Observation.Banked;
 import dev.casty.tests.guarantees.trace.Observation.Injected;
 import dev.casty.tests.guarantees.trace.Observation.Rewound;
 import dev.casty.tests.guarantees.trace.Observation.Stuck;
@@ -54,7 +56,7 @@ final class Banker {
     }
 
     /** Must be called when all faults have ended. Checks the states in memory, and again after a crash of all nodes. */
-    List<Audited> audit(Trace trace) {
+    List<Observation> audit(Trace trace) {
         if (starts.isEmpty()) {
             return List.of();
         }
@@ -65,7 +67,7 @@ final class Banker {
             check(trace);
             deployment.crashAll();
             check(trace);
-            return List.of(new Audited(recorder.now(), Aspect.BANK, "the history", "", ""));
+            return List.of(new Banked(recorder.now(), workload.committed()));
         } catch (AssertionError e) {
             return List.of(new Audited(recorder.now(), Aspect.BANK, "the history", "", e.toString()));
         }

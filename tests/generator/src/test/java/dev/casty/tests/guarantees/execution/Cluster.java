@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /**
- * A cluster, or the two instances of a handover. At most one node is down at a time unless all are, and outages end before a node starts, because
- * starting blocks until the node has joined.
+ * A cluster, or the two instances of a handover. At most one node is down at a time unless all are, and outages end
+ * before a node starts, because starting blocks until the node has joined.
  */
 final class Cluster implements Deployment {
     static final int NODES = 3;

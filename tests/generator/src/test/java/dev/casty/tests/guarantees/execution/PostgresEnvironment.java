@@ -31,8 +31,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Real nodes in this JVM, in real time: a cluster with the default settings, or instances that take turns. Each node reaches
- * PostgreSQL through a PgBouncer of its own, so that it can be cut off alone.
+ * Real nodes in this JVM, in real time: a cluster with the default settings, or instances that take turns. Each node
+ * reaches PostgreSQL through a PgBouncer of its own, so that it can be cut off alone.
  */
 public final class PostgresEnvironment implements ClusterEnvironment, AutoCloseable {
     /** The other faults would have to change this machine's network, clock or scheduler. */

@@ -14,6 +14,7 @@ import dev.casty.tests.guarantees.program.Program;
 import dev.casty.tests.guarantees.program.Release;
 import dev.casty.tests.guarantees.program.Storage;
 import dev.casty.tests.guarantees.release.ReleaseLoader;
+import dev.casty.tests.guarantees.trace.Observation;
 import dev.casty.tests.guarantees.trace.Observation.Effect;
 import dev.casty.tests.guarantees.trace.Observation.Healed;
 import dev.casty.tests.guarantees.trace.Observation.Leftover;
@@ -28,7 +29,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -88,42 +88,35 @@ public final class Runner {
     /** Like {@link #run(Program, Set)}, and passes the journal of a single node to a task before each of its starts. */
     public static Trace run(Program program, Set<Kind> kinds, Consumer<OpenJournal> atEachStart) {
         compileReleases(program);
-        var trace = new AtomicReference<Trace>();
         // Simulated threads are virtual. Any other thread belongs to a system that another test has left running.
         try (var log = new LogRecorder(Thread::isVirtual)) {
-            ReleaseLoader.of(Release.FIRST, program.defaults()).run(() -> {
-                if (program.storage().isCluster()) {
-                    inCluster(
-                            program, log, (deployment, world) -> trace.set(new Runner(deployment, world, kinds).run()));
-                } else {
-                    inOneProcess(
-                            program,
-                            log,
-                            atEachStart,
-                            (deployment, world) -> trace.set(new Runner(deployment, world, kinds).run()));
-                }
-            });
+            return ReleaseLoader.of(Release.FIRST, program.defaults())
+                    .as(() -> program.storage().isCluster()
+                            ? inCluster(program, kinds, log)
+                            : inOneProcess(program, kinds, log, atEachStart));
         }
-        return trace.get();
     }
 
-    private static void inCluster(Program program, LogRecorder log, BiConsumer<Deployment, World> run) {
+    private static Trace inCluster(Program program, Set<Kind> kinds, LogRecorder log) {
+        var trace = new AtomicReference<Trace>();
         Consumer<ClusterSimulation> test = simulation -> {
             var recorder = new Recorder(program, () -> simulation.now().toMillis());
             var world = new World(
                     program, recorder, (delay, task) -> SimulationInternals.schedule(simulation, delay, task));
             log.recordTo(recorder);
-            run.accept(new Cluster(new SimulatedEnvironment(simulation, world), world), world);
+            trace.set(new Runner(new Cluster(new SimulatedEnvironment(simulation, world), world), world, kinds).run());
         };
         if (program.storage() == Storage.SHARED) {
             ClusterSimulation.runWithSharedJournal(program.seed(), Cluster.NODES, test);
         } else {
             ClusterSimulation.run(program.seed(), Cluster.NODES, test);
         }
+        return trace.get();
     }
 
-    private static void inOneProcess(
-            Program program, LogRecorder log, Consumer<OpenJournal> atEachStart, BiConsumer<Deployment, World> run) {
+    private static Trace inOneProcess(
+            Program program, Set<Kind> kinds, LogRecorder log, Consumer<OpenJournal> atEachStart) {
+        var trace = new AtomicReference<Trace>();
         var journal = new RestorableJournal(
                 program.storage() == Storage.FILE ? SynchronousFileJournal::new : MemoryJournal::new, atEachStart);
         Simulation.run(
@@ -134,8 +127,9 @@ public final class Runner {
                     var world = new World(
                             program, recorder, (delay, task) -> SimulationInternals.schedule(simulation, delay, task));
                     log.recordTo(recorder);
-                    run.accept(new SingleNode(simulation, journal, world), world);
+                    trace.set(new Runner(new SingleNode(simulation, journal, world), world, kinds).run());
                 });
+        return trace.get();
     }
 
     /** Runs a program on PostgreSQL, in real time. The environment must be unused. */
@@ -167,7 +161,7 @@ public final class Runner {
         waitQuietly();
         probe();
         var trace = recorder.trace();
-        var audits = new ArrayList<>(shopkeeper.audit(trace));
+        var audits = new ArrayList<Observation>(shopkeeper.audit(trace));
         audits.addAll(banker.audit(trace));
         if (!audits.isEmpty()) {
             // The audit takes time and may restart the node, so the workers' leftovers are not checked.

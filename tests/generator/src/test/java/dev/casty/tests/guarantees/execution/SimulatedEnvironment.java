@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The nodes of a cluster simulation, in virtual time. If the seed is odd, every other node that starts during the run is
- * limited to wire protocol 1, so that deployments, restarts and joins give mixed clusters in both directions. That protocol
- * has no transactions, so programs with those are exempt.
+ * The nodes of a cluster simulation, in virtual time. If the seed is odd, every other node that starts during the run
+ * is limited to wire protocol 1, so that deployments, restarts and joins give mixed clusters in both directions. That
+ * protocol has no transactions, so programs with those are exempt.
  */
 final class SimulatedEnvironment implements ClusterEnvironment {
     private final ClusterSimulation simulation;

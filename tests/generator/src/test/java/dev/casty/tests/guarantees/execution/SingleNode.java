@@ -17,7 +17,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** One simulated process. On a database, it leaves the given journal unused, and can neither list nor restore its entries. */
+/**
+ * One simulated process. On a database, it leaves the given journal unused, and can neither list nor restore its
+ * entries.
+ */
 final class SingleNode implements Deployment {
     private final Simulation simulation;
     private final RestorableJournal journal;

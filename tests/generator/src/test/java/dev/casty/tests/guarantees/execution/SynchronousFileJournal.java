@@ -21,8 +21,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
- * A real file journal for the simulation. Each operation waits for the journal's threads while virtual time stands still, so a
- * seed still determines the run.
+ * A real file journal for the simulation. Each operation waits for the journal's threads while virtual time stands
+ * still, so a seed still determines the run.
  */
 final class SynchronousFileJournal implements Journal {
     private static final Path ROOT = Scratch.untilExit("casty-journals");

@@ -109,7 +109,10 @@ public final class World {
         return stage;
     }
 
-    /** Returns the timers that an instance has set. A field for them would be derived state, which changes what a rollback does. */
+    /**
+     * Returns the timers that an instance has set. A field for them would be derived state, which changes what a
+     * rollback does.
+     */
     public List<Cancellable> timers(Object instance) {
         return timers.computeIfAbsent(instance, any -> new ArrayList<>());
     }

@@ -35,7 +35,10 @@ final class Repairs {
         return find(Remedy.RESEND, Kind.RESEND_LOST, this::hasVanished).toList();
     }
 
-    /** Compares the latest listing of dead letters with the states that were read before it. It may lag behind them for a while. */
+    /**
+     * Compares the latest listing of dead letters with the states that were read before it. It may lag behind them for
+     * a while.
+     */
     List<Violation> listing() {
         var listings = history.all(Listed.class);
         var stored = history.parked().map(Parked::deliveryId).sorted().toList();

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What a user can tell about the run of a {@linkplain Program#isSerial serial program}, in terms that don't depend on the run.
+ * The visible outcome of a {@linkplain Program#isSerial serial program}, in a form that two runs can compare.
  *
  * @param commits each committed handler with its actor and commands, and the step in which it ran
  * @param orders the sequence of the messages and notices from one actor to another

@@ -7,10 +7,13 @@ public sealed interface Action {
     /** Spawns an actor and all actors that the commands mention, and asks it without waiting for the reply. */
     record Ask(int node, String actor, List<Command> commands) implements Action {}
 
-    /** Like {@link Ask}, with an id. It is repeated with each later request of its kind, and when all faults have ended. */
+    /** An {@link Ask} with an id. It is repeated with each later request of its kind, and after the last fault. */
     record AskOnce(int node, String actor, List<Command> commands) implements Action {}
 
-    /** Adds messages to the outbox in a database transaction, which stays open for the given time while later actions run. */
+    /**
+     * Adds messages to the outbox in a database transaction, which stays open for the given time while later actions
+     * run.
+     */
     record Enqueue(int node, List<Command.Deliver> messages, int millis, boolean commits) implements Action {}
 
     /** Makes a trade with the account or saga that has this number, without waiting for the reply. */
@@ -19,10 +22,15 @@ public sealed interface Action {
     /** Asks several actors in one transaction, without waiting for it. The block may throw after the last reply. */
     record Atomic(int node, List<Command.Deliver> parts, boolean aborts) implements Action {}
 
-    /** Starts an operation on the bank's accounts, without waiting for it. The keys are a permutation of all accounts. */
+    /**
+     * Starts an operation on the bank's accounts, without waiting for it. The keys are a permutation of all accounts.
+     */
     record Bank(int node, Errand errand, List<Integer> keys, int amount) implements Action {}
 
-    /** One message of a {@linkplain Program#isSerial serial program}. It is sent at the next multiple of {@link #MILLIS}. */
+    /**
+     * One message of a {@linkplain Program#isSerial serial program}. It is sent at the next multiple of
+     * {@link #MILLIS}.
+     */
     record Step(int node, String actor, Way way, List<Command> commands) implements Action {
         /** Longer than the workers' idle time, so that they are passivated between steps if they can be. */
         public static final int MILLIS = 4_000;

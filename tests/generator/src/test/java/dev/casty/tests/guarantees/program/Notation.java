@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The text form of a program, in which regressions are stored. A record is its name and its components in parentheses, a list is
- * in brackets, and {@code #} starts a comment.
+ * The text form of a program, in which regressions are stored. A record is its name and its components in parentheses,
+ * a list is in brackets, and {@code #} starts a comment.
  */
 public final class Notation {
     /** Commas are only for the reader. */

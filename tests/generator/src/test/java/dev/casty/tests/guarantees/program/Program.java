@@ -132,7 +132,10 @@ public record Program(
         return new Program(other, defaults, seed, newArguments, actors, actions);
     }
 
-    /** Whether each message is sent only after the previous one has had its effects, so that all runs have the same outcome. */
+    /**
+     * Whether each message is sent only after the previous one has had its effects, so that all runs have the same
+     * outcome.
+     */
     public boolean isSerial() {
         return actions.stream().anyMatch(Action.Step.class::isInstance);
     }

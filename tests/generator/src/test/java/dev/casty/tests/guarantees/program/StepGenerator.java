@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Generates {@linkplain Program#isSerial serial programs}. Two runs of one can be compared because it has no races: delayed work
- * is due between two steps and only changes a list, and a handler that ends an actor starts nothing on it.
+ * Generates {@linkplain Program#isSerial serial programs}. Two runs of one can be compared because it has no races:
+ * delayed work is due between two steps and only changes a list, and a handler that ends an actor starts nothing on it.
  */
 final class StepGenerator {
     private static final int MAX_STEPS = 7;

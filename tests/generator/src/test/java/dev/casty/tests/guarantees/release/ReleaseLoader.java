@@ -16,8 +16,8 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * The class loader of a release. A node runs the release of the thread that starts it.
  *
- * <p>The first release with the newest defaults consists of the classes that were compiled with the tests. The others are
- * compiled on first use, once for each JVM.
+ * <p>The first release with the newest defaults consists of the classes that were compiled with the tests. The others
+ * are compiled on first use, once for each JVM.
  */
 public final class ReleaseLoader extends ApplicationLoader {
     /** The package whose classes differ between releases. */
@@ -67,9 +67,7 @@ public final class ReleaseLoader extends ApplicationLoader {
     public Enumeration<URL> getResources(String name) throws IOException {
         var found = resources.get(name);
         if (found == null) {
-
             found = Collections.list(super.getResources(name));
-
             resources.put(name, found);
         }
         return Collections.enumeration(found);

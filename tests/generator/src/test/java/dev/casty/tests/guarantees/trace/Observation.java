@@ -253,6 +253,9 @@ public sealed interface Observation {
 
     record StreamEnded(Moment at, int reader, Ending how) implements Observation {}
 
+    /** The bank's history is right, and has this many operations that are known to have been committed. */
+    record Banked(Moment at, long committed) implements Observation {}
+
     /** A property that an audit of the shop or the bank checks. */
     enum Aspect {
         ACKNOWLEDGED_TRADE,
@@ -264,6 +267,9 @@ public sealed interface Observation {
         BANK
     }
 
-    /** The shop or the bank was audited at the end of a run. The expected value follows from the actors' states and their replies. */
+    /**
+     * The shop or the bank was audited at the end of a run. The expected value follows from the actors' states and
+     * their replies.
+     */
     record Audited(Moment at, Aspect aspect, String subject, Object expected, Object actual) implements Observation {}
 }

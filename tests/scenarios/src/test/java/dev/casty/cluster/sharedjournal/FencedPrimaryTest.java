@@ -1,17 +1,18 @@
-package dev.casty.tests.shared;
+package dev.casty.cluster.sharedjournal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.Cancellable;
 import dev.casty.cluster.shard.ShardedName;
-import dev.casty.cluster.sharedjournal.FencedPrimary;
-import dev.casty.cluster.sharedjournal.SharedStateStore;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.journal.Entry;
 import dev.casty.journal.JournalException;
+import dev.casty.journal.JournalUnavailableException;
 import dev.casty.journal.Receipt;
 import dev.casty.journal.WakeTime;
 import dev.casty.runtime.actor.host.StateLostException;
+import dev.casty.runtime.storage.commit.EntryContent;
+import dev.casty.runtime.storage.readmodel.Attachments;
 import dev.casty.testkit.SharedMemoryJournal;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,17 +73,19 @@ class FencedPrimaryTest {
     }
 
     private void append(FencedPrimary owner, long sequence) {
-        owner.append(CART.key(), sequence, new Entry(Entry.Kind.SNAPSHOT, new byte[1]), new Receipt() {
-            @Override
-            public void safe() {
-                outcomes.add("safe");
-            }
+        owner.append(CART.key(), sequence, new Entry(Entry.Kind.SNAPSHOT, new byte[1]), new RecordingReceipt());
+    }
 
-            @Override
-            public void failed(JournalException cause) {
-                outcomes.add(cause instanceof StateLostException ? "lost" : "failed");
-            }
-        });
+    private final class RecordingReceipt implements Receipt {
+        @Override
+        public void safe() {
+            outcomes.add("safe");
+        }
+
+        @Override
+        public void failed(JournalException cause) {
+            outcomes.add(cause instanceof StateLostException ? "lost" : "failed");
+        }
     }
 
     @Test
@@ -103,5 +106,16 @@ class FencedPrimaryTest {
 
         assertThat(begin(3).isOpen()).isFalse();
         assertThat(outcomes).containsExactly("the journal has seen epoch 5");
+    }
+
+    /** The commit may still arrive, so the participant must not recover before a new epoch has fenced it off. */
+    @Test
+    void aTransactionWithAnUnknownOutcomeIsNotAcknowledgedAndEndsTheEpoch() {
+        var content = new EntryContent.Sealed(new byte[1], null, Attachments.NONE);
+        var commit = begin(1).stage(CART.key(), 1, Entry.Kind.SNAPSHOT, content, new RecordingReceipt());
+
+        commit.receipt().failed(new JournalUnavailableException("no response", null));
+
+        assertThat(outcomes).containsExactly("closed", "lost");
     }
 }
