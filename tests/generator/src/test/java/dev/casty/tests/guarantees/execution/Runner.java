@@ -211,6 +211,9 @@ public final class Runner {
             return trace;
         }
         deployment.advance(MAX_PAUSE_MILLIS);
+        if (handlersCreatedEffectsSince(trace)) {
+            return trace; // a watcher has reacted to a deletion, and may have created a deleted actor again
+        }
         var observations = new ArrayList<>(trace.observations());
         var tombstones = records();
         tombstones.forEach((actor, bytes) -> observations.add(new Tombstone(recorder.now(), actor, bytes)));
@@ -219,6 +222,11 @@ public final class Runner {
             records().keySet().forEach(actor -> observations.add(new Leftover(recorder.now(), actor)));
         }
         return new Trace(trace.program(), observations, trace.end());
+    }
+
+    private boolean handlersCreatedEffectsSince(Trace earlier) {
+        return recorder.trace().all(Effect.class).stream()
+                .anyMatch(each -> each.id() > earlier.end().id() && each.origin() != 0 && !each.isReminder());
     }
 
     /**
@@ -230,8 +238,7 @@ public final class Runner {
                 .anyMatch(each -> Command.kilobytes(each.command().body()) > 0)) {
             deployment.advance(MAX_PAUSE_MILLIS);
         }
-        return recorder.trace().all(Effect.class).stream()
-                .noneMatch(each -> each.id() > trace.end().id() && !each.isReminder());
+        return !handlersCreatedEffectsSince(trace);
     }
 
     /** Returns the size of each actor's record, except that of the outbox's relay, which is never deleted. */
