@@ -576,6 +576,11 @@ public final class Cell extends ScheduledCell
     }
 
     @Override
+    public byte @Nullable [] encodeSpec() {
+        return StoredSpecs.ownIfEncodable(this);
+    }
+
+    @Override
     public TombstoneData beforeDeletion() {
         return CellEffects.beforeDeletion(this);
     }

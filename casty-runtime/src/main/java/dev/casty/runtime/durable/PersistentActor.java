@@ -51,6 +51,11 @@ public interface PersistentActor {
     /** Returns the wall-clock time in epoch milliseconds. Thread-safe. */
     long wallMillis();
 
+    /** Returns the spec from which the actor can be reactivated, or null if it needs none or that can't be encoded. */
+    default byte @Nullable [] encodeSpec() {
+        return null;
+    }
+
     /** Called within the deleting handler's change, just before the state is deleted. */
     default TombstoneData beforeDeletion() {
         return new TombstoneData(false, null);

@@ -121,7 +121,7 @@ final class StateWriter {
         }
         state.parts().accept();
         if (changes != null && state.isDeleted()) {
-            state.parts().beginIncarnation();
+            state.parts().beginIncarnation(actor::encodeSpec);
         }
         beforeSnapshot.run();
         state.parts().accept();
@@ -141,7 +141,7 @@ final class StateWriter {
 
     /** Replaces a tombstone by a snapshot, with which replicas also store the new incarnation's spec. */
     private void beginIncarnation(StateTracker<Object> state, Object instance, ChangeEntry first) {
-        state.parts().beginIncarnation();
+        state.parts().beginIncarnation(actor::encodeSpec);
         replace(state, state.snapshot(instance).get(), first.queryable());
     }
 

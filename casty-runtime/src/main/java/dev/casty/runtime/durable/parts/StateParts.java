@@ -244,7 +244,17 @@ public final class StateParts {
         tombstone().delete(permanently, outbox().sequences());
     }
 
-    public void beginIncarnation() {
+    /**
+     * Turns a tombstone into a state again. A snapshot must follow.
+     *
+     * @param spec is stored if the state inherits work, because only a tombstone can be reactivated without one
+     */
+    public void beginIncarnation(Supplier<byte @Nullable []> spec) {
+        boolean inheritsWork = hasOutbox() && !outbox().sequences().isEmpty() || hasUnannouncedReplies();
+        if (inheritsWork && activationRecord().bytes() == null) {
+            activationRecord().set(spec.get());
+            activationRecord().accept();
+        }
         tombstone().beginIncarnation();
         if (hasEvents()) {
             events().beginIncarnation();
