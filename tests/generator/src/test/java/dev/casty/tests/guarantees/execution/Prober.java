@@ -7,6 +7,7 @@ import dev.casty.inspect.EffectFilter;
 import dev.casty.inspect.EffectReport;
 import dev.casty.inspect.Operations;
 import dev.casty.inspect.PendingWork;
+import dev.casty.inspect.StateHistory;
 import dev.casty.postgres.outbox.OutboxRelay;
 import dev.casty.postgres.outbox.OutboxRelayRef;
 import dev.casty.tests.guarantees.program.Command;
@@ -21,6 +22,7 @@ import dev.casty.tests.guarantees.trace.Observation.Spawned;
 import dev.casty.tests.guarantees.trace.Observation.TransactionCommitted;
 import dev.casty.tests.guarantees.trace.Trace;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -111,23 +113,32 @@ final class Prober {
                         await(application.ask(application.node(0), name, actor, List.of(new Command.Delete()))));
     }
 
-    /** Asks the node on which the actor runs, because a former replica keeps an outdated history. If there is none, asks all. */
+    /**
+     * Asks the node on which the actor runs, because a former replica keeps an outdated history. If there is none,
+     * takes the newest history of all nodes.
+     */
     private void inspect(String name, ActorRef actor) {
         var owners = deployment.nodes().stream()
                 .filter(node -> await(node.inspector().actor(actor.path())).isPresent())
                 .toList();
-        for (var node : owners.isEmpty() ? deployment.nodes() : owners) {
-            await(node.inspector().history(actor.path())).ifPresent(history -> {
-                var pending = history.pending();
-                var reminders = pending.reminders().stream()
-                        .map(PendingWork.Reminder::name)
-                        .collect(toSet());
-                var deadLetters = pending.refused().stream()
-                        .map(each -> new Parked(each.id(), EventRecorder.name(each.receiver())))
-                        .toList();
-                recorder.add(new Inspected(recorder.now(), name, reminders, deadLetters));
-            });
-        }
+        var nodes = owners.isEmpty() ? deployment.nodes() : owners;
+        nodes.stream()
+                .flatMap(node -> await(node.inspector().history(actor.path())).stream())
+                .max(Comparator.comparingLong(Prober::lastEntry))
+                .ifPresent(history -> record(name, history.pending()));
+    }
+
+    private static long lastEntry(StateHistory history) {
+        return history.steps().isEmpty() ? 0 : history.steps().getLast().number();
+    }
+
+    private void record(String name, PendingWork pending) {
+        var reminders =
+                pending.reminders().stream().map(PendingWork.Reminder::name).collect(toSet());
+        var deadLetters = pending.refused().stream()
+                .map(each -> new Parked(each.id(), EventRecorder.name(each.receiver())))
+                .toList();
+        recorder.add(new Inspected(recorder.now(), name, reminders, deadLetters));
     }
 
     private boolean visit(Trace trace, BiConsumer<String, ActorRef> task) {
