@@ -34,6 +34,18 @@ class BrokenCodeTest {
 
     @ParameterizedTest
     @MethodSource("dev.casty.processor.Compiler#tried")
+    void anUnknownGenericClassIsOneError(Compiler compiler) {
+        expect(compiler, List.of("Aa", "Bb"), """
+            @Actor final class Cart {
+                record Work() {}
+                @On Aa<String> work(Work message, CartContext ctx) { return null; }
+                @On void stage(Bb<String> message) {}
+            }
+            """);
+    }
+
+    @ParameterizedTest
+    @MethodSource("dev.casty.processor.Compiler#tried")
     void unknownTypesInAllPlacesAreOneErrorEach(Compiler compiler) {
         expect(compiler, List.of("Aa", "Bb", "Cc", "Dd", "Ee", "Ff", "Gg", "Hh"), """
             @Actor final class Cart extends Aa implements Bb {
