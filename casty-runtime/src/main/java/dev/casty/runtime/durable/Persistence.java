@@ -357,7 +357,10 @@ public final class Persistence {
      */
     public void discardIfRolledBack(boolean afterAnyFailure) {
         if (discardsEffects(afterAnyFailure)) {
-            discard(new IllegalStateException("the hook has seen fields that were rolled back"));
+            // A reply that another thread sends during the hook fails too, and its caller must see a rejected write.
+            discard(Objects.requireNonNullElseGet(
+                    appender.failure(),
+                    () -> new IllegalStateException("the hook has seen fields that were rolled back")));
         }
     }
 

@@ -44,10 +44,13 @@ class Desk {
 
     record Spawn(Ledger.Wait work) {}
 
+    record AtStop(Runnable task) {}
+
     int value;
     String padding = "";
 
     final transient @Nullable LedgerRef ledger;
+    transient Runnable atStop = () -> {};
 
     Desk(@Nullable LedgerRef ledger) {
         this.ledger = ledger;
@@ -136,8 +139,14 @@ class Desk {
         ctx.actor("child", LedgerRef.spec()).send(message.work);
     }
 
+    @On
+    void atStop(AtStop message) {
+        atStop = message.task;
+    }
+
     @OnStop
     void stop() {
+        atStop.run();
         if (ledger != null) {
             ledger.send(new Ledger.Line("stopped"));
         }

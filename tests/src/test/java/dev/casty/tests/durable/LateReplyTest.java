@@ -289,6 +289,23 @@ class LateReplyTest extends DurableFixture {
     }
 
     @Test
+    void aReplySentDuringTheStopHookAfterARejectedChangeNamesTheRejection() {
+        var desk = desk();
+        var replyTo = new CompletableFuture<ReplyTo<String>>();
+        var reply = desk.askAsync(new Later(0, replyTo, open()));
+        desk.ask(new Desk.AtStop(() ->
+                CompletableFuture.runAsync(() -> replyTo.join().send("late")).join()));
+        journal.hold();
+        desk.send(new Change(1));
+        awaitWaiting(1);
+
+        journal.refuse("no space left");
+        journal.writeAll();
+
+        assertThatThrownBy(reply::join).hasMessageContaining("no space left");
+    }
+
+    @Test
     void aReplyThatRacesWithARestartIsSentOrRejectedOnce() throws Exception {
         Seeds.once(seed -> {
             var random = new SplittableRandom(seed);
