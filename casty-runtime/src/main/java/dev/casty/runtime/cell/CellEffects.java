@@ -8,7 +8,6 @@ import dev.casty.runtime.actor.ask.Ask;
 import dev.casty.runtime.actor.delivery.DeliveryBacklog;
 import dev.casty.runtime.actor.delivery.DeliveryTerms;
 import dev.casty.runtime.actor.delivery.StoredReplyTo;
-import dev.casty.runtime.actor.host.ActorEndpoint;
 import dev.casty.runtime.actor.host.Barrier;
 import dev.casty.runtime.actor.host.CallResult;
 import dev.casty.runtime.actor.host.DeferredEffect;
@@ -405,11 +404,6 @@ final class CellEffects implements EffectHost {
 
     @Override
     public Runnable reactivation() {
-        var root = StoredSpecs.rootOf(cell);
-        if (root.isClustered()) {
-            var clustered = (ActorEndpoint) root.target();
-            return () -> clustered.deliver(new Barrier(() -> {}));
-        }
         var environment = cell.environment();
         var path = cell.path();
         return () -> environment.wake(path);

@@ -31,14 +31,20 @@ final class Deployment {
     private final Supplier<List<ActorSystem>> nodes;
     private final @Nullable Scope scope;
     private final Consumer<Duration> advance;
+    private final Consumer<Duration> setClock;
     private final Runnable crash;
     private @Nullable OpenJournal journal;
 
     private Deployment(
-            Supplier<List<ActorSystem>> nodes, @Nullable Scope scope, Consumer<Duration> advance, Runnable crash) {
+            Supplier<List<ActorSystem>> nodes,
+            @Nullable Scope scope,
+            Consumer<Duration> advance,
+            Consumer<Duration> setClock,
+            Runnable crash) {
         this.nodes = nodes;
         this.scope = scope;
         this.advance = advance;
+        this.setClock = setClock;
         this.crash = crash;
         subscribe();
     }
@@ -47,8 +53,12 @@ final class Deployment {
         var memory = new MemoryJournal();
         var opened = new AtomicReference<OpenJournal>();
         Simulation.run(1, () -> opened.updateAndGet(previous -> memory.open()), simulation -> {
-            var deployment =
-                    new Deployment(() -> List.of(simulation.system()), null, simulation::advance, simulation::crash);
+            var deployment = new Deployment(
+                    () -> List.of(simulation.system()),
+                    null,
+                    simulation::advance,
+                    simulation::setClock,
+                    simulation::crash);
             deployment.journal = opened.get();
             simulation.provide(Script.class, deployment.script);
             test.accept(simulation, deployment);
@@ -58,7 +68,11 @@ final class Deployment {
     static Deployment of(ClusterSimulation cluster, Scope scope) {
         var numbers = IntStream.range(0, cluster.size()).boxed().toList();
         var deployment = new Deployment(
-                () -> numbers.stream().<ActorSystem>map(cluster::node).toList(), scope, cluster::advance, () -> {
+                () -> numbers.stream().<ActorSystem>map(cluster::node).toList(),
+                scope,
+                cluster::advance,
+                cluster::setClock,
+                () -> {
                     numbers.forEach(cluster::kill);
                     numbers.forEach(cluster::restart);
                 });
@@ -105,6 +119,10 @@ final class Deployment {
 
     void advance(Duration time) {
         advance.accept(time);
+    }
+
+    void setClock(Duration by) {
+        setClock.accept(by);
     }
 
     /** Kills all nodes, and starts them again. */

@@ -124,15 +124,16 @@ class ReminderRulesTest {
         });
     }
 
-    @Test
-    void aRepeatingReminderRecoversWhenTheClockIsCorrected() {
-        Deployment.onOneNode((simulation, app) -> {
+    @ParameterizedTest
+    @EnumSource
+    void aRepeatingReminderRecoversWhenTheClockIsCorrected(Storage storage) {
+        storage.run(app -> {
             app.script.run(app.spawn(0, "clock", PASSIVATING), ctx -> ctx.remindEvery("tick", ofMinutes(1), TICK));
-            simulation.setClock(ofHours(1));
+            app.setClock(ofHours(1));
             app.advance(ofSeconds(30));
             app.script.attempts.clear();
 
-            simulation.setClock(ofHours(-1));
+            app.setClock(ofHours(-1));
             app.advance(ofMinutes(5));
 
             assertThat(app.script.attemptsOf("tick")).isEqualTo(5);
