@@ -7,9 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import ch.qos.logback.classic.Level;
+import dev.casty.depth.CapturedLog;
 import dev.casty.depth.Slow;
 import java.io.IOException;
 import java.lang.ref.Reference;
@@ -20,33 +19,28 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /** Tests repairs over HTTP: their effect, their refusal and their audit log. */
 @Slow
 class RepairTest {
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
-    private static final Logger AUDIT = (Logger) LoggerFactory.getLogger("dev.casty.audit");
     private static final String DROP_ALL = "{'action':'drop','status':'dead-letter','confirm':true}";
 
     private final Payments payments = new Payments();
-    private final ListAppender<ILoggingEvent> audit = new ListAppender<>();
+    private final CapturedLog audit = new CapturedLog(Level.INFO, "dev.casty.audit");
 
     @BeforeEach
     void createDeadLetters() {
-        audit.list = new CopyOnWriteArrayList<>();
-        audit.start();
-        AUDIT.addAppender(audit);
+
         payments.placeFailing(new IllegalArgumentException("unknown card"), "bob", "eve");
     }
 
     @AfterEach
     void close() {
-        AUDIT.detachAppender(audit);
+        audit.close();
         payments.close();
     }
 
@@ -77,9 +71,7 @@ class RepairTest {
     }
 
     private List<String> auditLines() {
-        return audit.list.stream()
-                .map(each -> each.getFormattedMessage().replace('"', '\''))
-                .toList();
+        return audit.messages().stream().map(each -> each.replace('"', '\'')).toList();
     }
 
     private void assertNothingWasRepaired() {

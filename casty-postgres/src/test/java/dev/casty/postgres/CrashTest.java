@@ -4,14 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Jvm;
 import dev.casty.depth.Slow;
 import dev.casty.testkit.postgres.PostgresServer;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
@@ -109,11 +108,7 @@ class CrashTest {
     }
 
     private static Process start(String schema) throws IOException {
-        var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        var builder = new ProcessBuilder(
-                java, "-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", WritingProcess.class.getName());
-        builder.command().addAll(List.of(TestDatabase.url(), schema, "2000"));
-        builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
+        var builder = Jvm.of(WritingProcess.class, "-Xmx128m").command(TestDatabase.url(), schema, "2000");
         return builder.redirectError(ProcessBuilder.Redirect.INHERIT).start();
     }
 

@@ -4,14 +4,13 @@ import static dev.casty.postgres.Ledger.append;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.ActorSystem;
+import dev.casty.depth.Jvm;
 import dev.casty.depth.Rotating;
 import dev.casty.depth.Slow;
 import dev.casty.journal.Entry.Kind;
 import dev.casty.journal.Stored;
 import dev.casty.postgres.journal.StateTables;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -92,22 +91,10 @@ class LargeStatesTest {
         }
         sql.run("DELETE FROM $.casty_state");
         sql.run("DROP TABLE IF EXISTS $.casty_view"); // so that no automatic backfill precedes the refresh
-        var builder = new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx40m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+ExitOnOutOfMemoryError",
-                SmallHeap.class.getName(),
-                sql.url(),
-                sql.schema());
-        builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
-
-        var process = builder.redirectErrorStream(true).start();
-
-        assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+        assertThat(Jvm.of(SmallHeap.class, "-Xmx40m")
+                        .run(sql.url(), sql.schema())
+                        .requireSuccess())
                 .contains("read " + STATES, "copied " + STATES, "refreshed " + STATES);
-        assertThat(process.waitFor()).isZero();
     }
 
     /** Visits all states in each way, and prints how many it has seen whole. */

@@ -2,13 +2,12 @@ package dev.casty.postgres;
 
 import dev.casty.cluster.ClusterConfig;
 import dev.casty.cluster.ClusterSystem;
+import dev.casty.depth.Jvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.util.List;
 
 /** A node of a cluster on PostgreSQL, in a process of its own. */
 final class NodeProcess implements AutoCloseable {
@@ -39,17 +38,8 @@ final class NodeProcess implements AutoCloseable {
     /** Starts a process, and waits until its node has joined the cluster. */
     static NodeProcess start(String url, String schema) {
         try {
-            var process = new ProcessBuilder(List.of(
-                            Path.of(System.getProperty("java.home"), "bin", "java")
-                                    .toString(),
-                            "-Xmx200m",
-                            "-XX:+UseSerialGC",
-                            "-XX:TieredStopAtLevel=1",
-                            "-cp",
-                            System.getProperty("java.class.path"),
-                            NodeProcess.class.getName(),
-                            url,
-                            schema))
+            var process = Jvm.of(NodeProcess.class, "-Xmx200m")
+                    .command(url, schema)
                     .redirectError(ProcessBuilder.Redirect.INHERIT)
                     .start();
             Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));

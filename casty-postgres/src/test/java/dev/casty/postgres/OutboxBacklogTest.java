@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.ActorSystem;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Jvm;
 import dev.casty.depth.Rotating;
 import dev.casty.depth.Slow;
 import dev.casty.inspect.EffectFilter;
@@ -19,8 +20,6 @@ import dev.casty.postgres.outbox.OutboxTransfer.Outcome;
 import dev.casty.postgres.outbox.ReceiverScan;
 import dev.casty.postgres.outbox.SqlOutboxTable;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
@@ -228,21 +227,9 @@ class OutboxBacklogTest {
     @Test
     void aBacklogLargerThanTheHeapIsDelivered() throws IOException, InterruptedException {
         int megabytes = Depth.of(40, 60, 2_000);
-        var builder = new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                Depth.isBeforeRelease() ? "-Xmx128m" : "-Xmx56m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+ExitOnOutOfMemoryError",
-                OutboxAtScale.class.getName(),
-                String.valueOf(megabytes),
-                Depth.isBeforeRelease() ? "5000" : "20");
-        builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
+        var exit = Jvm.of(OutboxAtScale.class, Depth.isBeforeRelease() ? "-Xmx128m" : "-Xmx56m")
+                .run(String.valueOf(megabytes), Depth.isBeforeRelease() ? "5000" : "20");
 
-        var process = builder.redirectErrorStream(true).start();
-        var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-
-        System.out.print(output);
-        assertThat(process.waitFor()).as(output).isZero();
+        System.out.print(exit.requireSuccess());
     }
 }

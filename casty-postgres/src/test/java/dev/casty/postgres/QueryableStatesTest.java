@@ -4,13 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import ch.qos.logback.classic.Level;
 import dev.casty.ActorSystem;
 import dev.casty.AskException;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.ClusterSystem;
+import dev.casty.depth.CapturedLog;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.depth.Slow;
@@ -30,7 +29,6 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /** Tests that the table of queryable states matches the actors' state. */
 @Slow
@@ -222,10 +220,7 @@ class QueryableStatesTest {
     @Test
     void theWriterAndABackfillEachWarnOfTheFirstStateThatIsTooLarge() {
         journal.refreshStates(); // creates the tables, but not the one that an automatic backfill needs
-        var logger = (Logger) LoggerFactory.getLogger(NullStateLog.class);
-        var log = new ListAppender<ILoggingEvent>();
-        log.start();
-        logger.addAppender(log);
+        var log = new CapturedLog(Level.WARN, NullStateLog.class.getName());
         var builder = ActorSystem.builder().askTimeout(Duration.ofMinutes(1));
         try (var system = builder.journal(journal.migrate(false)).build()) {
             parcel(system, "small").ask(new Parcel.Write("x", "large"));
@@ -233,10 +228,9 @@ class QueryableStatesTest {
             parcel(system, "heavy2").ask(new Parcel.Write("x".repeat(1 << 20), "large"));
             assertUpToDate();
         } finally {
-            logger.detachAppender(log);
+            log.close();
         }
-        assertThat(log.list)
-                .map(ILoggingEvent::getFormattedMessage)
+        assertThat(log.messages())
                 .filteredOn(each -> each.contains("/heavy") || each.contains("/small"))
                 .hasSize(2)
                 .allSatisfy(each -> assertThat(each).contains("/heavy1", "shop.Parcel"));

@@ -5,14 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import dev.casty.ActorSystem;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Jvm;
 import dev.casty.depth.Slow;
 import dev.casty.testkit.postgres.PostgresServer;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -80,12 +79,8 @@ class StatesAgreeTest {
     @Test
     void statesMatchTheJournalAfterTheProcessIsKilled() throws IOException, SQLException {
         var schema = TestDatabase.schema();
-        var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         for (int round = 0; round < ROUNDS; round++) {
-            var builder = new ProcessBuilder(
-                    java, "-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", Shoppers.class.getName());
-            builder.command().addAll(List.of(TestDatabase.url(), schema));
-            builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
+            var builder = Jvm.of(Shoppers.class, "-Xmx128m").command(TestDatabase.url(), schema);
             var process = builder.redirectError(ProcessBuilder.Redirect.INHERIT).start();
             try (var lines = process.inputReader()) {
                 int end = sum() + 300;

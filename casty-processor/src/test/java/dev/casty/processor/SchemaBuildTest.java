@@ -3,9 +3,9 @@ package dev.casty.processor;
 import static dev.casty.processor.SchemaModule.UPDATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.depth.Jvm;
 import dev.casty.depth.Slow;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -210,19 +210,12 @@ class SchemaBuildTest {
     private String runEclipseCompiler(Sources sources) throws Exception {
         var classPath = System.getProperty("java.class.path");
         var out = Files.createDirectories(module.resolve("out")).toString();
-        var command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                classPath,
-                "org.eclipse.jdt.internal.compiler.batch.Main"));
-        command.addAll(List.of("-21", "-d", out, "-s", out, "-cp", classPath, UPDATE));
-        command.addAll(List.of("-processor", CastyProcessor.class.getName()));
-        sources.files().forEach(each -> command.add(each.toString()));
-        var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        process.waitFor();
-        return output;
+        var arguments = new ArrayList<>(List.of("-21", "-d", out, "-s", out, "-cp", classPath, UPDATE));
+        arguments.addAll(List.of("-processor", CastyProcessor.class.getName()));
+        sources.files().forEach(each -> arguments.add(each.toString()));
+        return Jvm.of(classPath, "org.eclipse.jdt.internal.compiler.batch.Main")
+                .run(arguments.toArray(String[]::new))
+                .output();
     }
 
     @Test

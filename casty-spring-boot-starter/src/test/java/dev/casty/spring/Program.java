@@ -2,6 +2,7 @@ package dev.casty.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.depth.Jvm;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -10,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.stream.Stream;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 
@@ -45,15 +45,8 @@ final class Program implements AutoCloseable {
     }
 
     void start(String mainClass, String... arguments) throws IOException {
-        var command = Stream.concat(
-                Stream.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        classes + File.pathSeparator + CLASS_PATH,
-                        mainClass),
-                Stream.of(arguments));
-        process = new ProcessBuilder(command.toList()).redirectErrorStream(true).start();
+        var program = Jvm.of(classes + File.pathSeparator + CLASS_PATH, mainClass);
+        process = program.command(arguments).redirectErrorStream(true).start();
         Thread.ofPlatform().daemon().start(() -> process.inputReader().lines().forEach(printed::add));
     }
 

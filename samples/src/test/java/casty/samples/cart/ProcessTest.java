@@ -2,12 +2,12 @@ package casty.samples.cart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.depth.Jvm;
 import dev.casty.depth.Slow;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -58,16 +58,9 @@ class ProcessTest {
     }
 
     private Process start(Path file) throws IOException {
-        var command = List.of(
-                ProcessHandle.current().info().command().orElse("java"),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-Djava.io.tmpdir=" + temporary,
-                "-cp",
-                System.getProperty("java.class.path"),
-                Main.class.getName(),
-                file.toString());
-        return new ProcessBuilder(command).start();
+        return Jvm.of(Main.class, "-Djava.io.tmpdir=" + temporary)
+                .command(file.toString())
+                .start();
     }
 
     private static String errors(Process process) throws IOException {

@@ -3,15 +3,14 @@ package dev.casty.journal.tool;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.casty.depth.Jvm;
 import dev.casty.depth.Slow;
 import dev.casty.postgres.PostgresJournal;
 import dev.casty.testkit.postgres.PostgresServer;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.DriverManager;
-import java.sql.SQLException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,19 +23,14 @@ class PasswordTest {
     @TempDir
     Path directory;
 
-    private static String list(String url, Map<String, String> environment) throws IOException {
-        var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        var builder = new ProcessBuilder(java, "-XX:TieredStopAtLevel=1", Main.class.getName(), "list", url);
-        builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
-        builder.environment().putAll(environment);
-        var process = builder.redirectErrorStream(true).start();
-        try (var output = process.inputReader()) {
-            return String.join("\n", output.lines().toList());
-        }
+    private static String list(String url, Map<String, String> environment) throws Exception {
+        var command = Jvm.of(Main.class).command("list", url);
+        command.environment().putAll(environment);
+        return Jvm.run(command).output().strip();
     }
 
     @Test
-    void thePasswordComesFromAVariableOrAFileAsForPsql() throws IOException, SQLException {
+    void thePasswordComesFromAVariableOrAFileAsForPsql() throws Exception {
         assumeTrue(PostgresServer.isInstalled(), PostgresServer.MISSING);
         var rules = Files.createTempFile("casty-rules", ".conf");
         Files.writeString(rules, "host all casty 127.0.0.1/32 trust\nhost all all 127.0.0.1/32 scram-sha-256\n");

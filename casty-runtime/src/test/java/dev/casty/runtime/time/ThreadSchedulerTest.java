@@ -3,15 +3,13 @@ package dev.casty.runtime.time;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import ch.qos.logback.classic.Level;
+import dev.casty.depth.CapturedLog;
 import java.time.Duration;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 class ThreadSchedulerTest {
     private final ThreadScheduler scheduler = new ThreadScheduler("test");
@@ -46,22 +44,14 @@ class ThreadSchedulerTest {
 
     @Test
     void aTaskThatThrowsIsLoggedAndOthersStillRun() throws InterruptedException {
-        var logger = (Logger) LoggerFactory.getLogger(ThreadScheduler.class);
-        var lines = new ListAppender<ILoggingEvent>();
-        lines.start();
-        logger.addAppender(lines);
-        logger.setAdditive(false);
-        try {
+        try (var log = new CapturedLog(Level.WARN, ThreadScheduler.class.getName())) {
             scheduler.schedule(0, () -> {
                 throw new AssertionError("on purpose");
             });
             scheduler.schedule(0, () -> ran.add("next"));
 
             assertThat(ran.poll(1, TimeUnit.MINUTES)).isEqualTo("next");
-            await().atMost(Duration.ofMinutes(1)).until(() -> lines.list.size() == 1);
-        } finally {
-            logger.detachAppender(lines);
-            logger.setAdditive(true);
+            await().atMost(Duration.ofMinutes(1)).until(() -> log.events().size() == 1);
         }
     }
 

@@ -1,6 +1,7 @@
 package casty.samples.auction;
 
 import dev.casty.depth.FreePorts;
+import dev.casty.depth.Jvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,17 +23,10 @@ final class Instance implements AutoCloseable {
 
     /** Starts the process and waits until it is ready. */
     void start(Release release) throws IOException {
-        var command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                release.classPath(),
-                StagedService.class.getName(),
-                "--server.port=" + client.port()));
-        command.addAll(options);
-        process = new ProcessBuilder(command)
+        var arguments = new ArrayList<>(List.of("--server.port=" + client.port()));
+        arguments.addAll(options);
+        process = Jvm.of(release.classPath(), StagedService.class.getName(), "-Xmx256m")
+                .command(arguments.toArray(String[]::new))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                 .start();

@@ -3,6 +3,7 @@ package casty.samples.billing;
 import static org.awaitility.Awaitility.await;
 
 import dev.casty.depth.FreePorts;
+import dev.casty.depth.Jvm;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -34,14 +35,8 @@ final class Node implements AutoCloseable {
             process.destroy();
             process.onExit().join();
         }
-        process = new ProcessBuilder(
-                        ProcessHandle.current().info().command().orElseThrow(),
-                        "-Xmx256m",
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        classPath,
-                        BillingService.class.getName(),
+        process = Jvm.of(classPath, BillingService.class.getName(), "-Xmx256m")
+                .command(
                         "--server.port=" + port,
                         "--DATABASE=" + database,
                         "--casty.repair.enabled=true",

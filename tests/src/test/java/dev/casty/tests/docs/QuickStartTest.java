@@ -2,6 +2,7 @@ package dev.casty.tests.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.depth.Jvm;
 import dev.casty.depth.Slow;
 import dev.casty.tests.fixtures.Compiled;
 import java.io.File;
@@ -52,8 +53,8 @@ class QuickStartTest {
 
     /** Runs a program and returns its output. */
     static String run(String classPath, String mainClass) throws IOException, InterruptedException {
-        var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        var process = new ProcessBuilder(java, "-cp", classPath, mainClass)
+        var process = Jvm.of(classPath, mainClass)
+                .command()
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         var printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.casty.depth.Depth;
+import dev.casty.depth.Jvm;
 import dev.casty.depth.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,14 +45,8 @@ class KillTest {
     /** Kills the process shortly after it has printed about {@code lines} lines, and returns the actual number. */
     private int runAndKill(int lines, int nanos) throws IOException, InterruptedException {
         var output = directory.resolve("acknowledged.txt");
-        var process = new ProcessBuilder(
-                        ProcessHandle.current().info().command().orElse("java"),
-                        "-Xmx256m",
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Tallies.class.getName(),
-                        directory.resolve("journal").toString())
+        var process = Jvm.of(Tallies.class, "-Xmx256m")
+                .command(directory.resolve("journal").toString())
                 .redirectOutput(output.toFile())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();

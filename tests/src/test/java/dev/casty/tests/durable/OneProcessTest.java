@@ -3,6 +3,7 @@ package dev.casty.tests.durable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.casty.depth.Jvm;
 import dev.casty.journal.FileJournal;
 import dev.casty.journal.JournalException;
 import java.nio.file.Files;
@@ -27,17 +28,9 @@ class OneProcessTest {
     }
 
     private int openElsewhere() throws Exception {
-        return new ProcessBuilder(
-                        ProcessHandle.current().info().command().orElse("java"),
-                        "-Xmx256m",
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        OneProcessTest.class.getName(),
-                        directory.resolve("journal").toString())
-                .inheritIO()
-                .start()
-                .waitFor();
+        return Jvm.of(OneProcessTest.class, "-Xmx256m")
+                .run(directory.resolve("journal").toString())
+                .status();
     }
 
     @Test

@@ -13,6 +13,7 @@ import dev.casty.journal.Entry;
 import dev.casty.journal.OpenJournal;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.SharedMemoryJournal;
+import dev.casty.tests.fixtures.Storage;
 import dev.casty.tests.patience.PatientCluster;
 import java.time.Duration;
 import java.util.List;
@@ -71,7 +72,7 @@ class DeferredCreationTest {
     @ParameterizedTest
     @EnumSource
     void aChildsReminderWakesAParentThatHasNeverChanged(Storage storage) {
-        storage.run(nodes -> {
+        Nodes.run(storage, nodes -> {
             HouseholdRef.of(nodes.get(0)).ask(new Household.GetAlarm()).ask(new Alarm.Arm(Duration.ofSeconds(20)));
 
             nodes.crash().run();

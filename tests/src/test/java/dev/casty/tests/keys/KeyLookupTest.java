@@ -14,6 +14,7 @@ import dev.casty.journal.JournalException;
 import dev.casty.journal.JournalUnavailableException;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.ClusterSimulation;
+import dev.casty.tests.fixtures.Storage;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,7 +36,7 @@ class KeyLookupTest {
     void onlyKeysWithAStateAreFoundAndListed(Storage storage) {
         Seeds.forEach(
                 1,
-                seed -> storage.run(seed, nodes -> {
+                seed -> Nodes.run(storage, seed, nodes -> {
                     var system = nodes.get(0);
                     KEYS.forEach(key -> WalletRef.of(system, key).ask(new Wallet.Add(1)));
                     WalletRef.of(system, "only read").ask(new Wallet.History());

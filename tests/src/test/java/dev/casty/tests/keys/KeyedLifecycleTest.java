@@ -8,6 +8,7 @@ import dev.casty.ActorStoppedException;
 import dev.casty.ActorSystem;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.Simulation;
+import dev.casty.tests.fixtures.Storage;
 import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
@@ -22,7 +23,7 @@ class KeyedLifecycleTest {
     @ParameterizedTest
     @EnumSource
     void aKeyIdentifiesOneActorOnAllNodesAndAcrossPassivation(Storage storage) {
-        storage.run(nodes -> {
+        Nodes.run(storage, nodes -> {
             var ada = WalletRef.of(nodes.get(0), "ada");
             nodes.advanceSeconds(1);
             assertThat(nodes.starts().of("ada")).isZero();
@@ -41,7 +42,7 @@ class KeyedLifecycleTest {
     @ParameterizedTest
     @EnumSource
     void messagesBehindADeletionOrStopReachTheNextIncarnationInOrder(Storage storage) {
-        storage.run(nodes -> {
+        Nodes.run(storage, nodes -> {
             for (int node = 0; node < 3; node++) {
                 var wallet = WalletRef.of(nodes.get(node), "ada").ask(new Wallet.Self());
                 wallet.send(new Wallet.Add(1));
@@ -59,7 +60,7 @@ class KeyedLifecycleTest {
     @ParameterizedTest
     @EnumSource
     void aRefOutlivesADeletionAndAStopFromOutside(Storage storage) {
-        storage.run(nodes -> {
+        Nodes.run(storage, nodes -> {
             var refs = IntStream.range(0, 3)
                     .mapToObj(node -> WalletRef.of(nodes.get(node), "ada"))
                     .toList();
@@ -76,7 +77,7 @@ class KeyedLifecycleTest {
     @ParameterizedTest
     @EnumSource
     void anActorThatIsNotDurableStartsEmptyAfterItWasIdleOrGaveUp(Storage storage) {
-        storage.run(nodes -> {
+        Nodes.run(storage, nodes -> {
             for (int node = 0; node < 3; node++) {
                 var tally = TallyRef.of(nodes.get(node), 7);
                 assertThat(tally.ask(new Tally.Next())).isEqualTo(1);
@@ -96,7 +97,7 @@ class KeyedLifecycleTest {
     @ParameterizedTest
     @EnumSource
     void anActorThatCannotStartFailsItsAsksInsteadOfStartingForever(Storage storage) {
-        storage.run(nodes -> {
+        Nodes.run(storage, nodes -> {
             for (int node = 0; node < 3; node++) {
                 var tally = TallyRef.of(nodes.get(node), -1);
 
@@ -108,7 +109,7 @@ class KeyedLifecycleTest {
     @ParameterizedTest
     @EnumSource
     void anActorStaysWhileItOwesAReplyAndDropsTheContinuationsOfAnEarlierIncarnation(Storage storage) {
-        storage.run(nodes -> {
+        Nodes.run(storage, nodes -> {
             var tally = TallyRef.of(nodes.get(0), 7);
             tally.ask(new Tally.Next());
             assertThat(tally.ask(new Tally.Slow())).isEqualTo(3);
@@ -124,7 +125,7 @@ class KeyedLifecycleTest {
     @ParameterizedTest
     @EnumSource
     void aWatcherIsNotifiedWhenTheIncarnationEnds(Storage storage) {
-        storage.run(nodes -> {
+        Nodes.run(storage, nodes -> {
             var tally = TallyRef.of(nodes.get(0), 7);
             tally.ask(new Tally.Watch("ada"));
             nodes.advanceSeconds(5);
@@ -140,7 +141,7 @@ class KeyedLifecycleTest {
     @ParameterizedTest
     @EnumSource
     void deliveriesAndRemindersActivateAnActorFromItsNameAfterACrash(Storage storage) {
-        storage.run(nodes -> {
+        Nodes.run(storage, nodes -> {
             var ada = WalletRef.of(nodes.get(0), "ada");
             ada.ask(new Wallet.AddLater(9, Duration.ofSeconds(12)));
             ada.ask(new Wallet.Pay(WalletRef.of(nodes.get(0), "b/ob"), 5));
@@ -160,7 +161,7 @@ class KeyedLifecycleTest {
     @ParameterizedTest
     @EnumSource
     void theBookkeepingOfADeliveryDoesNotReviveADeletedActor(Storage storage) {
-        storage.run(nodes -> {
+        Nodes.run(storage, nodes -> {
             var bob = WalletRef.of(nodes.get(0), "bob");
             WalletRef.of(nodes.get(0), "ada").ask(new Wallet.CloseOther(bob));
 

@@ -7,9 +7,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import dev.casty.depth.CapturedLog;
 import dev.casty.journal.JournalException;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.journal.Receipt;
@@ -26,7 +24,6 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.slf4j.LoggerFactory;
 
 /** Rule 12: nothing is stuck silently. */
 class StuckEffectsTest {
@@ -194,21 +191,7 @@ class StuckEffectsTest {
     }
 
     private static List<String> warningsDuring(Runnable action) {
-        var logger = (Logger) LoggerFactory.getLogger("dev.casty.events");
-        var level = logger.getLevel();
-        var appender = new ListAppender<ILoggingEvent>();
-        appender.start();
-        logger.addAppender(appender);
-        logger.setAdditive(false);
-        logger.setLevel(Level.WARN);
-        try {
-            action.run();
-        } finally {
-            logger.setLevel(level);
-            logger.setAdditive(true);
-            logger.detachAppender(appender);
-        }
-        return appender.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
+        return CapturedLog.during(Level.WARN, "dev.casty.events", action).messages();
     }
 
     private static void deliverLimited(Deployment app, String sender) {

@@ -5,12 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import ch.qos.logback.classic.Level;
 import dev.casty.ActorStoppedException;
 import dev.casty.Supervision;
 import dev.casty.SystemEvent;
+import dev.casty.depth.CapturedLog;
 import dev.casty.testkit.Simulation;
 import dev.casty.tests.patience.PatientSystem;
 import dev.casty.tests.puppet.Puppet;
@@ -25,7 +24,6 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /** Tests stopping an actor in each phase of its lifecycle, and closing a system. */
 class StopTest {
@@ -434,18 +432,7 @@ class StopTest {
 
     /** Returns the lines that the runtime logs during the action, with their levels. */
     private static List<String> logOf(Runnable action) {
-        var logger = (Logger) LoggerFactory.getLogger("dev.casty.runtime.system");
-        var appender = new ListAppender<ILoggingEvent>();
-        appender.start();
-        logger.addAppender(appender);
-        logger.setAdditive(false);
-        try {
-            action.run();
-        } finally {
-            logger.setAdditive(true);
-            logger.detachAppender(appender);
-        }
-        return appender.list.stream()
+        return CapturedLog.during(Level.WARN, "dev.casty.runtime.system", action).events().stream()
                 .map(event -> event.getLevel() + " " + event.getFormattedMessage())
                 .toList();
     }

@@ -3,12 +3,11 @@ package dev.casty.tests.stopping;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.ActorSystem;
+import dev.casty.depth.Jvm;
 import dev.casty.tests.puppet.Puppet;
 import dev.casty.tests.puppet.PuppetRef;
 import dev.casty.tests.puppet.Script;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -31,19 +30,11 @@ class SystemExitTest {
     @Test
     @Timeout(120)
     void closeDoesNotWaitForAHandlerThatExitsTheJvm() throws IOException, InterruptedException {
-        var process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Program.class.getName())
-                .redirectErrorStream(true)
-                .start();
+        var exit = Jvm.of(Program.class).run();
 
-        var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-
-        assertThat(process.waitFor()).isEqualTo(3);
-        assertThat(output).contains("the other actor has stopped").doesNotContain("interrupting", "still running");
+        assertThat(exit.status()).isEqualTo(3);
+        assertThat(exit.output())
+                .contains("the other actor has stopped")
+                .doesNotContain("interrupting", "still running");
     }
 }

@@ -8,6 +8,7 @@ import dev.casty.journal.MemoryJournal;
 import dev.casty.stream.EventPosition;
 import dev.casty.testkit.EventProbe;
 import dev.casty.testkit.Simulation;
+import dev.casty.tests.fixtures.Storage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +66,7 @@ class ChatRoomTest {
     @ParameterizedTest
     @EnumSource
     void everyVisitorSeesTheWholeConversation(Storage storage) {
-        storage.run(Depth.of(1, storage == Storage.FILE ? 50 : 8, 1_000), ChatRoomTest::chat);
+        Nodes.run(storage, Depth.of(1, storage == Storage.FILE ? 50 : 8, 1_000), ChatRoomTest::chat);
     }
 
     private static void chat(Nodes nodes) {

@@ -21,6 +21,7 @@ import dev.casty.journal.MemoryJournal;
 import dev.casty.stream.Emitted;
 import dev.casty.stream.EventPosition;
 import dev.casty.testkit.Simulation;
+import dev.casty.tests.fixtures.Storage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -130,7 +131,7 @@ class EmittingTest {
     }
 
     private static void run(Storage storage, BiConsumer<Nodes, History> test) {
-        storage.run(nodes -> {
+        Nodes.run(storage, nodes -> {
             var history = new History();
             nodes.provide(History.class, history);
             test.accept(nodes, history);

@@ -20,6 +20,7 @@ import dev.casty.telemetry.SystemListener;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.EventProbe;
 import dev.casty.testkit.Simulation;
+import dev.casty.tests.fixtures.Storage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +43,7 @@ class EventStreamTest {
     @ParameterizedTest
     @EnumSource
     void readersAtDifferentPositionsEachGetWhatFollows(Storage storage) {
-        storage.run(nodes -> {
+        Nodes.run(storage, nodes -> {
             var early = nodes.follow(news(nodes, 1).events(START));
             early.expectNothing(Duration.ofSeconds(1));
             var first = news(nodes, 0).ask(new Topic.Publish("a"));
@@ -64,7 +65,7 @@ class EventStreamTest {
     @ParameterizedTest
     @EnumSource
     void aFailedHandlersEventIsRolledBackAndItsPositionIsNotReused(Storage storage) {
-        storage.run(nodes -> {
+        Nodes.run(storage, nodes -> {
             var reader = nodes.follow(news(nodes, 1).events(START));
             news(nodes, 0).ask(new Topic.Publish("a"));
 
@@ -81,7 +82,7 @@ class EventStreamTest {
     @ParameterizedTest
     @EnumSource
     void readersThatAreCaughtUpSurviveABurstThatExceedsKeep(Storage storage) {
-        storage.run(nodes -> {
+        Nodes.run(storage, nodes -> {
             var readers = List.of(
                     nodes.follow(news(nodes, 1).events(START)),
                     nodes.follow(news(nodes, 1).events(START)),
@@ -115,7 +116,7 @@ class EventStreamTest {
     @ParameterizedTest
     @EnumSource
     void aReaderThatIsTooFarBehindOrHasAForeignPositionGetsAnError(Storage storage) {
-        storage.run(nodes -> {
+        Nodes.run(storage, nodes -> {
             var first = news(nodes, 0).ask(new Topic.Publish("a"));
             var foreign = TopicRef.of(nodes.get(0), "other").ask(new Topic.Publish("a"));
             news(nodes, 0).ask(new Topic.Publish(numbers(Topic.KEEP)));
@@ -131,7 +132,7 @@ class EventStreamTest {
     @ParameterizedTest
     @EnumSource
     void largeEventsArePagedAndBoundedBySize(Storage storage) {
-        storage.run(nodes -> {
+        Nodes.run(storage, nodes -> {
             var positions = new ArrayList<EventPosition>();
             for (int count = 0; count < 20; count++) {
                 positions.add(news(nodes, 0).ask(new Topic.Publish("x".repeat(60_000))));
@@ -151,7 +152,7 @@ class EventStreamTest {
     @ParameterizedTest
     @EnumSource
     void deletionCompletesTheStreamAfterTheLastEvents(Storage storage) {
-        storage.run(nodes -> {
+        Nodes.run(storage, nodes -> {
             var live = nodes.follow(news(nodes, 1).events(START));
             live.expectNothing(Duration.ofSeconds(1));
 
@@ -170,7 +171,7 @@ class EventStreamTest {
     @ParameterizedTest
     @EnumSource
     void deletionCompletesAStreamWithoutEvents(Storage storage) {
-        storage.run(nodes -> {
+        Nodes.run(storage, nodes -> {
             var reader = nodes.follow(news(nodes, 1).events(START));
             reader.expectNothing(Duration.ofSeconds(1));
 
@@ -183,7 +184,7 @@ class EventStreamTest {
     @ParameterizedTest
     @EnumSource
     void aStreamWithoutEventsCompletesForAReaderThatConnectsAfterTheDeletion(Storage storage) {
-        storage.run(nodes -> {
+        Nodes.run(storage, nodes -> {
             var position = news(nodes, 0).ask(new Topic.Position());
             news(nodes, 0).ask(new Topic.PublishAndDelete(List.of()));
 
@@ -194,7 +195,7 @@ class EventStreamTest {
     @ParameterizedTest
     @EnumSource
     void readingCreatesNoState(Storage storage) {
-        storage.run(nodes -> {
+        Nodes.run(storage, nodes -> {
             nodes.follow(news(nodes, 1).events(START)).expectNothing(Duration.ofSeconds(5));
 
             assertThat(TopicRef.find(nodes.get(0), "news")).isEmpty();
@@ -204,7 +205,7 @@ class EventStreamTest {
     @ParameterizedTest
     @EnumSource
     void aStreamNeverContinuesInAnotherIncarnation(Storage storage) {
-        storage.run(nodes -> {
+        Nodes.run(storage, nodes -> {
             var old = news(nodes, 0).ask(new Topic.Publish("a"));
             var last = news(nodes, 0).ask(new Topic.Publish("b"));
             news(nodes, 0).ask(new Topic.PublishAndDelete(List.of()));
@@ -239,7 +240,7 @@ class EventStreamTest {
     @ParameterizedTest
     @EnumSource
     void waitingReadersDoNotKeepAnActorInMemory(Storage storage) {
-        storage.run(nodes -> {
+        Nodes.run(storage, nodes -> {
             var position = news(nodes, 0).ask(new Topic.Publish("a"));
             var readers = IntStream.range(0, Nodes.COUNT)
                     .mapToObj(node -> nodes.follow(news(nodes, node).events(position)))

@@ -1,16 +1,35 @@
 package dev.casty.tests.streams;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import dev.casty.ActorSystem;
+import dev.casty.depth.Depth;
+import dev.casty.depth.Seeds;
 import dev.casty.stream.Emitted;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.EventProbe;
 import dev.casty.testkit.Simulation;
+import dev.casty.tests.fixtures.Storage;
 import java.time.Duration;
 import java.util.concurrent.Flow;
+import java.util.function.Consumer;
 
 /** Three simulated nodes, or one process that stands for all of them. */
 sealed interface Nodes {
-    int COUNT = 3;
+    int COUNT = Storage.NODES;
+
+    /** Runs a test with a few seeds. A quick build skips the clusters. */
+    static void run(Storage storage, Consumer<Nodes> test) {
+        assumeTrue(storage == Storage.FILE || Depth.hasSlowTests(), "a cluster is slow to simulate");
+        run(storage, Depth.of(1, storage == Storage.FILE ? 5 : 1, 50), test);
+    }
+
+    static void run(Storage storage, int seeds, Consumer<Nodes> test) {
+        Seeds.forEach(
+                seeds,
+                seed -> storage.simulate(
+                        seed, each -> test.accept(new Single(each)), each -> test.accept(new Cluster(each))));
+    }
 
     long seed();
 

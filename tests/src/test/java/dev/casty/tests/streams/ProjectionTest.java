@@ -13,6 +13,7 @@ import dev.casty.telemetry.StuckEffect;
 import dev.casty.testkit.Simulation;
 import dev.casty.testkit.alone.Alone;
 import dev.casty.testkit.alone.Effect;
+import dev.casty.tests.fixtures.Storage;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +30,7 @@ class ProjectionTest {
     @ParameterizedTest
     @EnumSource
     void theReadModelsAgreeWithTheCartsAfterCrashes(Storage storage) {
-        storage.run(Depth.of(1, storage == Storage.FILE ? 50 : 6, 1_000), ProjectionTest::shop);
+        Nodes.run(storage, Depth.of(1, storage == Storage.FILE ? 50 : 6, 1_000), ProjectionTest::shop);
     }
 
     private static void shop(Nodes nodes) {
@@ -89,7 +90,7 @@ class ProjectionTest {
     @ParameterizedTest
     @EnumSource
     void followersGetTheEventsOfADeletingHandler(Storage storage) {
-        storage.run(nodes -> {
+        Nodes.run(storage, nodes -> {
             var warehouse = new Warehouse();
             nodes.provide(Warehouse.class, warehouse);
             var cart = CartRef.of(nodes.get(0), "ada");

@@ -17,6 +17,7 @@ import dev.casty.journal.MemoryJournal;
 import dev.casty.stream.Emitted;
 import dev.casty.stream.EventPosition;
 import dev.casty.testkit.Simulation;
+import dev.casty.tests.fixtures.Storage;
 import io.netty.buffer.Unpooled;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ class SeveralEmittersTest {
     @ParameterizedTest
     @EnumSource
     void eachEventReachesTheHandlerForItsType(Storage storage) {
-        storage.run(1, nodes -> {
+        Nodes.run(storage, 1, nodes -> {
             SellerRef.of(nodes.get(0), "ada").ask(new Seller.Sold("tea"));
             BuyerRef.of(nodes.get(1), "bob").ask(new Buyer.Bought("tea"));
             nodes.bounce(0, true);

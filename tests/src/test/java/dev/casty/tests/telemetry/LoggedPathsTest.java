@@ -3,18 +3,15 @@ package dev.casty.tests.telemetry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 import dev.casty.annotation.Prefix;
 import dev.casty.cluster.ClusterScope;
+import dev.casty.depth.CapturedLog;
 import dev.casty.testkit.ClusterSimulation;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
-import org.slf4j.LoggerFactory;
 
 /** The log names the receiver of a lost message by its path, although the network addresses it by a name or a number. */
 @Isolated("reads Casty's log")
@@ -37,21 +34,10 @@ class LoggedPathsTest {
 
     @Test
     void messagesToADeadNodeAreLoggedWithTheirPaths() {
-        var logger = (Logger) LoggerFactory.getLogger("dev.casty.events");
-        var level = logger.getLevel();
-        var lines = new ListAppender<ILoggingEvent>();
-        lines.start();
-        logger.addAppender(lines);
-        logger.setLevel(Level.INFO);
-        try {
-            ClusterSimulation.run(1, 3, LoggedPathsTest::sendToDeadNode);
-        } finally {
-            logger.setLevel(level);
-            logger.detachAppender(lines);
-        }
+        var log = CapturedLog.during(
+                Level.INFO, "dev.casty.events", () -> ClusterSimulation.run(1, 3, LoggedPathsTest::sendToDeadNode));
 
-        assertThat(lines.list)
-                .extracting(ILoggingEvent::getFormattedMessage)
+        assertThat(log.messages())
                 .anyMatch(line -> line.contains("Post was not delivered to cluster:/topic: "))
                 .anyMatch(line -> line.contains("Post was not delivered to /relay on "));
     }

@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.transport.LeakCheck;
@@ -15,6 +12,7 @@ import dev.casty.cluster.transport.Transport;
 import dev.casty.cluster.transport.TransportCounters;
 import dev.casty.cluster.transport.handshake.HelloReply;
 import dev.casty.cluster.transport.handshake.VersionRange;
+import dev.casty.depth.CapturedLog;
 import dev.casty.depth.Seeds;
 import dev.casty.depth.Slow;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +28,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.slf4j.LoggerFactory;
 
 /** Tests misbehaving clients against a plaintext node. A legitimate peer's connection must survive each of them. */
 @ExtendWith(LeakCheck.class)
@@ -373,13 +370,8 @@ class HostilePeersTest {
 
     @Test
     void peerInputNeverAppearsInTheLog() {
-        var log = new ListAppender<ILoggingEvent>();
-        var logger = (Logger) LoggerFactory.getLogger(NettyTransport.class);
-        logger.setLevel(Level.TRACE);
-        logger.setAdditive(false);
-        logger.addAppender(log);
-        log.start();
-        try {
+        var log = new CapturedLog(Level.TRACE, NettyTransport.class.getName());
+        try (log) {
             for (int i = 0; i < 50; i++) {
                 client().send(ascii("evil"));
                 client().send(RawClient.hello(
@@ -391,18 +383,11 @@ class HostilePeersTest {
             }
             awaitRefused(RefusalReason.MALFORMED, 50);
             awaitRefused(RefusalReason.OTHER_CLUSTER, 50);
-        } finally {
-            logger.detachAppender(log);
-            logger.setAdditive(true);
-            logger.setLevel(null);
         }
 
-        assertThat(log.list)
-                .extracting(ILoggingEvent::getFormattedMessage)
+        assertThat(log.messages())
                 .hasSize(2)
-                .noneMatch(line -> line.contains("evil"));
-        assertThat(log.list)
-                .extracting(ILoggingEvent::getFormattedMessage)
+                .noneMatch(line -> line.contains("evil"))
                 .anyMatch(line -> line.matches("casty: no connection with /127.0.0.1:\\d+: invalid handshake .*"));
     }
 }

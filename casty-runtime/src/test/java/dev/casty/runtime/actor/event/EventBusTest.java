@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import dev.casty.SystemEvent;
+import dev.casty.depth.CapturedLog;
 import dev.casty.runtime.manual.ManualTime;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -21,10 +19,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 class EventBusTest {
     private static final int CAPACITY = 10_000;
@@ -33,27 +29,9 @@ class EventBusTest {
     private final ArrayDeque<Runnable> drains = new ArrayDeque<>();
     private final EventBus bus = new EventBus("system", time, drains::add);
     private final List<SystemEvent> seen = new ArrayList<>();
-    private final Logger log = (Logger) LoggerFactory.getLogger("dev.casty.events");
-    private final Logger subscriptions = (Logger) LoggerFactory.getLogger(Subscription.class);
-    private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
 
-    @BeforeEach
-    void listenToTheLog() {
-        lines.start();
-        for (var logger : List.of(log, subscriptions)) {
-            logger.setAdditive(false);
-            logger.setLevel(Level.INFO);
-            logger.addAppender(lines);
-        }
-    }
-
-    @AfterEach
-    void stopListening() {
-        log.detachAppender(lines);
-        log.setLevel(Level.OFF);
-        subscriptions.detachAppender(lines);
-        subscriptions.setAdditive(true);
-    }
+    @AutoClose
+    private final CapturedLog log = new CapturedLog(Level.INFO, "dev.casty.events", Subscription.class.getName());
 
     // ---- subscribers
 
@@ -269,7 +247,7 @@ class EventBusTest {
     }
 
     private Stream<String> messages() {
-        return List.copyOf(lines.list).stream().map(ILoggingEvent::getFormattedMessage);
+        return log.messages().stream();
     }
 
     private void runDrains() {

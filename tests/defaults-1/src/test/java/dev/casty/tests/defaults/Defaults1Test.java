@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.SystemEvent;
+import dev.casty.depth.CapturedLog;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.Simulation;
-import dev.casty.tests.fixtures.CapturedLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,6 @@ import dev.casty.ActorRef;
 import dev.casty.ActorSpec;
 import dev.casty.ActorSystem;
 import dev.casty.cluster.ClusterScope;
-import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.Simulation;
 import dev.casty.tests.fixtures.Storage;
@@ -13,7 +12,7 @@ import java.util.function.Consumer;
 
 /** A simulated deployment on one kind of storage, whose nodes can be killed. */
 interface Site {
-    int NODES = 3;
+    int NODES = Storage.NODES;
 
     /** Spawns or finds an actor through a node that is running. */
     <R extends ActorRef> R actor(String name, ActorSpec<R> spec);
@@ -27,12 +26,7 @@ interface Site {
     void crash(int choice);
 
     static void run(Storage storage, long seed, Consumer<Site> test) {
-        switch (storage) {
-            case FILE -> Simulation.run(seed, new MemoryJournal(), each -> test.accept(new Single(each)));
-            case REPLICAS -> ClusterSimulation.run(seed, NODES, each -> test.accept(new Clustered(each)));
-            case SHARED ->
-                ClusterSimulation.runWithSharedJournal(seed, NODES, each -> test.accept(new Clustered(each)));
-        }
+        storage.simulate(seed, each -> test.accept(new Single(each)), each -> test.accept(new Clustered(each)));
     }
 
     record Single(Simulation simulation) implements Site {

@@ -6,10 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.casty.codec.CodecException;
 import dev.casty.depth.Slow;
 import dev.casty.runtime.durable.spec.TypeIndex;
+import dev.casty.tests.fixtures.ApplicationLoader;
 import dev.casty.tests.fixtures.Compiled;
 import java.io.IOException;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -65,13 +64,8 @@ class ActorsFoundByNameTest {
 
     /** Runs the action with the type index that a node of this application would load. */
     private static void with(Path program, Consumer<TypeIndex> action) throws IOException {
-        var thread = Thread.currentThread();
-        var before = thread.getContextClassLoader();
-        try (var loader = new URLClassLoader(new URL[] {program.toUri().toURL()}, before)) {
-            thread.setContextClassLoader(loader);
-            action.accept(TypeIndex.load());
-        } finally {
-            thread.setContextClassLoader(before);
+        try (var loader = new ApplicationLoader(program)) {
+            loader.run(() -> action.accept(TypeIndex.load()));
         }
     }
 

@@ -8,12 +8,11 @@ import dev.casty.AskException;
 import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.depth.Slow;
+import dev.casty.tests.fixtures.ApplicationLoader;
 import dev.casty.tests.fixtures.Compiled;
 import dev.casty.tests.patience.PatientCluster;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -135,20 +134,12 @@ class TwoVersionsTest {
 
     private Node node(String source, NodeAddress... seeds) throws IOException, ReflectiveOperationException {
         var classes = Files.createTempDirectory(folder, "version");
-        var compiled = Compiled.withCasty(classes, Map.of("shop/Desk.java", source));
-        assertThat(compiled.succeeded()).as(compiled.output()).isTrue();
-        var thread = Thread.currentThread();
-        var before = thread.getContextClassLoader();
-        var loader = new URLClassLoader(new URL[] {classes.toUri().toURL()}, before);
-        thread.setContextClassLoader(loader);
-        try {
-            var system =
-                    ClusterSystem.start(PatientCluster.config().seeds(seeds).build());
-            systems.add(system);
-            return new Node(system, loader.loadClass("shop.Desk"));
-        } finally {
-            thread.setContextClassLoader(before);
-        }
+        Compiled.withCasty(classes, Map.of("shop/Desk.java", source)).requireSuccess();
+        var loader = new ApplicationLoader(classes);
+        var system = loader.as(
+                () -> ClusterSystem.start(PatientCluster.config().seeds(seeds).build()));
+        systems.add(system);
+        return new Node(system, loader.loadClass("shop.Desk"));
     }
 
     @Test

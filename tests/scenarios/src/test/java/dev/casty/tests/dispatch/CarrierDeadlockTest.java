@@ -1,16 +1,14 @@
 package dev.casty.tests.dispatch;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.casty.ActorSystem;
 import dev.casty.annotation.Actor;
 import dev.casty.annotation.On;
 import dev.casty.annotation.Prefix;
+import dev.casty.depth.Jvm;
 import dev.casty.depth.Slow;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -50,17 +48,9 @@ class CarrierDeadlockTest {
     @Slow
     void aLockWhoseHolderHasNoCarrierBlocksNothingForGood() throws IOException, InterruptedException {
         assumeTrue(Runtime.version().feature() >= 24, "the scheduler can be resized");
-        var process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Djdk.virtualThreadScheduler.parallelism=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        CarrierDeadlockTest.class.getName())
-                .redirectErrorStream(true)
-                .start();
-        var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-
-        assertThat(process.waitFor()).as(output).isZero();
+        Jvm.of(CarrierDeadlockTest.class, "-Djdk.virtualThreadScheduler.parallelism=1")
+                .run()
+                .requireSuccess();
     }
 
     public static void main(String[] args) {

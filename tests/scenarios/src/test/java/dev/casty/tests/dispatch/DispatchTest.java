@@ -1,22 +1,45 @@
 package dev.casty.tests.dispatch;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.ActorSpec;
 import dev.casty.UnionRef;
 import dev.casty.testkit.Simulation;
+import dev.casty.tests.fixtures.ApplicationLoader;
+import dev.casty.tests.fixtures.Compiled;
+import dev.casty.tests.patience.PatientSystem;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that each message is dispatched to the right handler. */
 class DispatchTest {
+    /** More message types than fit in one generated method. */
+    private static final int MANY = 140;
+
     @Test
-    void manyMessagesReachTheirHandlers() {
-        Simulation.run(1, sim -> {
-            var wide = UnionRef.of(List.of(sim.system().actor("wide", WideRef.spec())));
-            for (int i = 0; i < Wide.MESSAGES; i++) {
-                assertThat(wide.ask(messageOfWide(i))).isEqualTo(i);
+    void manyMessagesReachTheirHandlers(@TempDir Path folder) throws Exception {
+        var handlers = IntStream.range(0, MANY)
+                .mapToObj("public record M%1$d() {} @On int on(M%1$d message) { return %1$d; }"::formatted)
+                .collect(joining());
+        var source = "package wide; import dev.casty.annotation.*; @Actor public class Wide { " + handlers + " }";
+        Compiled.withCasty(folder, Map.of("wide/Wide.java", source)).requireSuccess();
+
+        try (var loader = new ApplicationLoader(folder);
+                var system = PatientSystem.builder().build()) {
+            var spec = (ActorSpec<?>)
+                    loader.loadClass("wide.WideRef").getMethod("spec").invoke(null);
+            var wide = UnionRef.of(List.of(system.actor("wide", spec)));
+            for (int i = 0; i < MANY; i++) {
+                Object message =
+                        loader.loadClass("wide.Wide$M" + i).getConstructor().newInstance();
+                assertThat(wide.ask(message)).isEqualTo(i);
             }
-        });
+        }
     }
 
     @Test
@@ -66,17 +89,6 @@ class DispatchTest {
             assertThat(mixed.ask(new Ancestor.Overridden())).isEqualTo("mine");
             assertThat(mixed.ask(new Chatty.Hello("you"))).isEqualTo("hello you");
         });
-    }
-
-    private static Object messageOfWide(int number) {
-        try {
-            var constructor =
-                    Class.forName(Wide.class.getName() + "$M" + number).getDeclaredConstructor();
-            constructor.setAccessible(true);
-            return constructor.newInstance();
-        } catch (ReflectiveOperationException e) {
-            throw new AssertionError(e);
-        }
     }
 
     private interface Body {

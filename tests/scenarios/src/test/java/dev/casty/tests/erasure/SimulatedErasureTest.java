@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.ActorSystem;
 import dev.casty.NoReplyException;
+import dev.casty.depth.CapturedLog;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.depth.Slow;
@@ -16,7 +17,6 @@ import dev.casty.journal.MemoryJournal;
 import dev.casty.stream.Logged;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.Simulation;
-import dev.casty.tests.fixtures.CapturedLog;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,17 +1,15 @@
 package dev.casty.tests.limits;
 
 import static dev.casty.tests.limits.Meters.figure;
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.casty.ActorSystem;
 import dev.casty.LimitOverride;
+import dev.casty.depth.Jvm;
 import dev.casty.journal.FileJournal;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -31,26 +29,9 @@ class BacklogHeapTest {
     }
 
     private static void run(Path directory, String phase) throws Exception {
-        var output = directory.resolve(phase + ".txt");
-        var process = new ProcessBuilder(
-                        ProcessHandle.current().info().command().orElse("java"),
-                        "-Xmx128m",
-                        "-XX:+UseSerialGC",
-                        "-XX:+ExitOnOutOfMemoryError",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        BacklogHeapTest.class.getName(),
-                        directory.resolve("journal").toString(),
-                        phase)
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        try {
-            assertThat(process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
-            assertThat(process.exitValue()).as(Files.readString(output)).isZero();
-        } finally {
-            process.destroyForcibly();
-        }
+        Jvm.of(BacklogHeapTest.class, "-Xmx128m", "-XX:TieredStopAtLevel=4")
+                .run(directory.resolve("journal").toString(), phase)
+                .requireSuccess();
     }
 
     public static void main(String[] arguments) {

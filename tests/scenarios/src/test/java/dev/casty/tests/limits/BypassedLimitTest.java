@@ -6,8 +6,8 @@ import dev.casty.annotation.Actor;
 import dev.casty.annotation.Limit;
 import dev.casty.annotation.On;
 import dev.casty.annotation.Prefix;
+import dev.casty.depth.CapturedLog;
 import dev.casty.testkit.Simulation;
-import dev.casty.tests.fixtures.CapturedLog;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 

@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.casty.ActorSystem;
 import dev.casty.LimitOverride;
+import dev.casty.depth.CapturedLog;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.depth.Slow;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.Simulation;
-import dev.casty.tests.fixtures.CapturedLog;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;

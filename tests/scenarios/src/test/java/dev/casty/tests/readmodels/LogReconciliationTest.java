@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.casty.ActorSystem;
+import dev.casty.depth.CapturedLog;
 import dev.casty.depth.Slow;
 import dev.casty.journal.JournalException;
 import dev.casty.postgres.PostgresJournal;
 import dev.casty.postgres.PostgresOutbox;
-import dev.casty.tests.fixtures.CapturedLog;
 import dev.casty.tests.fixtures.TestSchema;
 import java.sql.SQLException;
 import java.time.Duration;

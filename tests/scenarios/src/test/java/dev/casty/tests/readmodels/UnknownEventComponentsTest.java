@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.casty.ActorSystem;
+import dev.casty.depth.CapturedLog;
 import dev.casty.depth.PgBouncer;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.Simulation;
-import dev.casty.tests.fixtures.CapturedLog;
 import dev.casty.tests.fixtures.TestSchema;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,12 +2,12 @@ package dev.casty.tests.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.depth.Jvm;
 import dev.casty.tests.fixtures.Released;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -34,7 +34,9 @@ public final class ReleasedProgram {
         var source = Files.copy(
                 Path.of("src/test/resources/released", mainClass + ".java.txt"), folder.resolve(mainClass + ".java"));
         var arguments = List.of("-proc:full", "-cp", program.released(), "-d", program.classes(), source.toString());
-        program.outputOf(program.start("javac", arguments, others));
+        Jvm.javac()
+                .run(Stream.concat(arguments.stream(), Stream.of(others)).toArray(String[]::new))
+                .requireSuccess();
         return program;
     }
 
@@ -65,15 +67,8 @@ public final class ReleasedProgram {
     }
 
     private Process startOn(String classPath, String... arguments) throws IOException {
-        return start("java", List.of("-cp", classes() + File.pathSeparator + classPath, mainClass), arguments);
-    }
-
-    private Process start(String tool, List<String> options, String... arguments) throws IOException {
-        var command = new ArrayList<String>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", tool).toString());
-        command.addAll(options);
-        command.addAll(List.of(arguments));
-        return new ProcessBuilder(command)
+        return Jvm.of(classes() + File.pathSeparator + classPath, mainClass)
+                .command(arguments)
                 .redirectErrorStream(true)
                 .redirectOutput(log().toFile())
                 .start();

@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.depth.Slow;
 import dev.casty.inspect.EffectFilter;
 import dev.casty.inspect.EffectReport;
-import dev.casty.tests.repair.Site.Storage;
+import dev.casty.tests.fixtures.Storage;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -68,7 +68,7 @@ class ChildRepairTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"LOCAL, false", "LOCAL, true", "REPLICAS, true", "SHARED, true"})
+    @CsvSource({"FILE, false", "FILE, true", "REPLICAS, true", "SHARED, true"})
     void aFailingDeliveryIsDroppedOrRetried(Storage storage, boolean isStopped) {
         Site.run(storage, site -> {
             var kiosk = open(site);

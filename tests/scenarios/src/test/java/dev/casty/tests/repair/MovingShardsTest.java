@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.testkit.ClusterSimulation;
+import dev.casty.tests.fixtures.Storage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.stream.IntStream;
@@ -18,9 +19,9 @@ class MovingShardsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"REPLICAS", "SHARED"})
-    void aListingHasAllDeadLettersOrReportsAGap(Site.Storage storage) {
+    void aListingHasAllDeadLettersOrReportsAGap(Storage storage) {
         Seeds.forEach(Depth.of(1, 1, 50), seed -> {
-            if (storage == Site.Storage.SHARED) {
+            if (storage == Storage.SHARED) {
                 ClusterSimulation.runWithSharedJournal(seed, 3, MovingShardsTest::listDuringRestart);
             } else {
                 ClusterSimulation.run(seed, 3, MovingShardsTest::listDuringRestart);

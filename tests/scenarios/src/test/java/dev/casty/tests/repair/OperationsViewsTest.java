@@ -15,8 +15,8 @@ import dev.casty.inspect.EffectPage;
 import dev.casty.inspect.StateField;
 import dev.casty.inspect.Value;
 import dev.casty.testkit.ClusterSimulation;
+import dev.casty.tests.fixtures.Storage;
 import dev.casty.tests.repair.Shop.Step;
-import dev.casty.tests.repair.Site.Storage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,7 +89,7 @@ class OperationsViewsTest {
             assertThat(site.await(site.operations().nodes())).hasSize(site.size).allSatisfy(each -> {
                 assertThat(each.storedActors()).isOne();
                 assertThat(each.uptime()).isPositive();
-                assertThat(each.lease() == null).isEqualTo(storage == Storage.LOCAL);
+                assertThat(each.lease() == null).isEqualTo(storage == Storage.FILE);
             });
         });
     }
@@ -185,7 +185,7 @@ class OperationsViewsTest {
 
     @Test
     void invalidArgumentsAreRefused() {
-        Site.run(Storage.LOCAL, 1, site -> {
+        Site.run(Storage.FILE, 1, site -> {
             var operations = site.operations();
 
             assertThatIllegalArgumentException().isThrownBy(() -> site.await(operations.effects(ALL, "nonsense", 1)));

@@ -8,15 +8,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.depth.Depth;
 import dev.casty.inspect.EffectFilter;
 import dev.casty.inspect.EffectReport.Status;
+import dev.casty.tests.fixtures.Storage;
 import dev.casty.tests.repair.Shop.Step;
-import dev.casty.tests.repair.Site.Storage;
 import org.junit.jupiter.api.Test;
 
 /** A repair leaves alone the effects that have taken the place of its targets. */
 class RepairTargetsTest {
     @Test
     void aBulkDropKeepsTheResultsOfTheCallsThatItEnds() {
-        Site.run(Storage.LOCAL, Depth.of(1, 1, 20), site -> {
+        Site.run(Storage.FILE, Depth.of(1, 1, 20), site -> {
             int calls = 260; // more than one batch
             var kiosk = site.node(0).actor("kiosk", KioskRef.spec());
             kiosk.send(new Kiosk.Call(calls));
@@ -34,7 +34,7 @@ class RepairTargetsTest {
 
     @Test
     void cancelingAReminderKeepsTheOneThatHasReplacedIt() {
-        Site.run(Storage.LOCAL, site -> {
+        Site.run(Storage.FILE, site -> {
             site.tell(1, Step.REMIND, 1);
             var listed = site.effects(ALL.ofActor(site.shop(1).path())).getFirst();
             site.advanceSeconds(1);

@@ -19,8 +19,8 @@ import dev.casty.inspect.EffectReport.Status;
 import dev.casty.inspect.Value;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.Simulation;
+import dev.casty.tests.fixtures.Storage;
 import dev.casty.tests.repair.Shop.Step;
-import dev.casty.tests.repair.Site.Storage;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -63,7 +63,7 @@ class RepairTest {
     @ParameterizedTest
     @EnumSource
     void concurrentResendsThatRaceWithMessagesAndACrashTakeEffectOnce(Storage storage) {
-        Site.run(storage, Depth.of(1, storage == Storage.LOCAL ? 50 : 4, 500), site -> {
+        Site.run(storage, Depth.of(1, storage == Storage.FILE ? 50 : 4, 500), site -> {
             int shops = 8;
             IntStream.rangeClosed(1, shops).forEach(each -> site.tell(each, Step.BOOK, -each, -each - shops));
             site.advanceSeconds(site.random.nextBoolean() ? 5 : 30);
@@ -196,7 +196,7 @@ class RepairTest {
 
     @Test
     void aBulkResendEndsAlthoughItsMessagesFailAgain() {
-        Site.run(Storage.LOCAL, 1, site -> {
+        Site.run(Storage.FILE, 1, site -> {
             site.tell(1, Step.BOOK, IntStream.range(-260, 0).toArray());
             site.advanceSeconds(60);
 

@@ -13,9 +13,9 @@ import dev.casty.inspect.EffectReport;
 import dev.casty.inspect.EffectReport.Status;
 import dev.casty.inspect.Operations;
 import dev.casty.inspect.RepairAction;
-import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.ClusterSimulation;
 import dev.casty.testkit.Simulation;
+import dev.casty.tests.fixtures.Storage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,11 +27,6 @@ import java.util.stream.IntStream;
 
 /** A simulated system on one kind of storage, as an operator sees it from its first node. */
 final class Site {
-    enum Storage {
-        LOCAL,
-        REPLICAS,
-        SHARED
-    }
 
     static final EffectFilter ALL = EffectFilter.all();
     static final EffectFilter DEAD = ALL.withStatus(Status.DEAD_LETTER);
@@ -67,17 +62,14 @@ final class Site {
     }
 
     static void run(Storage storage, int seeds, Consumer<Site> test) {
-        Seeds.forEach(seeds, seed -> {
-            switch (storage) {
-                case LOCAL -> Simulation.run(seed, new MemoryJournal(), each -> test.accept(new Site(each)));
-                case REPLICAS -> ClusterSimulation.run(seed, 3, each -> test.accept(new Site(each)));
-                case SHARED -> ClusterSimulation.runWithSharedJournal(seed, 3, each -> test.accept(new Site(each)));
-            }
-        });
+        Seeds.forEach(
+                seeds,
+                seed -> storage.simulate(
+                        seed, each -> test.accept(new Site(each)), each -> test.accept(new Site(each))));
     }
 
     static void run(Storage storage, Consumer<Site> test) {
-        run(storage, Depth.of(1, storage == Storage.LOCAL ? 10 : 1, 100), test);
+        run(storage, Depth.of(1, storage == Storage.FILE ? 10 : 1, 100), test);
     }
 
     ActorSystem node(int number) {

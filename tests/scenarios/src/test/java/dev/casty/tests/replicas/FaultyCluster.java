@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 
 /**
  * Simulates a cluster under random faults while clients on all nodes add to and read a few tallies. After the faults
@@ -31,44 +32,38 @@ final class FaultyCluster {
 
     private long numbers;
 
-    private FaultyCluster(ClusterSimulation cluster, ClusterScope scope, boolean hasDatabase) {
+    private FaultyCluster(ClusterSimulation cluster, Setup setup) {
         this.cluster = cluster;
-        this.scope = scope;
+        scope = switch (setup) {
+            case REPLICAS, AUTHORITY -> ClusterScope.replicas(3);
+            case PASSIVATION -> ClusterScope.replicas(3).passivateAfter(Duration.ofSeconds(1 + cluster.seed() % 4));
+            case SHARED -> ClusterScope.cluster();
+        };
         random = new SplittableRandom(cluster.seed());
         faults = new ClusterFaults(cluster, random);
-        journal = hasDatabase ? new JournalFaults(cluster) : JournalFaults.NONE;
+        journal = setup == Setup.AUTHORITY || setup == Setup.SHARED ? new JournalFaults(cluster) : JournalFaults.NONE;
+    }
+
+    /** Where the tallies are stored, and how their owners are chosen. */
+    enum Setup {
+        REPLICAS,
+        /** Replicas of actors that are passivated all the time. */
+        PASSIVATION,
+        /** Replicas with an external authority instead of founders. The authority suffers faults too. */
+        AUTHORITY,
+        /** A shared journal that suffers faults too. */
+        SHARED
     }
 
     /** Runs a seed and returns the clients' operations with their outcomes. */
-    static List<Operation<Record, List<Long>>> run(long seed) {
-        return run(seed, ClusterScope.replicas(3));
-    }
-
-    /** Like {@link #run(long)}, with tallies of the given scope. */
-    static List<Operation<Record, List<Long>>> run(long seed, ClusterScope scope) {
+    static List<Operation<Record, List<Long>>> run(Setup setup, long seed) {
         var operations = new ArrayList<Operation<Record, List<Long>>>();
-        ClusterSimulation.run(
-                seed, NODES, cluster -> operations.addAll(new FaultyCluster(cluster, scope, false).play()));
-        return operations;
-    }
-
-    /** Like {@link #run(long)}, with an external authority instead of founders. The authority suffers faults too. */
-    static List<Operation<Record, List<Long>>> runWithAuthority(long seed) {
-        var operations = new ArrayList<Operation<Record, List<Long>>>();
-        ClusterSimulation.runWithAuthority(
-                seed,
-                NODES,
-                cluster -> operations.addAll(new FaultyCluster(cluster, ClusterScope.replicas(3), true).play()));
-        return operations;
-    }
-
-    /** Like {@link #run(long)}, with a shared journal that suffers faults too. */
-    static List<Operation<Record, List<Long>>> runWithSharedJournal(long seed) {
-        var operations = new ArrayList<Operation<Record, List<Long>>>();
-        ClusterSimulation.runWithSharedJournal(
-                seed,
-                NODES,
-                cluster -> operations.addAll(new FaultyCluster(cluster, ClusterScope.cluster(), true).play()));
+        Consumer<ClusterSimulation> test = cluster -> operations.addAll(new FaultyCluster(cluster, setup).play());
+        switch (setup) {
+            case REPLICAS, PASSIVATION -> ClusterSimulation.run(seed, NODES, test);
+            case AUTHORITY -> ClusterSimulation.runWithAuthority(seed, NODES, test);
+            case SHARED -> ClusterSimulation.runWithSharedJournal(seed, NODES, test);
+        }
         return operations;
     }
 

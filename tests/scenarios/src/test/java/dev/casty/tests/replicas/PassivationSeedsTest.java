@@ -8,16 +8,12 @@ import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.depth.Slow;
 import dev.casty.testkit.ClusterSimulation;
-import dev.casty.testkit.history.Linearizability;
-import dev.casty.testkit.history.Outcome;
 import dev.casty.tests.replicas.Sleeper.Life;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.LongAdder;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -77,20 +73,5 @@ class PassivationSeedsTest {
         var life = refs.getFirst().ask(new Sleeper.Look());
         assertThat(life).isEqualTo(new Life(life.starts(), life.starts() - 1, (long) NODES * ROUNDS, 0));
         starts += life.starts();
-    }
-
-    @Test
-    void historiesAreLinearizableUnderAnyFault() {
-        var answered = new LongAdder();
-        Seeds.forEach(SEEDS, seed -> {
-            var operations =
-                    FaultyCluster.run(seed, ClusterScope.replicas(3).passivateAfter(Duration.ofSeconds(1 + seed % 4)));
-            var report = Linearizability.check(operations, new TallyModel());
-            assertThat(report.isExplained()).as("seed %d: %s", seed, report).isTrue();
-            answered.add(operations.stream()
-                    .filter(each -> each.outcome() instanceof Outcome.Returned)
-                    .count());
-        });
-        Seeds.checkSample(SEEDS, () -> assertThat(answered.sum()).isGreaterThan(SEEDS * 20L));
     }
 }

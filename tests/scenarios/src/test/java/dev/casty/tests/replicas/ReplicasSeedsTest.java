@@ -7,23 +7,26 @@ import dev.casty.depth.Seeds;
 import dev.casty.depth.Slow;
 import dev.casty.testkit.history.Linearizability;
 import dev.casty.testkit.history.Outcome;
+import dev.casty.tests.replicas.FaultyCluster.Setup;
 import java.util.concurrent.atomic.LongAdder;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Checks in randomized simulations that replicated actors are linearizable under any fault: no acknowledged change is
+ * Checks in randomized simulations that clustered actors are linearizable under any fault: no acknowledged change is
  * lost, applied twice, or visible to one read but not to the next.
  */
 @Slow
 class ReplicasSeedsTest {
-    private static final int SEEDS = Depth.of(3, 9, 2_000);
+    private static final int SEEDS = Depth.of(3, 10, 2_000);
 
-    @Test
-    void historiesAreLinearizable() {
+    @ParameterizedTest
+    @EnumSource
+    void historiesAreLinearizable(Setup setup) {
         var answered = new LongAdder();
         var steps = new LongAdder();
         Seeds.forEach(SEEDS, seed -> {
-            var operations = FaultyCluster.run(seed);
+            var operations = FaultyCluster.run(setup, seed);
             var report = Linearizability.check(operations, new TallyModel());
             assertThat(report.isExplained()).as("seed %d: %s", seed, report).isTrue();
             answered.add(operations.stream()
@@ -35,8 +38,9 @@ class ReplicasSeedsTest {
         Seeds.checkSample(SEEDS, () -> assertThat(answered.sum()).isGreaterThan(SEEDS * 20L));
     }
 
-    @Test
-    void theSameSeedGivesTheSameRun() {
-        Seeds.once(seed -> assertThat(FaultyCluster.run(seed)).isEqualTo(FaultyCluster.run(seed)));
+    @ParameterizedTest
+    @EnumSource(names = {"REPLICAS", "SHARED"})
+    void theSameSeedGivesTheSameRun(Setup setup) {
+        Seeds.once(seed -> assertThat(FaultyCluster.run(setup, seed)).isEqualTo(FaultyCluster.run(setup, seed)));
     }
 }

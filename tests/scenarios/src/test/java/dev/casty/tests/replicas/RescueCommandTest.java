@@ -7,11 +7,12 @@ import dev.casty.cluster.ClusterSystem;
 import dev.casty.cluster.NodeAddress;
 import dev.casty.cluster.node.DefaultClusterSystem;
 import dev.casty.depth.FreePorts;
+import dev.casty.depth.Jvm;
 import dev.casty.depth.Slow;
 import dev.casty.journal.FileJournal;
+import dev.casty.journal.tool.Main;
 import dev.casty.tests.patience.PatientCluster;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,17 +65,7 @@ class RescueCommandTest {
     }
 
     private static String run(String... arguments) throws IOException, InterruptedException {
-        var command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                "dev.casty.journal.tool.Main"));
-        command.addAll(List.of(arguments));
-        var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        var printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(printed).isZero();
-        return printed;
+        return Jvm.of(Main.class).run(arguments).requireSuccess();
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.testkit.history.Linearizability;
+import dev.casty.tests.replicas.FaultyCluster.Setup;
 import dev.casty.tests.seeded.SeededBug;
 import java.nio.file.Path;
 import java.util.function.BiConsumer;
@@ -26,7 +27,7 @@ class StoppedClockTest {
             var before = Thread.currentThread().getContextClassLoader();
             Thread.currentThread().setContextClassLoader(getClass().getClassLoader());
             try {
-                var operations = isShared ? FaultyCluster.runWithSharedJournal(seed) : FaultyCluster.run(seed);
+                var operations = FaultyCluster.run(isShared ? Setup.SHARED : Setup.REPLICAS, seed);
                 var changes = operations.stream()
                         .filter(each -> !(each.input() instanceof Tally.All))
                         .toList();

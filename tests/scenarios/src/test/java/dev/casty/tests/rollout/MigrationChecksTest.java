@@ -3,11 +3,11 @@ package dev.casty.tests.rollout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.casty.depth.CapturedLog;
 import dev.casty.depth.Slow;
 import dev.casty.inspect.MigrationResult;
 import dev.casty.journal.MemoryJournal;
 import dev.casty.testkit.Simulation;
-import dev.casty.tests.fixtures.CapturedLog;
 import dev.casty.tests.readmodels.Application;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.casty.ActorSystem;
+import dev.casty.depth.Jvm;
 import dev.casty.depth.Rotating;
 import dev.casty.depth.Slow;
 import dev.casty.journal.FileJournal;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -22,27 +22,7 @@ class SmallHeapTest {
 
     @Test
     void statesThatExceedTheHeapAreIndexedSearchedListedAndWoken(@TempDir Path directory) throws Exception {
-        var output = directory.resolve("output.txt");
-        var process = new ProcessBuilder(
-                        ProcessHandle.current().info().command().orElse("java"),
-                        "-Xmx64m",
-                        "-XX:+UseSerialGC",
-                        "-XX:+ExitOnOutOfMemoryError",
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        SmallHeapTest.class.getName(),
-                        directory.resolve("journal").toString())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        try {
-            assertThat(process.waitFor(3 * TIMEOUT.toSeconds(), TimeUnit.SECONDS))
-                    .isTrue();
-            assertThat(process.exitValue()).as(Files.readString(output)).isZero();
-        } finally {
-            process.destroyForcibly();
-        }
+        Jvm.of(SmallHeapTest.class, "-Xmx64m").run(directory.toString()).requireSuccess();
     }
 
     public static void main(String[] arguments) throws InterruptedException {

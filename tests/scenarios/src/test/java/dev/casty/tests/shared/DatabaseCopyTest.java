@@ -3,7 +3,9 @@ package dev.casty.tests.shared;
 import static dev.casty.tests.shared.LostCommitsTest.purse;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
 import dev.casty.cluster.MemberEvent;
+import dev.casty.depth.CapturedLog;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.testkit.ClusterSimulation;
@@ -52,7 +54,7 @@ class DatabaseCopyTest {
 
     @Test
     void bothSidesLogTheReasonOnce() {
-        try (var warnings = new CapturedWarnings("dev.casty.cluster.sharedjournal.admission")) {
+        try (var warnings = new CapturedLog(Level.WARN, "dev.casty.cluster.sharedjournal.admission")) {
             ClusterSimulation.runWithSharedJournal(1, 1, cluster -> {
                 cluster.startOnCopyOfSharedJournal();
                 cluster.advance(Duration.ofSeconds(10));

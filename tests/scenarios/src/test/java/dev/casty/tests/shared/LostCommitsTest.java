@@ -3,15 +3,12 @@ package dev.casty.tests.shared;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import dev.casty.cluster.ClusterScope;
+import dev.casty.depth.CapturedLog;
 import dev.casty.testkit.ClusterSimulation;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /** After the shared journal has lost commits, no actor continues from state that the journal no longer has. */
 class LostCommitsTest {
@@ -32,11 +29,8 @@ class LostCommitsTest {
 
     @Test
     void anIdleActorForgetsALostChangeAndEveryNodeLogsTheLoss() {
-        var log = new ListAppender<ILoggingEvent>();
-        var logger = (Logger) LoggerFactory.getLogger("dev.casty.cluster.ownership");
-        log.start();
-        logger.addAppender(log);
-        try {
+        var log = new CapturedLog(Level.WARN, "dev.casty.cluster.ownership");
+        try (log) {
             ClusterSimulation.runWithSharedJournal(1, 3, cluster -> {
                 var ada = purse(cluster, 0, "ada");
                 ada.ask(new Purse.Credit(1));
@@ -47,10 +41,8 @@ class LostCommitsTest {
 
                 assertThat(ada.ask(new Purse.Balance(), TIMEOUT)).isEqualTo(Purse.OPENING_BALANCE + 1);
             });
-        } finally {
-            logger.detachAppender(log);
         }
-        assertThat(log.list)
+        assertThat(log.events())
                 .filteredOn(each ->
                         each.getLevel() == Level.WARN && each.getMessage().contains("lost commits"))
                 .hasSize(3);

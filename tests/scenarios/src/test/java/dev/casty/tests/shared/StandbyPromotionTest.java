@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import ch.qos.logback.classic.Level;
 import dev.casty.AskException;
 import dev.casty.cluster.ClusterSystem;
+import dev.casty.depth.CapturedLog;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Rotating;
 import dev.casty.depth.Slow;
@@ -66,7 +68,7 @@ class StandbyPromotionTest {
     void aLaggingStandbyLosesWholeTransfersAndEveryNodeLogsIt() throws Exception {
         start();
         for (int promotion = 1; promotion <= PROMOTIONS; promotion++) {
-            try (var warnings = new CapturedWarnings("dev.casty.cluster.ownership")) {
+            try (var warnings = new CapturedLog(Level.WARN, "dev.casty.cluster.ownership")) {
                 var acknowledged = transferDuringFailover(true);
                 var stored = settledTransfers();
 

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.casty.ActorSystem;
 import dev.casty.depth.Depth;
+import dev.casty.depth.Jvm;
 import dev.casty.depth.Rotating;
 import dev.casty.depth.Seeds;
 import dev.casty.depth.Slow;
@@ -130,15 +131,9 @@ class KilledTellersTest {
 
     private Process start(PostgresServer server) {
         try {
-            var process = new ProcessBuilder(
-                            ProcessHandle.current().info().command().orElse("java"),
-                            "-Xmx256m",
-                            "-XX:+UseSerialGC",
-                            "-XX:TieredStopAtLevel=" + (TRANSFERS < LONG_RUN ? 1 : 4),
-                            "-cp",
-                            System.getProperty("java.class.path"),
-                            TellerProcess.class.getName(),
-                            server.url())
+            var compiler = "-XX:TieredStopAtLevel=" + (TRANSFERS < LONG_RUN ? 1 : 4);
+            var process = Jvm.of(TellerProcess.class, "-Xmx256m", compiler)
+                    .command(server.url())
                     .redirectErrorStream(true)
                     .start();
             Thread.ofVirtual().start(() -> read(process));

@@ -4,15 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.casty.ActorSystem;
+import dev.casty.depth.Jvm;
 import dev.casty.depth.Slow;
 import dev.casty.journal.FileJournal;
 import dev.casty.transaction.TransactionAbortedException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,27 +25,7 @@ class LargeParticipantsTest {
 
     @Test
     void aTransactionThatWouldFillTheHeapIsAborted(@TempDir Path directory) throws IOException, InterruptedException {
-        var output = directory.resolve("output");
-        var process = new ProcessBuilder(
-                        ProcessHandle.current().info().command().orElse("java"),
-                        "-Xmx64m",
-                        "-XX:+UseSerialGC",
-                        "-XX:+ExitOnOutOfMemoryError",
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        LargeParticipantsTest.class.getName(),
-                        directory.resolve("journal").toString())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        try {
-            assertThat(process.waitFor(3 * PATIENCE.toSeconds(), TimeUnit.SECONDS))
-                    .isTrue();
-            assertThat(process.exitValue()).as(Files.readString(output)).isZero();
-        } finally {
-            process.destroyForcibly();
-        }
+        Jvm.of(LargeParticipantsTest.class, "-Xmx64m").run(directory.toString()).requireSuccess();
     }
 
     public static void main(String[] arguments) {

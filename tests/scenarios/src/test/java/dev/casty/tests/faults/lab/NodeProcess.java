@@ -1,5 +1,6 @@
 package dev.casty.tests.faults.lab;
 
+import dev.casty.depth.Jvm;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.RandomAccessFile;
@@ -33,16 +34,10 @@ public final class NodeProcess implements AutoCloseable {
 
     static NodeProcess start(Lab lab, int number, Path log, Site.Program program, List<String> arguments) {
         var command = new ArrayList<>(lab.launcher(number));
-        command.addAll(List.of(
-                ProcessHandle.current().info().command().orElse("java"),
-                "-Xmx192m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-Dmsgpack.universal-buffer=true",
-                "-Dcasty.depth=" + System.getProperty("casty.depth", "quick"),
-                "-cp",
-                program.classPath(),
-                program.main().getName()));
+        var depth = "-Dcasty.depth=" + System.getProperty("casty.depth", "quick");
+        var jvm = Jvm.of(
+                program.classPath(), program.main().getName(), "-Xmx192m", "-Dmsgpack.universal-buffer=true", depth);
+        command.addAll(jvm.command().command());
         command.addAll(arguments);
         try {
             var process = new ProcessBuilder(command)

@@ -2,11 +2,11 @@ package dev.casty.tests.faults.replicas;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.casty.depth.Jvm;
 import dev.casty.tests.faults.NodeLog;
 import dev.casty.tests.faults.Pace;
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,16 +36,10 @@ final class ReleasedProgram {
      */
     static String compile(Path jars, Path folder) throws IOException, InterruptedException {
         var libraries = libraries(jars);
-        // Use a separate process, because a compiler in this JVM would find the current processor first.
-        var javac = Path.of(System.getProperty("java.home"), "bin", "javac");
-        var command = new ArrayList<>(List.of("" + javac, "-proc:full", "-cp", libraries, "-d", "" + folder));
+        var command = new ArrayList<>(List.of("-proc:full", "-cp", libraries, "-d", "" + folder));
         command.add("" + Files.writeString(folder.resolve("Readiness.java"), READINESS));
         CLASSES.forEach(each -> command.add("src/test/java/" + each.getName().replace('.', '/') + ".java"));
-        var compiler = new ProcessBuilder(command).redirectErrorStream(true).start();
-        var said = new String(compiler.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (compiler.waitFor() != 0) {
-            throw new AssertionError("the version in " + jars + " does not compile the program: " + said);
-        }
+        Jvm.javac().run(command.toArray(String[]::new)).requireSuccess();
         return folder + File.pathSeparator + libraries;
     }
 
