@@ -407,6 +407,11 @@ public final class ClusterSimulation implements AutoCloseable {
         scheduler.schedule(delay.toNanos(), task);
     }
 
+    /** Returns the number of turns, callbacks and frames so far. */
+    long steps() {
+        return scheduler.steps();
+    }
+
     /** Runs a task that may block on another simulated thread. */
     CompletableFuture<Void> runAsync(Runnable task) {
         var done = new CompletableFuture<Void>();

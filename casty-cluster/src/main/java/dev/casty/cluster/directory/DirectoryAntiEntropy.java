@@ -1,5 +1,6 @@
 package dev.casty.cluster.directory;
 
+import dev.casty.cluster.directory.DirectoryDigest.Handoff;
 import dev.casty.cluster.link.ItemKind;
 import dev.casty.cluster.link.PeerLink;
 import dev.casty.cluster.link.PeerLinks;
@@ -46,16 +47,16 @@ public final class DirectoryAntiEntropy {
 
     /** Requests the entries that a peer has and this node lacks. */
     public void compareWith(Peer peer) {
-        sendDigest(links.to(peer), ItemKind.COMPARE, homes.isHeldByAll(), false);
+        sendDigest(links.to(peer), ItemKind.COMPARE, homes.isHeldByAll(), Handoff.NONE);
     }
 
     /** Like {@link #compareWith}, but also tells the peer that the handoff to it is complete. */
-    void endHandoff(Peer peer) {
-        sendDigest(links.to(peer), ItemKind.COMPARE, homes.isHeldByAll(), true);
+    void endHandoff(Peer peer, Handoff handoff) {
+        sendDigest(links.to(peer), ItemKind.COMPARE, homes.isHeldByAll(), handoff);
     }
 
-    private void sendDigest(PeerLink to, int kind, boolean all, boolean endsHandoff) {
-        var own = new DirectoryDigest(directory.latest(), directory.sums(all), all, endsHandoff, !synced, false);
+    private void sendDigest(PeerLink to, int kind, boolean all, Handoff handoff) {
+        var own = new DirectoryDigest(directory.latest(), directory.sums(all), all, handoff, !synced, false);
         to.send(out -> own.write(out.writeByte(kind)));
     }
 
@@ -66,8 +67,10 @@ public final class DirectoryAntiEntropy {
     boolean compare(PeerLink from, ByteBuf item) {
         var theirs = readDigest(from, item);
         gossip.sendTo(from, directory.differingFrom(theirs.sums(), theirs.all()));
-        sendDigest(from, ItemKind.COMPARED, theirs.all(), false);
-        return theirs.endsHandoff() && !handoffs.receive(from.peer());
+        sendDigest(from, ItemKind.COMPARED, theirs.all(), Handoff.NONE);
+        boolean isRepeat = theirs.handoff() != Handoff.NONE && !handoffs.receive(from.peer());
+        // Answering a reply would make both nodes send their directories back and forth forever.
+        return isRepeat && theirs.handoff() == Handoff.UNSOLICITED;
     }
 
     /** Handles the end of a peer's response by sending the entries that the peer lacks. */

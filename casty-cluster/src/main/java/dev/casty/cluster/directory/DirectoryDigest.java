@@ -10,22 +10,45 @@ import io.netty.buffer.ByteBuf;
  * @param latest the highest registration version that the sender has seen
  * @param sums a checksum for each bucket of names
  * @param all whether the checksums cover all actors, or only those bound to a node
- * @param endsHandoff whether this digest completes a handoff of entries to the receiver
+ * @param handoff the handoff of entries to the receiver that this digest completes
  * @param pulls whether the sender requests entries itself, so that the receiver needn't push them
  * @param isLegacy whether the sender runs the previous version, which sends no flags and has no home nodes
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-record DirectoryDigest(long latest, long[] sums, boolean all, boolean endsHandoff, boolean pulls, boolean isLegacy) {
+record DirectoryDigest(long latest, long[] sums, boolean all, Handoff handoff, boolean pulls, boolean isLegacy) {
     private static final int ALL = 1;
     private static final int ENDS_HANDOFF = 2;
     private static final int PULLS = 4;
+    /** Earlier releases ignore this flag. */
+    private static final int IS_REPLY = 8;
+
+    enum Handoff {
+        NONE(0),
+        /** The sender has seen the receiver join or recover. */
+        UNSOLICITED(ENDS_HANDOFF),
+        /** The sender answers a handoff of the receiver. */
+        REPLY(ENDS_HANDOFF | IS_REPLY);
+
+        private final int flags;
+
+        Handoff(int flags) {
+            this.flags = flags;
+        }
+
+        private static Handoff of(int flags) {
+            if ((flags & ENDS_HANDOFF) == 0) {
+                return NONE;
+            }
+            return (flags & IS_REPLY) == 0 ? UNSOLICITED : REPLY;
+        }
+    }
 
     void write(ByteBuf out) {
         Primitives.writeVarint(out, latest);
         for (long each : sums) {
             out.writeLong(each);
         }
-        out.writeByte((all ? ALL : 0) | (endsHandoff ? ENDS_HANDOFF : 0) | (pulls ? PULLS : 0));
+        out.writeByte((all ? ALL : 0) | handoff.flags | (pulls ? PULLS : 0));
     }
 
     static DirectoryDigest read(ByteBuf in) {
@@ -38,10 +61,9 @@ record DirectoryDigest(long latest, long[] sums, boolean all, boolean endsHandof
             sums[bucket] = in.readLong();
         }
         if (!in.isReadable()) {
-            return new DirectoryDigest(latest, sums, true, false, false, true);
+            return new DirectoryDigest(latest, sums, true, Handoff.NONE, false, true);
         }
         int flags = Primitives.readByte(in);
-        return new DirectoryDigest(
-                latest, sums, (flags & ALL) != 0, (flags & ENDS_HANDOFF) != 0, (flags & PULLS) != 0, false);
+        return new DirectoryDigest(latest, sums, (flags & ALL) != 0, Handoff.of(flags), (flags & PULLS) != 0, false);
     }
 }

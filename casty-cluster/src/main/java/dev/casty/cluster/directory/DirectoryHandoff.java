@@ -1,14 +1,15 @@
 package dev.casty.cluster.directory;
 
 import dev.casty.cluster.HashRing;
+import dev.casty.cluster.directory.DirectoryDigest.Handoff;
 import dev.casty.cluster.membership.Peer;
 import dev.casty.cluster.transport.Loop;
 import dev.casty.cluster.view.MembershipView;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.Iterator;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
-import java.util.stream.Collectors;
+import java.util.function.BiConsumer;
 
 /**
  * Transfers directory entries to their new home nodes when members join or fail.
@@ -25,11 +26,11 @@ public final class DirectoryHandoff {
     private final RegistrationPublisher publisher;
     private final MembershipView view;
     private final Loop loop;
-    private final Consumer<Peer> onHandoffComplete;
+    private final BiConsumer<Peer, Handoff> onHandoffComplete;
     /** The ring as of the last completed pass. */
     private HashRing previousRing = new HashRing();
-    /** The members that have not received a handoff from this node yet. */
-    private final Set<Peer> appeared = new HashSet<>();
+    /** The members to which this node owes a handoff. */
+    private final Map<Peer, Handoff> owed = new HashMap<>();
 
     private boolean running;
     private boolean changed;
@@ -41,7 +42,7 @@ public final class DirectoryHandoff {
             RegistrationPublisher publisher,
             MembershipView view,
             Loop loop,
-            Consumer<Peer> onHandoffComplete) {
+            BiConsumer<Peer, Handoff> onHandoffComplete) {
         this.directory = directory;
         this.homes = homes;
         this.handoffs = handoffs;
@@ -53,13 +54,19 @@ public final class DirectoryHandoff {
 
     /** Called when a peer joins or recovers. */
     public void appeared(Peer peer) {
-        appeared.add(peer);
+        owed.put(peer, Handoff.UNSOLICITED);
+        schedulePass();
+    }
+
+    /** Called when a peer's handoff shows that it had declared this node dead. */
+    void replyTo(Peer peer) {
+        owed.putIfAbsent(peer, Handoff.REPLY);
         schedulePass();
     }
 
     /** Called when a peer is declared dead. */
     public void failed(Peer peer) {
-        appeared.remove(peer);
+        owed.remove(peer);
         handoffs.failed(peer);
         homes.failed(peer);
         schedulePass();
@@ -76,16 +83,15 @@ public final class DirectoryHandoff {
     private void startPass() {
         changed = false;
         // A restarted node waits until its old process is declared dead, because that is still the home of its names.
-        var newMembers = appeared.stream()
-                .filter(each -> each.equals(view.liveAt(each.address())))
-                .collect(Collectors.toUnmodifiableSet());
-        appeared.removeAll(newMembers);
+        var newMembers = new HashMap<>(owed);
+        newMembers.keySet().removeIf(each -> !each.equals(view.liveAt(each.address())));
+        owed.keySet().removeAll(newMembers.keySet());
         processSlice(directory.names().iterator(), newMembers, view.ring());
     }
 
-    private void processSlice(Iterator<String> names, Set<Peer> newMembers, HashRing ring) {
+    private void processSlice(Iterator<String> names, Map<Peer, Handoff> newMembers, HashRing ring) {
         for (int i = 0; i < SLICE && names.hasNext(); i++) {
-            directory.find(names.next()).ifPresent(each -> move(each, newMembers));
+            directory.find(names.next()).ifPresent(each -> move(each, newMembers.keySet()));
         }
         if (names.hasNext()) {
             loop.execute(() -> processSlice(names, newMembers, ring));
@@ -114,14 +120,14 @@ public final class DirectoryHandoff {
         }
     }
 
-    private void finishPass(Set<Peer> newMembers, HashRing ring) {
+    private void finishPass(Map<Peer, Handoff> newMembers, HashRing ring) {
         previousRing = ring;
         running = false;
-        for (var each : newMembers) {
-            if (view.isLive(each)) {
-                onHandoffComplete.accept(each);
+        newMembers.forEach((peer, handoff) -> {
+            if (view.isLive(peer)) {
+                onHandoffComplete.accept(peer, handoff);
             }
-        }
+        });
         if (changed) {
             schedulePass();
         }

@@ -77,7 +77,7 @@ public final class DirectoryServices {
     /** Handles a peer's anti-entropy request. */
     public void compare(PeerLink from, ByteBuf item) {
         if (antiEntropy.compare(from, item)) {
-            handoff.appeared(from.peer());
+            handoff.replyTo(from.peer());
         }
     }
 

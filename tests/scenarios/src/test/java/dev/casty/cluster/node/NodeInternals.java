@@ -55,6 +55,12 @@ public final class NodeInternals {
         });
     }
 
+    /** Makes a node hand its directory entries to a peer again, as it may do twice when a partition heals. */
+    public static void repeatHandoff(ClusterSystem from, ClusterSystem to) {
+        var wiring = node(from).wiring();
+        wiring.loop().execute(() -> wiring.directory().handoff().appeared(node(to).self()));
+    }
+
     /** Makes a node reject owner lookups that were sent to other nodes. Lookups are numbered from 1. */
     public static void forgeRejections(ClusterSystem impostor, ClusterSystem asker, int questions) {
         var link = node(impostor).wiring().links().to(node(asker).self());

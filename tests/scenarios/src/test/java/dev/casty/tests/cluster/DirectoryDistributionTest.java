@@ -1,9 +1,11 @@
 package dev.casty.tests.cluster;
 
+import static dev.casty.tests.patience.SimulatedClusters.assertIdle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.ClusterScope;
 import dev.casty.cluster.node.DefaultClusterSystem;
+import dev.casty.cluster.node.NodeInternals;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Seeds;
 import dev.casty.depth.Slow;
@@ -36,6 +38,17 @@ class DirectoryDistributionTest {
         return IntStream.range(0, cluster.size())
                 .map(each -> ((DefaultClusterSystem) cluster.node(each)).node().knownActors())
                 .sum();
+    }
+
+    @Test
+    void aRepeatedHandoffComesToAnEnd() {
+        ClusterSimulation.run(1, 2, cluster -> {
+            cluster.advance(Duration.ofSeconds(5));
+
+            NodeInternals.repeatHandoff(cluster.node(0), cluster.node(1));
+
+            assertIdle(cluster);
+        });
     }
 
     @Test

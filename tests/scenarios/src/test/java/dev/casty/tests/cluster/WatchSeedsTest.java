@@ -1,5 +1,6 @@
 package dev.casty.tests.cluster;
 
+import static dev.casty.tests.patience.SimulatedClusters.assertIdle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.ClusterScope;
@@ -56,6 +57,7 @@ class WatchSeedsTest {
         // An actor may have been unreachable when it was first stopped.
         actors.forEach(each -> cluster.node(0).stop(each));
         cluster.advance(Duration.ofSeconds(20));
+        assertIdle(cluster);
         for (int node = 0; node < NODES; node++) {
             assertThat(guards.get(node).ask(new Guard.AllGone()))
                     .as("told on node %d", node)

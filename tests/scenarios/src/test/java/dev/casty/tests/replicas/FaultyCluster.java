@@ -1,5 +1,7 @@
 package dev.casty.tests.replicas;
 
+import static dev.casty.tests.patience.SimulatedClusters.assertIdle;
+
 import dev.casty.AskException;
 import dev.casty.cluster.ClusterScope;
 import dev.casty.testkit.ClusterSimulation;
@@ -82,6 +84,7 @@ final class FaultyCluster {
         faults.end();
         cluster.loss(0);
         cluster.advance(RECOVERY);
+        assertIdle(cluster);
         for (int actor = 0; actor < ACTORS; actor++) {
             for (int node = 0; node < cluster.size(); node++) {
                 readWithRetries(node, actor);
