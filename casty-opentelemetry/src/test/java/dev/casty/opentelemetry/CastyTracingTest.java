@@ -4,16 +4,14 @@ import static io.opentelemetry.api.common.AttributeKey.stringKey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import ch.qos.logback.classic.Level;
 import dev.casty.ActorSystem;
+import dev.casty.depth.CapturedLog;
 import dev.casty.journal.MemoryJournal;
 import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /** Tests the attributes of spans, and the MDC entries of log lines. */
 class CastyTracingTest {
@@ -78,16 +76,10 @@ class CastyTracingTest {
     }
 
     private Map<String, String> logged(CastyTracing tracing) {
-        var lines = new ListAppender<ILoggingEvent>();
-        var logger = (Logger) LoggerFactory.getLogger(Walker.class);
-        lines.start();
-        logger.addAppender(lines);
-        try {
-            arrive(tracing);
-        } finally {
-            logger.detachAppender(lines);
-        }
-        return lines.list.getFirst().getMDCPropertyMap();
+        return CapturedLog.during(Level.INFO, Walker.class.getName(), () -> arrive(tracing))
+                .events()
+                .getFirst()
+                .getMDCPropertyMap();
     }
 
     @Test

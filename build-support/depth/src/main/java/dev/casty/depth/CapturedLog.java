@@ -12,7 +12,13 @@ import org.slf4j.LoggerFactory;
 
 /** Diverts the events of some loggers and their descendants into a list until it is closed. Thread-safe. */
 public final class CapturedLog implements AutoCloseable {
-    private final ListAppender<ILoggingEvent> appender = new ListAppender<>();
+    private final ListAppender<ILoggingEvent> appender = new ListAppender<>() {
+        @Override
+        protected void append(ILoggingEvent event) {
+            event.prepareForDeferredProcessing(); // or the MDC would be read later, from the test's thread
+            super.append(event);
+        }
+    };
     private final List<Runnable> resets = new ArrayList<>();
 
     /** Captures all of Casty's log from the level INFO, including the loggers that tests usually turn off. */
@@ -49,6 +55,12 @@ public final class CapturedLog implements AutoCloseable {
     public List<ILoggingEvent> events() {
         synchronized (appender) { // Logback holds this lock while it appends
             return List.copyOf(appender.list);
+        }
+    }
+
+    public void clear() {
+        synchronized (appender) {
+            appender.list.clear();
         }
     }
 

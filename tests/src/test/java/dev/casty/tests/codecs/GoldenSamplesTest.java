@@ -85,8 +85,7 @@ class GoldenSamplesTest {
                 sources.put(each.toString(), Files.readString(each));
             }
         }
-        var compiled = Compiled.withCasty(folder, sources);
-        assertThat(compiled.succeeded()).as(compiled.output()).isTrue();
+        Compiled.withCasty(folder, sources).requireSuccess();
         var loader = new URLClassLoader(new URL[] {folder.toUri().toURL()}, GoldenSamplesTest.class.getClassLoader());
         try (var files = Files.walk(folder)) {
             for (var each : files.filter(file -> file.toString().endsWith("Dispatch.class"))

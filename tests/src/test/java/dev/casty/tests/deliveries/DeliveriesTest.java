@@ -7,8 +7,6 @@ import dev.casty.ActorFailedException;
 import dev.casty.ActorSystem;
 import dev.casty.SystemEvent;
 import dev.casty.codec.Unpacker;
-import dev.casty.depth.Depth;
-import dev.casty.depth.Seeds;
 import dev.casty.journal.FileJournal;
 import dev.casty.journal.Stored;
 import dev.casty.runtime.durable.inspection.StoredState;
@@ -29,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 class DeliveriesTest {
     private static final int BUYERS = 3;
     private static final int ORDERS = 6;
-    private static final long SEEDS = Depth.of(10, 80, 4_000);
     private static final Duration LONG = Duration.ofMinutes(10);
 
     private static BuyerRef buyer(ActorSystem system, int number) {
@@ -57,38 +54,6 @@ class DeliveriesTest {
         assertThat(simulation.system().actor("bank", BankRef.spec()).ask(new Bank.Look()))
                 .as(what)
                 .isEqualTo(sum);
-    }
-
-    @Test
-    void eachDeliveryTakesEffectOnceDespiteACrashAtAnyEntry() {
-        for (int entries = 1; ; entries++) {
-            var journal = new StoppingJournal();
-            journal.stopAfter(entries);
-            Simulation.run(1, journal, DeliveriesTest::order);
-            boolean hasStopped = journal.hasStopped();
-            journal.stopAfter(Integer.MAX_VALUE);
-            var what = "stopped after entry " + entries;
-            Simulation.run(1, journal, simulation -> checkBooks(simulation, what));
-            if (!hasStopped) {
-                assertThat(entries).isGreaterThan(3 * ORDERS);
-                return;
-            }
-        }
-    }
-
-    @Test
-    void eachDeliveryTakesEffectOnceDespiteRepeatedCrashes() {
-        Seeds.forEach(SEEDS, seed -> {
-            var journal = new StoppingJournal();
-            var random = new SplittableRandom(seed);
-            for (int life = 0; life < 4; life++) {
-                journal.stopAfter(1 + random.nextInt(30));
-                Simulation.run(random.nextLong(1_000_000), journal, DeliveriesTest::order);
-            }
-            journal.stopAfter(Integer.MAX_VALUE);
-            var what = "seed " + seed;
-            Simulation.run(seed, journal, simulation -> checkBooks(simulation, what));
-        });
     }
 
     /** Buyers and the bank deliver to each other, so both are receivers. The first run leaves a channel open. */

@@ -36,8 +36,7 @@ class ArchetypeTest {
     @Test
     void theProgramPrintsWhatTheReadmePromises() throws Exception {
         var project = Archetype.PLAIN.generate(PACKAGE);
-        var compiled = Compiled.withCasty(folder, sources(project, "src/"));
-        assertThat(compiled.succeeded()).as(compiled.output()).isTrue();
+        Compiled.withCasty(folder, sources(project, "src/")).requireSuccess();
 
         var printed = QuickStartTest.run(folder + File.pathSeparator + CLASS_PATH, PACKAGE + ".Main");
 

@@ -30,8 +30,8 @@ class QuickStartTest {
     void theProgramPrintsWhatTheGuidePromises() throws Exception {
         var classPath = System.getProperty("java.class.path");
         var source = Files.readString(PROJECT.resolve("src/main/java/Cart.java"));
-        var compiled = Compiled.of(folder, Map.of("Cart.java", source), "-processorpath", classPath);
-        assertThat(compiled.succeeded()).as(compiled.output()).isTrue();
+        Compiled.of(folder, Map.of("Cart.java", source), "-processorpath", classPath)
+                .requireSuccess();
 
         var printed = run(folder + File.pathSeparator + classPath, "Cart");
 

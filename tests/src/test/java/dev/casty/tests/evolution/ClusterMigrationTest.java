@@ -100,8 +100,7 @@ class ClusterMigrationTest {
 
     private static ClassLoader release(Path folder, String source) throws IOException {
         var classes = Files.createTempDirectory(folder, "release");
-        var compiled = Compiled.withCasty(classes, Map.of("shop/Account.java", source));
-        assertThat(compiled.succeeded()).as(compiled.output()).isTrue();
+        Compiled.withCasty(classes, Map.of("shop/Account.java", source)).requireSuccess();
         return new URLClassLoader(new URL[] {classes.toUri().toURL()}, ClusterMigrationTest.class.getClassLoader());
     }
 

@@ -1,7 +1,5 @@
 package dev.casty.tests.evolution;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.casty.ActorSystem;
 import dev.casty.journal.Journal;
 import dev.casty.tests.fixtures.Compiled;
@@ -92,8 +90,7 @@ final class Version {
             var classes = Files.createTempDirectory(folder, "version");
             var files = new HashMap<String, String>();
             sources.forEach((name, source) -> files.put("shop/" + name + ".java", source));
-            var compiled = Compiled.withCasty(classes, files);
-            assertThat(compiled.succeeded()).as(compiled.output()).isTrue();
+            Compiled.withCasty(classes, files).requireSuccess();
             var loader = new URLClassLoader(new URL[] {classes.toUri().toURL()}, Version.class.getClassLoader());
             var versions = new HashMap<String, Version>();
             for (var name : sources.keySet()) {

@@ -1,8 +1,10 @@
 package dev.casty.cluster.replicated.paxos;
 
+import java.util.function.Predicate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.casty.cluster.authority.Register;
+import dev.casty.cluster.replicated.paxos.PaxosMessage.Names;
 import dev.casty.cluster.replicated.paxos.PaxosMessage.Request;
 import dev.casty.cluster.replicated.paxos.PaxosMessage.Response;
 import dev.casty.cluster.simulated.CrashJournal;
@@ -25,113 +27,223 @@ import org.junit.jupiter.api.Test;
 /**
  * Checks that registers stay linearizable under message loss, duplication and delay, crashes, pauses and full disks:
  * each version has one value, and a read never returns a version older than one already observed.
+ * Progress continues as long as every configuration that may be active has a majority of intact disks.
  */
 class PaxosSeedsTest {
-    private static final int SEEDS = Depth.scaled(300);
+    private static final int SEEDS = Depth.of(15, 100, 6_000);
+    private static final int NODES = 7;
 
     @Test
-    void registersStayLinearizableUnderFaults() {
+    void registersStayLinearizableWithFixedVoters() {
         var done = new LongAdder();
-        Seeds.forEach(SEEDS, seed -> {
-            var world = new World(seed, 2 + (int) (seed % 4));
-            world.run(TimeUnit.SECONDS.toNanos(10), true);
-            world.heal();
-            long before = world.completed;
-            world.run(TimeUnit.SECONDS.toNanos(3), false);
-            assertThat(world.violations).isEmpty();
-            assertThat(world.completed).as("decisions after the faults").isGreaterThan(before + 10);
-            done.add(world.completed);
-        });
+        Seeds.forEach(SEEDS, seed -> done.add(check(new World(seed, false)).completed));
         Seeds.checkSample(SEEDS, () -> assertThat(done.sum()).isGreaterThan(SEEDS * 100L));
     }
 
+    /** Several nodes change the voters at once, and disks are lost. */
+    @Test
+    void registersStayLinearizableWhileVotersChange() {
+        var reconfiguration = new LongAdder();
+        var lost = new LongAdder();
+        Seeds.forEach(SEEDS, seed -> {
+            var world = check(new World(seed, true));
+            reconfiguration.add(world.settled);
+            lost.add(world.lostDisks);
+        });
+        Seeds.checkSample(SEEDS, () -> {
+            assertThat(reconfiguration.sum()).as("changes of founders").isGreaterThan(SEEDS * 5L);
+            assertThat(lost.sum()).as("lost disks").isGreaterThan(SEEDS / 2);
+        });
+    }
+
+    private static World check(World world) {
+        world.run(TimeUnit.SECONDS.toNanos(15), true);
+        world.heal();
+        if (world.reconfigures) {
+            world.run(TimeUnit.SECONDS.toNanos(4), false);
+        }
+        long before = world.completed;
+        world.run(TimeUnit.SECONDS.toNanos(world.reconfigures ? 4 : 3), false);
+        assertThat(world.violations).isEmpty();
+        assertThat(world.completed).as("decisions after the faults").isGreaterThan(before + 10);
+        return world;
+    }
+
     private static final class World {
+        private final boolean reconfigures;
         private final VirtualScheduler agenda = new VirtualScheduler();
         private final SplittableRandom random;
-        private final List<Founder> founders = new ArrayList<>();
+        private final List<Node> nodes = new ArrayList<>();
+        private final List<VoterConfig> proposed = new ArrayList<>();
         private final Map<String, Map<Long, byte[]>> values = new HashMap<>();
         private final Map<String, Long> newest = new HashMap<>();
+        /** With few voters, a few changes are enough to replace all voters that a lagging node knows. */
+        private final int maxVoters;
+
         private double loss;
+        private double crashes;
+        private long settled;
+        private long stores;
         private final List<String> violations = new ArrayList<>();
         private long completed;
+        private int lostDisks;
 
-        World(long seed, int size) {
+        World(long seed, boolean reconfigures) {
+            this.reconfigures = reconfigures;
             random = new SplittableRandom(seed);
-            for (int i = 0; i < size; i++) {
-                founders.add(new Founder(i + 1L));
+            maxVoters = 2 + random.nextInt(4);
+            for (int i = 0; i < (reconfigures ? NODES : maxVoters); i++) {
+                nodes.add(new Node());
             }
-            founders.forEach(Founder::start);
+            proposed.add(VoterConfig.of(nodes.stream()
+                    .limit(reconfigures ? 1 + random.nextInt(maxVoters) : maxVoters)
+                    .map(each -> each.store)
+                    .toList()));
+            nodes.forEach(Node::start);
         }
 
-        private final class Founder {
-            private final long id;
-            private final CrashJournal journal;
-            private SimulatedLoop loop;
+        private final class Node {
+            private long store = ++stores;
+            private CrashJournal journal = new CrashJournal(agenda, random.split());
+            private SimulatedLoop loop = new SimulatedLoop(agenda);
             private Acceptor acceptor;
+            private VoterConfigStore configs;
             private Proposer proposer;
+            private Reconfiguration reconfiguration;
             private boolean up;
             private long life;
-
-            Founder(long id) {
-                this.id = id;
-                journal = new CrashJournal(agenda, random.split());
-            }
 
             void start() {
                 up = true;
                 loop = new SimulatedLoop(agenda);
                 acceptor = Acceptor.open(journal, loop);
-                var ids = founders.stream().map(each -> each.id).toList();
-                proposer = new Proposer(
-                        (id + 100 * life++) << Integer.SIZE,
-                        loop,
-                        random.split(),
-                        TimeUnit.SECONDS.toNanos(2),
-                        name -> false,
-                        (to, config, request) -> ask(founders.get((int) to - 1), request));
-                proposer.adopt(VoterConfig.of(ids));
+                configs = VoterConfigStore.open(journal, loop);
+                long number = (store + 1000 * ++life) << Integer.SIZE;
+                long timeout = TimeUnit.SECONDS.toNanos(2);
+                Predicate<String> isBulk = any -> reconfigures; // so that both kinds of register are tested
+                proposer = new Proposer(number, loop, random.split(), timeout, isBulk, this::ask);
+                reconfiguration = new Reconfiguration(number, loop, proposer, timeout, this::ask);
+                loop.execute(() -> {
+                    proposer.adopt(proposed.getFirst());
+                    proposer.adopt(configs.newest());
+                });
             }
 
             void crash() {
-                up = false;
-                loop.end();
-                journal.crash();
+                if (up) {
+                    up = false;
+                    loop.end();
+                    journal.crash();
+                }
             }
 
-            private void ask(Founder to, Request request) {
-                transmit(
-                        this,
-                        to,
-                        request,
-                        message -> to.acceptor.received(
-                                (Request) message,
-                                response -> transmit(
-                                        to, this, response, answer -> proposer.received(to.id, (Response) answer))));
+            private void ask(long founder, VoterConfig config, Request request) {
+                for (var to : nodes) {
+                    if (to.store == founder) {
+                        transmit(this, to, () -> to.asked(this, config, (Request) serialized(request)));
+                    }
+                }
+            }
+
+            private void asked(Node by, VoterConfig config, Request request) {
+                long asked = store;
+                configs.runUnder(
+                        config,
+                        () -> {
+                            proposer.adopt(configs.newest());
+                            acceptor.received(
+                                    request,
+                                    answer -> transmit(
+                                            this, by, () -> by.answered(asked, (Response) serialized(answer))));
+                        },
+                        newer -> transmit(this, by, () -> by.proposer.adopt(newer)));
+            }
+
+            private void answered(long founder, Response answer) {
+                if (answer instanceof Names names) {
+                    reconfiguration.received(founder, names);
+                } else {
+                    proposer.received(founder, answer);
+                }
             }
 
             void operate() {
-                var name = "register-" + random.nextInt(2);
+                var name = "register-" + random.nextInt(reconfigures ? 4 : 2);
                 long seen = newest.getOrDefault(name, 0L);
                 if (random.nextBoolean()) {
                     proposer.read(name).thenAccept(register -> completed(name, seen, register));
                 } else {
                     long version = Math.max(0, seen - random.nextInt(2));
-                    var value = (id + " " + random.nextLong()).getBytes(StandardCharsets.UTF_8);
+                    var value = (store + " " + random.nextLong()).getBytes(StandardCharsets.UTF_8);
                     proposer.change(name, version, value).thenAccept(register -> completed(name, seen, register));
                 }
             }
+
+            void reconfigure() {
+                loop.execute(() -> reconfiguration.reconfigure(
+                        now -> {
+                            var next = another(now);
+                            proposed.add(now);
+                            proposed.add(next);
+                            return next;
+                        },
+                        success -> settled += success ? 1 : 0));
+            }
         }
 
-        private void transmit(
-                Founder from, Founder to, PaxosMessage message, java.util.function.Consumer<PaxosMessage> receiver) {
+        private Node anyNode() {
+            return nodes.get(random.nextInt(nodes.size()));
+        }
+
+        private static PaxosMessage serialized(PaxosMessage message) {
             var bytes = Unpooled.buffer();
             PaxosCodec.write(bytes, message);
+            return PaxosCodec.read(bytes);
+        }
+
+        private VoterConfig another(VoterConfig now) {
+            boolean more = now.voters().size() == 1 || now.voters().size() < maxVoters && random.nextBoolean();
+            var next = more
+                    ? now.with(anyNode().store)
+                    : now.without(now.voters().get(random.nextInt(now.voters().size())));
+            return hasMajority(next, 0) ? next : now;
+        }
+
+        private boolean hasMajority(VoterConfig config, long without) {
+            return nodes.stream()
+                            .filter(each ->
+                                    each.store != without && config.voters().contains(each.store))
+                            .count()
+                    >= config.majority();
+        }
+
+        /** Loses a disk unless that would cost a possibly active configuration its majority. */
+        private void loseDisk(Node one) {
+            // A change starts only from a settled configuration, so the earlier ones are obsolete.
+            long over = proposed.get(proposed.size() - 1).number() - 1;
+            if (proposed.stream().allMatch(each -> each.number() < over || hasMajority(each, one.store))) {
+                lostDisks++;
+                one.crash();
+                one.store = ++stores;
+                one.journal = new CrashJournal(agenda, random.split());
+            }
+        }
+
+        private void transmit(Node from, Node to, Runnable arrives) {
+            if (from.up && random.nextDouble() < crashes) {
+                agenda.after(0, () -> {
+                    if (crashes > 0) {
+                        from.crash();
+                    }
+                });
+            }
+            long store = to.store;
             int copies = random.nextInt(20) == 0 ? 2 : 1;
             for (int i = 0; i < copies; i++) {
-                if (random.nextDouble() >= loss) {
+                if (from.up && random.nextDouble() >= loss) {
                     agenda.after(random.nextLong(20_000_000), () -> {
-                        if (from.up && to.up) {
-                            to.loop.execute(() -> receiver.accept(PaxosCodec.read(bytes.duplicate())));
+                        if (to.up && to.store == store) {
+                            to.loop.execute(arrives);
                         }
                     });
                 }
@@ -156,37 +268,52 @@ class PaxosSeedsTest {
             long end = agenda.now() + nanos;
             while (agenda.now() < end) {
                 agenda.runUntil(agenda.now() + random.nextLong(40_000_000));
-                var one = founders.get(random.nextInt(founders.size()));
+                var one = anyNode();
                 if (one.up) {
                     one.operate();
                 }
+                // Only some nodes change the voters. The others learn of it from a rejection or from a peer.
+                if (reconfigures && one.up && random.nextBoolean() && nodes.indexOf(one) < (withFaults ? 3 : 1)) {
+                    one.reconfigure();
+                }
+                if (random.nextInt(200) == 0) {
+                    meet(anyNode(), anyNode());
+                }
                 if (withFaults && random.nextInt(20) == 0) {
-                    injectFault(founders.get(random.nextInt(founders.size())));
+                    injectFault(anyNode());
                 }
             }
         }
 
-        private void injectFault(Founder one) {
-            switch (random.nextInt(5)) {
-                case 0 -> loss = random.nextDouble() * 0.4;
-                case 1 -> {
-                    if (one.up) {
+        /** Nodes exchange their configurations when they connect. */
+        private void meet(Node one, Node other) {
+            if (one.up) {
+                var known = one.proposer.config();
+                transmit(one, other, () -> other.proposer.adopt(known));
+            }
+        }
+
+        private void injectFault(Node one) {
+            switch (random.nextInt(6)) {
+                case 0 -> loss = random.nextDouble() * 0.3;
+                case 1 -> crashes = random.nextInt(3) == 0 ? 0.01 : 0;
+                case 2 -> one.loop.pause(random.nextBoolean());
+                case 3 -> one.journal.refuse(random.nextBoolean() ? 1 : random.nextDouble() * 0.2);
+                case 4 -> {
+                    if (reconfigures) {
+                        loseDisk(one);
+                    } else {
                         one.crash();
                     }
                 }
-                case 2 -> one.loop.pause(random.nextBoolean());
-                case 3 -> one.journal.refuse(random.nextBoolean() ? 1 : random.nextDouble() * 0.2);
-                default -> {
-                    if (!one.up) {
-                        one.start();
-                    }
-                }
+                default -> nodes.stream().filter(each -> !each.up).forEach(Node::start);
             }
         }
 
         void heal() {
             loss = 0;
-            founders.forEach(each -> {
+            crashes = 0;
+            nodes.forEach(each -> {
                 each.loop.pause(false);
                 each.journal.refuse(0);
                 if (!each.up) {

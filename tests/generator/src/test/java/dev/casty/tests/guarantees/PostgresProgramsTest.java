@@ -1,11 +1,9 @@
 package dev.casty.tests.guarantees;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import dev.casty.depth.Depth;
 import dev.casty.depth.PgBouncer;
 import dev.casty.depth.Seeds;
-import dev.casty.testkit.postgres.PostgresServer;
+import dev.casty.tests.fixtures.TestSchema;
 import dev.casty.tests.guarantees.execution.PostgresEnvironment;
 import dev.casty.tests.guarantees.execution.Runner;
 import dev.casty.tests.guarantees.oracle.Oracle;
@@ -57,8 +55,7 @@ class PostgresProgramsTest {
     @ParameterizedTest
     @EnumSource(names = {"SHARED", "HANDOVER"})
     void generatedProgramsKeepTheGuarantees(Storage storage, @TempDir Path directory) {
-        boolean isRequired = "required".equals(System.getProperty("casty.test.postgres"));
-        assumeTrue(isRequired || PostgresServer.isInstalled(), PostgresServer.MISSING);
+        TestSchema.assumeInstalled();
         PgBouncer.assumeInstalled();
 
         Seeds.forEach(SEEDS, seed -> check(storage, seed, directory));

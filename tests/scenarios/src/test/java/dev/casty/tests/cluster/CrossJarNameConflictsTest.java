@@ -42,9 +42,8 @@ class CrossJarNameConflictsTest {
 
     private URL jar(String actor, String name, String message) throws IOException {
         var classes = Files.createTempDirectory(folder, "jar");
-        var compiled =
-                Compiled.withCasty(classes, Map.of("shop/" + actor + ".java", ACTOR.formatted(actor, name, message)));
-        assertThat(compiled.succeeded()).as(compiled.output()).isTrue();
+        Compiled.withCasty(classes, Map.of("shop/" + actor + ".java", ACTOR.formatted(actor, name, message)))
+                .requireSuccess();
         return classes.toUri().toURL();
     }
 

@@ -3,14 +3,11 @@ package dev.casty.tests.seeded;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.casty.depth.Jvm;
 import dev.casty.depth.Seeds;
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -26,7 +23,6 @@ import org.junit.platform.console.ConsoleLauncher;
 class SeededBugsTest {
     private static final String BUGS = "dev.casty.tests.seeded.SeededBug#names";
     private static final Pattern FAILED = Pattern.compile("\\[ +[1-9]\\d* tests failed");
-    private static final long TIMEOUT_MINUTES = 10;
 
     @TempDir
     Path folder;
@@ -67,46 +63,38 @@ class SeededBugsTest {
         System.out.println("fresh seeds miss " + name);
     }
 
-    private boolean fails(String test, Path patched) throws IOException, InterruptedException {
+    private static boolean fails(String test, Path patched) throws IOException, InterruptedException {
         var words = test.split(" ", -1);
-        var output = folder.resolve("output.txt");
-        var process = new ProcessBuilder(command(words, patched))
-                .directory(SeededBug.ROOT.resolve(words[0]).toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        try {
-            assertThat(process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES))
-                    .as("%s ends", test)
-                    .isTrue();
-        } finally {
-            process.destroyForcibly();
+        var exit = Jvm.run(command(words, patched)
+                .directory(SeededBug.ROOT.resolve(words[0]).toFile()));
+        boolean hasFailed = FAILED.matcher(exit.output()).find();
+        if (hasFailed) {
+            // Shows whether the failure is one that the bug explains.
+            exit.output().lines().filter(each -> each.contains(" => ")).limit(1).forEach(System.out::println);
+        } else {
+            exit.requireSuccess();
         }
-        var text = Files.readString(output, StandardCharsets.ISO_8859_1);
-        boolean hasFailed = FAILED.matcher(text).find();
-        assertThat(hasFailed || process.exitValue() == 0)
-                .as("%s runs: %s", test, text)
-                .isTrue();
         return hasFailed;
     }
 
-    private static List<String> command(String[] test, Path patched) {
+    private static ProcessBuilder command(String[] test, Path patched) {
         var classes = "target/test-classes";
         var others = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .filter(each -> !each.endsWith("test-classes"));
         var member = test.length > 2 ? test[2] : "";
         boolean isProgram = member.contains("-");
-        return List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
+        var classPath =
+                Stream.concat(Stream.of(patched.toString(), classes), others).collect(joining(File.pathSeparator));
+        var launcher = Jvm.of(
+                classPath,
+                ConsoleLauncher.class.getName(),
+                "-Xms512m",
+                "-XX:ReservedCodeCacheSize=240m",
                 "-Dcasty.depth=deep",
                 "-Dcasty.seed=" + Seeds.first(),
                 "-Dcasty.shrink=0",
-                "-Dcasty.program=" + (isProgram ? member : ""),
-                "-cp",
-                Stream.concat(Stream.of(patched.toString(), classes), others).collect(joining(File.pathSeparator)),
-                ConsoleLauncher.class.getName(),
+                "-Dcasty.program=" + (isProgram ? member : ""));
+        return launcher.command(
                 "execute",
                 "--fail-fast",
                 "--fail-if-no-tests",

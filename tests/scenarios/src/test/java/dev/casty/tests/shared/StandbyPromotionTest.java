@@ -2,7 +2,6 @@ package dev.casty.tests.shared;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ch.qos.logback.classic.Level;
 import dev.casty.AskException;
@@ -11,7 +10,7 @@ import dev.casty.depth.CapturedLog;
 import dev.casty.depth.Depth;
 import dev.casty.depth.Rotating;
 import dev.casty.depth.Slow;
-import dev.casty.testkit.postgres.PostgresServer;
+import dev.casty.tests.fixtures.TestSchema;
 import dev.casty.tests.patience.PatientCluster;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,8 +39,7 @@ class StandbyPromotionTest {
 
     @BeforeEach
     void requirePostgres() {
-        boolean isRequired = "required".equals(System.getProperty("casty.test.postgres"));
-        assumeTrue(isRequired || PostgresServer.isInstalled(), PostgresServer.MISSING);
+        TestSchema.assumeInstalled();
     }
 
     @AfterEach
