@@ -5,6 +5,7 @@ import static dev.casty.tests.fixtures.ExpectedFailure.FAILED_STAGE_DEPENDS_ON_W
 import static dev.casty.tests.fixtures.ExpectedFailure.LEAVE_LOSES_ONCE_REPLY;
 import static dev.casty.tests.fixtures.ExpectedFailure.REFUSAL_LEAVES_TRACE;
 import static dev.casty.tests.fixtures.ExpectedFailure.REFUSAL_WITH_DEFAULTS_1;
+import static dev.casty.tests.fixtures.ExpectedFailure.REF_OVERTAKES_SPAWN;
 import static dev.casty.tests.fixtures.ExpectedFailure.STOP_OVERTAKES_LAST_MESSAGE;
 
 import dev.casty.tests.fixtures.Defaults;
@@ -20,7 +21,8 @@ import java.util.stream.Stream;
  */
 final class StepGenerator {
     private static final int MAX_STEPS = 7;
-    private static final List<String> NAMES = List.of(Program.keyed(0), "worker-1", Program.keyed(2));
+    private static final String NAMED = "worker-1";
+    private static final List<String> NAMES = List.of(Program.keyed(0), NAMED, Program.keyed(2));
     private static final List<Command> CHANGE = List.of(new Command.Change());
     private static final String REMINDER = "first";
 
@@ -49,7 +51,29 @@ final class StepGenerator {
         for (int left = choices.between(3, restarts ? 4 : MAX_STEPS); left > 0; left--) {
             actions.addAll(restarts ? stepDuringRestart() : steps());
         }
-        return new Program(storage, defaults, seed, false, List.of(), List.copyOf(actions));
+        return new Program(
+                storage,
+                defaults,
+                seed,
+                false,
+                List.of(),
+                actions.stream().flatMap(this::afterSpawn).toList());
+    }
+
+    /** Lets the named actor start before a step that watches it or sends it a plain message. */
+    private Stream<Action> afterSpawn(Action action) {
+        if (storage.isCluster()
+                && REF_OVERTAKES_SPAWN.isAvoided()
+                && action instanceof Action.Step step
+                && step.commands().stream().anyMatch(StepGenerator::needsNamedActor)) {
+            return Stream.of(new Action.Step(step.node(), NAMED, Way.ASK, List.of()), step);
+        }
+        return Stream.of(action);
+    }
+
+    private static boolean needsNamedActor(Command command) {
+        return command instanceof Command.Watch watch && watch.target().equals(NAMED)
+                || command instanceof Command.Tell tell && tell.receiver().equals(NAMED);
     }
 
     /** A move loses the work in memory, so these steps have none. The client's node keeps running. */
