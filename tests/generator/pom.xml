@@ -16,7 +16,6 @@
 
   <properties>
     <maven.install.skip>true</maven.install.skip>
-    <forks.deep>2</forks.deep>
   </properties>
 
   <dependencies>

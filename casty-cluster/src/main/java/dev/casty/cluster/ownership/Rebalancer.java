@@ -50,6 +50,9 @@ final class Rebalancer {
         if (protocol.moveStates(entry, placement)) {
             return true;
         }
+        if (placement.getFirst() == context.self()) {
+            return false; // the usual case, which is checked several times a second for every shard
+        }
         long preferred = shard.isShared()
                 ? placement.stream().filter(context::isAlive).findFirst().orElse(placement.getFirst())
                 : placement.getFirst();

@@ -17,7 +17,6 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -28,8 +27,7 @@ public final class SimulatedNetwork {
     private final SimulationScheduler scheduler;
     private final SplittableRandom random;
     private final Decisions decisions;
-    private final Map<NodeAddress, Port> ports =
-            new TreeMap<>((a, b) -> a.toString().compareTo(b.toString()));
+    private final Map<NodeAddress, Port> ports = new HashMap<>();
     private final Set<Direction> cuts = new HashSet<>();
     /** The arrival time of the last frame in each direction, used when latency is constant and order is preserved. */
     private final Map<Direction, Long> arrivals = new HashMap<>();
