@@ -34,7 +34,6 @@ class RepairTest {
 
     @BeforeEach
     void createDeadLetters() {
-
         payments.placeFailing(new IllegalArgumentException("unknown card"), "bob", "eve");
     }
 

@@ -74,10 +74,12 @@ public final class ReleasedProgram {
                 .start();
     }
 
-    private String released() {
-        return jars.resolve("*")
-                + File.pathSeparator
-                + classPath(each -> each.endsWith(".jar") && !each.contains("/casty-"));
+    private String released() throws IOException {
+        try (var files = Files.list(jars)) {
+            var libraries = classPath(each -> each.endsWith(".jar") && !each.contains("/casty-"));
+            return Stream.concat(files.map(Path::toString), Stream.of(libraries))
+                    .collect(Collectors.joining(File.pathSeparator));
+        }
     }
 
     private static String classPath(Predicate<String> filter) {
