@@ -22,7 +22,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.casty</groupId>
-      <artifactId>casty-fixtures</artifactId>
+      <artifactId>test-fixtures</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -28,7 +28,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.casty</groupId>
-      <artifactId>casty-fixtures</artifactId>
+      <artifactId>test-fixtures</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
