@@ -14,7 +14,7 @@
       <defaultValue>1</defaultValue>
     </requiredProperty>
     <requiredProperty key="package">
-      <defaultValue>shop</defaultValue>
+      <defaultValue>${groupId}</defaultValue>
     </requiredProperty>
   </requiredProperties>
   <fileSets>
@@ -25,12 +25,14 @@
       <directory>src/test/java</directory>
     </fileSet>
     <fileSet>
-      <directory>src/main/resources</directory>
-    </fileSet>
-    <fileSet>
       <directory/>
       <includes>
         <include>README.md</include>
+      </includes>
+    </fileSet>
+    <fileSet filtered="true" encoding="UTF-8">
+      <directory/>
+      <includes>
         <include>casty.schema</include>
       </includes>
     </fileSet>
